@@ -31,6 +31,8 @@ final class Driver {
   private final FaultCheck faults;
   private final LateSettlementCheck late;
   private final List<VariantDriver> variants;
+  /** Present where mutants are tried on a system that has effects. */
+  private final Optional<EffectCheck> effects;
   private final List<ActionInstance> instances;
   private final Map<String, Integer> instanceOf = new HashMap<>();
   private final Steps steps = new Steps();
@@ -47,10 +49,12 @@ final class Driver {
   /** The step that is tried, for errors of the adapter. */
   private ActionInstance current;
 
-  Driver(Explorer explorer, ExplorableSystem system, List<VariantDriver> variants) {
+  Driver(Explorer explorer, ExplorableSystem system, Map<String, Value> initial, List<VariantDriver> variants) {
     this.explorer = explorer;
     this.system = system;
     this.variants = variants;
+    this.effects = !variants.isEmpty() && system instanceof StoreEffects writer
+        ? Optional.of(new EffectCheck(writer, initial)) : Optional.empty();
     this.check = new StepCheck(system, new KnownEquals());
     this.faults = new FaultCheck(system, check, explorer.factory.actWithoutStore(), counts.faults);
     this.late = new LateSettlementCheck(system, check, counts.faults);
@@ -158,11 +162,11 @@ final class Driver {
     Map<Map<String, Value>, Transition> states = allowed.size() == 1 ? Map.of() : Successors.byState(allowed);
     if (states.size() <= 1) {
       taken.add(step.instance);
-      take(step.instance, new Successors(states.isEmpty() ? allowed.get(0) : states.values().iterator().next()));
+      take(step, new Successors(states.isEmpty() ? allowed.get(0) : states.values().iterator().next()));
     } else {
       Set<Transition> produced = new HashSet<>();
       for (Transition wanted : states.values()) {
-        produced.add(take(step.instance, new Successors(wanted, states)));
+        produced.add(take(step, new Successors(wanted, states)));
       }
       counts.choices.count(step.instance, state, states.values(), produced);
     }
@@ -170,7 +174,8 @@ final class Driver {
   }
 
   /** Takes a step once, and returns where it has led. */
-  private Transition take(ActionInstance instance, Successors successors) {
+  private Transition take(Steps.Known step, Successors successors) {
+    ActionInstance instance = step.instance;
     current = instance;
     system.restore(snapshot);
     Transition landed = successors.wanted();
@@ -191,6 +196,9 @@ final class Driver {
       arrive(landed, instance);
     }
     Successors settled = new Successors(landed, successors.allowed());
+    if (step.place >= 0 && effects.isPresent()) {
+      effects.get().examine(instance, snapshot, state.values(), settled);
+    }
     if (explorer.options.has(Check.UNKNOWN_OUTCOME)) {
       fail(Check.UNKNOWN_OUTCOME, instance, Optional.empty(),
           faults.unknownOutcomes(instance, snapshot, settled, hidden));
@@ -265,6 +273,7 @@ final class Driver {
     steps.byStep.values().stream().filter(step -> step.performed > 0)
         .forEach(step -> counts.coverage.count(step.instance.action(), step.performed));
     counts.reachedAgain = pathReplayer.reached();
+    counts.effects = effects.map(EffectCheck::coverage).orElse(EffectCoverage.NONE);
     return counts;
   }
 }

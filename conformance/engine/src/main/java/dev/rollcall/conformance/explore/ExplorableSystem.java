@@ -112,6 +112,14 @@ public interface ExplorableSystem extends SystemUnderTest {
       return Map.of();
     }
 
+    /**
+     * The situations and effect mutants of {@link EffectCoverage} that no model can show, each with the reason. A
+     * verification fails if any other is missing, or if one of these is shown after all.
+     */
+    default Map<String, String> impossibleEffects() {
+      return Map.of();
+    }
+
     /** Actions that may do something without the store, such as giving up a claim. */
     default Set<String> actWithoutStore() {
       return Set.of();

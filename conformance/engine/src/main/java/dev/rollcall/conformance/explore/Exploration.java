@@ -33,18 +33,28 @@ import java.util.SortedMap;
  * @param hiddenStates different hidden states, over all of these
  * @param digest of the system's state graph, if the system was explored without TLC: whether it conforms is not known
  *     until this is compared with the digest of the spec's graph
+ * @param effects what the steps showed of the effects of actions; only where variants are tried
  */
 public record Exploration(
     CheckResult tlc, Optional<Divergence> divergence, ActionCoverage coverage, FaultCounts faults,
     SortedMap<String, Map<Check, String>> noticed, ChoiceCounts choices, Walked walked, long reached,
-    long excluded, long reachedAgain, long audited, int hiddenStates, Optional<GraphDigest> digest) {
+    long excluded, long reachedAgain, long audited, int hiddenStates, Optional<GraphDigest> digest,
+    EffectCoverage effects) {
+
+  /** An exploration that did not examine effects. */
+  public Exploration(CheckResult tlc, Optional<Divergence> divergence, ActionCoverage coverage, FaultCounts faults,
+      SortedMap<String, Map<Check, String>> noticed, ChoiceCounts choices, Walked walked, long reached,
+      long excluded, long reachedAgain, long audited, int hiddenStates, Optional<GraphDigest> digest) {
+    this(tlc, divergence, coverage, faults, noticed, choices, walked, reached, excluded, reachedAgain, audited,
+        hiddenStates, digest, EffectCoverage.NONE);
+  }
 
   Exploration(CheckResult tlc, Optional<Divergence> divergence, StepCounts counts,
       SortedMap<String, Map<Check, String>> noticed, Walked walked, Frontier frontier, Optional<HiddenAudit> audit,
       Optional<GraphDigest> digest) {
     this(tlc, divergence, counts.coverage, counts.faults, noticed, counts.choices, walked, frontier.reached(),
         counts.excluded, counts.reachedAgain, audit.map(HiddenAudit::states).orElse(0L),
-        audit.map(HiddenAudit::hiddenStates).orElse(0), digest);
+        audit.map(HiddenAudit::hiddenStates).orElse(0), digest, counts.effects);
   }
 
   /** Returns whether the model was explored to its end without a divergence. */
@@ -106,6 +116,7 @@ public record Exploration(
     long excluded;
     /** States reached again by their steps. */
     long reachedAgain;
+    EffectCoverage effects = EffectCoverage.NONE;
 
     void add(StepCounts other) {
       coverage.add(other.coverage);
@@ -113,6 +124,7 @@ public record Exploration(
       choices.add(other.choices);
       excluded += other.excluded;
       reachedAgain += other.reachedAgain;
+      effects = effects.plus(other.effects);
     }
   }
 }

@@ -261,9 +261,9 @@ public final class Explorer implements TransitionListener {
 
   private Driver newDriver() {
     TraceState start = traceOf(first);
-    Driver driver =
-        new Driver(this, factory.start(header, start), kills.variants().stream().map(variant -> new VariantDriver(
-            variant, variant.factory().start(header, start), kills, options)).toList());
+    List<VariantDriver> variants = kills.variants().stream()
+        .map(variant -> new VariantDriver(variant, variant.factory().start(header, start), kills, options)).toList();
+    Driver driver = new Driver(this, factory.start(header, start), first.values(), variants);
     drivers.add(driver);
     return driver;
   }

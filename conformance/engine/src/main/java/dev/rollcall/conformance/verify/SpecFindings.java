@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.EffectCoverage;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Verdict;
 import java.util.Collection;
@@ -49,10 +50,12 @@ record SpecFindings(
    * @param performed steps by action
    * @param refused refused tries by action and reason
    * @param noticed variant to check to the first step at which that check noticed it
+   * @param effects what its steps showed of the effects of actions
    */
   record Explored(
       String system, Verdict.ExplorationRow row, Map<String, Long> performed,
-      Map<String, ? extends Map<String, Long>> refused, Map<String, Map<Check, String>> noticed, List<String> problems)
+      Map<String, ? extends Map<String, Long>> refused, Map<String, Map<Check, String>> noticed,
+      EffectCoverage effects, List<String> problems)
       implements Finding {}
 
   record Witness(Verdict.WitnessRow row, List<String> problems) implements Finding {}

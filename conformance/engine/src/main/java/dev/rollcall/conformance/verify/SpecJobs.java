@@ -124,7 +124,7 @@ final class SpecJobs {
             found.faults().total(Kind.UNKNOWN_COMMITTED, Kind.UNKNOWN_NOT_COMMITTED),
             found.faults().total(Kind.UNAVAILABLE, Kind.CONFLICT), found.audited(), found.hiddenStates(),
             found.reachedAgain()),
-        found.coverage().counts(), found.coverage().refusals().counts(), found.noticed(), problems);
+        found.coverage().counts(), found.coverage().refusals().counts(), found.noticed(), found.effects(), problems);
   }
 
   /** Mutants of production that are tried in this model. */

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * What a verification finds of one implementation: by replaying traces, and in the models of its system. An action of one
@@ -120,11 +121,12 @@ final class SystemFindings {
     new TreeSet<>(replay.coverage().missing(spec.taken().keySet()))
         .forEach(action -> missing.add("action " + action + " was never replayed on production of " + name));
     if (spec.explorations().stream().allMatch(explored -> explored.row().passed())) {
+      missing.addAll(effects(spec).missing());
       spec.coverage().refusals().missing(implementation.factory().refusalReasons())
           .forEach(reason -> missing.add("production never refused " + reason
               + " in any model of this set, so nothing shows that it does so rightly"));
     }
-    mutants(all).stream().filter(mutant -> !mutant.killed()).forEach(mutant -> missing.add("production mutant "
+    listedMutants(spec).stream().filter(mutant -> !mutant.killed()).forEach(mutant -> missing.add("production mutant "
         + mutant.name() + " was not noticed by exploration: " + mutant.by()));
     problems.add(missing);
   }
@@ -146,7 +148,16 @@ final class SystemFindings {
 
   /** Mutants of the implementation, each with the checks that noticed it. */
   List<Verdict.MutantRow> mutants(SpecFindings all) {
-    Map<String, Map<Check, String>> noticed = all.of(name).noticed();
+    SpecFindings spec = all.of(name);
+    return Stream.concat(listedMutants(spec).stream(), effects(spec).mutants().stream()).toList();
+  }
+
+  private EffectFindings effects(SpecFindings spec) {
+    return new EffectFindings(name, spec.explorations(), implementation.factory().impossibleEffects());
+  }
+
+  private List<Verdict.MutantRow> listedMutants(SpecFindings spec) {
+    Map<String, Map<Check, String>> noticed = spec.noticed();
     return implementation.mutants().stream().map(mutant -> {
       Map<Check, String> checks = noticed.getOrDefault(mutant.name(), Map.of());
       String by = checks.entrySet().stream().findFirst().map(first -> first.getKey().title() + ": " + first.getValue())

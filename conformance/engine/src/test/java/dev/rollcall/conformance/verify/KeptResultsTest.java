@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.EffectCoverage;
 import dev.rollcall.conformance.report.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,8 @@ class KeptResultsTest {
   private static final SpecFindings.Explored EXPLORED = new SpecFindings.Explored("door",
       new Verdict.ExplorationRow("Small", true, 1, 2, 3, 4, 5, 6, 7, 8), Map.of("Acquire", 12L),
       Map.of("Acquire", Map.of("OCCUPIED", 3L)),
-      Map.of("Acquire.free", Map.of(Check.REFUSAL, "Acquire(c1)")), List.of());
+      Map.of("Acquire.free", Map.of(Check.REFUSAL, "Acquire(c1)")),
+      new EffectCoverage(Map.of("Acquire alone", true), Map.of("Acquire.wipes-uses", "Acquire(c1)")), List.of());
 
   @TempDir
   private Path temp;

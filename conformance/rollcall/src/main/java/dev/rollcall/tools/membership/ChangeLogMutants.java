@@ -11,9 +11,6 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -56,40 +53,19 @@ final class ChangeLogMutants {
       @Override
       public Function<SharedStore, ? extends MembershipSystem> starting(TraceHeader header, TraceState first) {
         Function<SharedStore, ? extends MembershipSystem> standard = super.starting(header, first);
-        return shared -> standard.apply(shared.through(store -> new Altered(store, way)));
+        return shared -> standard.apply(shared.through(store -> altered(store, way)));
       }
     };
   }
 
-  private record Altered(Store store, Way way) implements Store {
-    @Override
-    public Transaction begin() {
-      return altered(store.begin());
-    }
-
-    @Override
-    public Transaction begin(Duration timeout) {
-      return altered(store.begin(timeout));
-    }
-
-    private Transaction altered(Transaction transaction) {
-      return (Transaction) Proxy.newProxyInstance(
-          Transaction.class.getClassLoader(), new Class<?>[] {Transaction.class}, (proxy, method, arguments) -> {
-            if (method.getName().equals("set") && Keys.describe((Bytes) arguments[0]).matches(ENTRY)) {
-              way.set(store, transaction, (Bytes) arguments[0], (Bytes) arguments[1]);
-              return null;
-            }
-            try {
-              return method.invoke(transaction, arguments);
-            } catch (InvocationTargetException e) {
-              throw e.getCause();
-            }
-          });
-    }
-
-    @Override
-    public void close() {
-      store.close();
-    }
+  private static Store altered(Store store, Way way) {
+    return new InterceptedStore(store,
+        transaction -> InterceptedStore.intercepting(transaction, "set", (arguments, original) -> {
+          if (!Keys.describe((Bytes) arguments[0]).matches(ENTRY)) {
+            return original.get();
+          }
+          way.set(store, transaction, (Bytes) arguments[0], (Bytes) arguments[1]);
+          return null;
+        }));
   }
 }

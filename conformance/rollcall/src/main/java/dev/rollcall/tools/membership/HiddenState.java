@@ -91,6 +91,7 @@ public final class HiddenState {
    * before
    * <li>the log of changes: a process that reads it adopts the view that the records show, which {@link
    * ProductionInvariants#CHANGES} checks
+   * <li>{@link OtherData}: no step reads it, and {@link StoreRules} checks that none changes it
    * <li>versions of the store: the protocol stores none, and transactions do not span steps
    * </ul>
    */

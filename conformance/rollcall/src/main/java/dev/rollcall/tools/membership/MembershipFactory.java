@@ -73,7 +73,9 @@ public class MembershipFactory implements ExplorableSystem.Factory {
 
   @Override
   public final ExplorableSystem start(TraceHeader header, TraceState first) {
-    return starting(header, first).apply(SharedStore.embedded());
+    MembershipSystem system = starting(header, first).apply(SharedStore.embedded());
+    system.addOtherData();
+    return system;
   }
 
   /**

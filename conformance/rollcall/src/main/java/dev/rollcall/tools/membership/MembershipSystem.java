@@ -2,6 +2,7 @@ package dev.rollcall.tools.membership;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.conformance.explore.StoreEffects;
 import dev.rollcall.conformance.explore.StoreFault;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.StepResult;
@@ -12,8 +13,12 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.memory.MemorySnapshot;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +35,7 @@ import java.util.stream.IntStream;
  * The production protocol under the names of ClusterMembership. The adapter of a specification that stands on it extends
  * this one. Not thread-safe.
  */
-public class MembershipSystem extends SpecAdapter {
+public class MembershipSystem extends SpecAdapter implements StoreEffects {
   private final SimulatedCluster cluster;
   private final ProcessDriver driver;
   private final Parameter<Integer> processes;
@@ -38,13 +43,21 @@ public class MembershipSystem extends SpecAdapter {
   private final StepProperties stepProperties;
   private final Projection projection;
   private final HiddenState.Reader hidden;
+  private final Set<Bytes> otherKeys = new HashSet<>();
+  private final StoreDiff diff;
+  private final EffectMutants effectMutants;
+  /** The action of the last step, and what the store held before it; null if there was none since the last restore. */
+  private String lastAction;
+  private MemorySnapshot beforeLastStep;
 
   protected MembershipSystem(ProcessDriver driver, Protocol protocol) {
     this.driver = driver;
     this.cluster = driver.cluster();
     this.stepProperties = new StepProperties(cluster.constants());
     this.projection = new Projection(cluster);
-    this.hidden = new HiddenState.Reader(cluster, this::isShown);
+    this.hidden = new HiddenState.Reader(cluster, key -> otherKeys.contains(key) || isShown(key));
+    this.diff = new StoreDiff(cluster.keys());
+    this.effectMutants = new EffectMutants(cluster.shared(), diff);
     List<String> names = cluster.processNames();
     this.processes = Parameter.of("p", "processes", IntStream.range(0, names.size()).boxed().toList(), names::get);
     Parameter<Integer> watcher = processes.as("d");
@@ -65,6 +78,12 @@ public class MembershipSystem extends SpecAdapter {
     constraints.put("ThreeFaultsAtATime", () -> faultsNow() <= 3);
     constraints.put("NoneLeaves", () -> areAll(state -> state != NodeState.LEAVING));
     constraints.put("FaultsLast", this::areFaultsLast);
+    constraints.put("PrimaryStays", this::doesPrimaryStay);
+  }
+
+  /** Declares a state constraint of the models. */
+  protected final void constraint(String name, BooleanSupplier isSatisfied) {
+    constraints.put(name, isSatisfied);
   }
 
   private void declareEnvironment(Parameter<Integer> watcher, Parameter<NodeId> target, ProtocolAction heartbeat) {
@@ -120,6 +139,15 @@ public class MembershipSystem extends SpecAdapter {
   }
 
   @Override
+  public StepResult perform(String action, Map<String, Value> params) {
+    MemorySnapshot before = cluster.stored();
+    StepResult result = super.perform(action, params);
+    lastAction = action;
+    beforeLastStep = before;
+    return result;
+  }
+
+  @Override
   public Optional<FaultedStep> performUnder(StoreFault fault, String action, Map<String, Value> params) {
     return performUnder(fault, action, params, ProcessDriver.NOTHING);
   }
@@ -147,8 +175,11 @@ public class MembershipSystem extends SpecAdapter {
    * is taken for the same: it supersedes the one that waits, and puts its own receipt in the place of the other's.
    */
   private Optional<NodeId> node(ActionInstance step) {
-    Value process = step.params().getOrDefault("p", step.params().get("d"));
-    return Optional.ofNullable(process).map(p -> cluster.constants().nodeOf().get(p.toString()));
+    return Optional.ofNullable(process(step)).map(p -> cluster.constants().nodeOf().get(p.toString()));
+  }
+
+  private static Value process(ActionInstance step) {
+    return step.params().getOrDefault("p", step.params().get("d"));
   }
 
   @Override
@@ -158,7 +189,53 @@ public class MembershipSystem extends SpecAdapter {
 
   @Override
   public List<InvariantViolation> violatedInvariants() {
-    return ProductionInvariants.violatedBy(cluster);
+    List<InvariantViolation> violated = ProductionInvariants.violatedBy(cluster);
+    if (lastAction != null && beforeLastStep != cluster.stored()) {
+      violated.addAll(StoreRules.violatedBy(cluster, lastAction, entriesOfLastStep(), this::writesUnder));
+    }
+    return violated;
+  }
+
+  private List<StoreDiff.Entry> entriesOfLastStep() {
+    return diff.between(beforeLastStep, cluster.stored());
+  }
+
+  /** Returns whether the actions of this system write under these keys of actors or of elections. */
+  protected boolean writesUnder(Keys keys) {
+    return false;
+  }
+
+  /** Puts {@link OtherData} into the embedded store, before the first step. */
+  final void addOtherData() {
+    MemorySnapshot other = OtherData.of(cluster.keys(), this::writesUnder);
+    other.forEach(entry -> otherKeys.add(entry.key()));
+    cluster.shared().restore(other);
+  }
+
+  @Override
+  public boolean isOwn(String action) {
+    return true;
+  }
+
+  @Override
+  public Set<String> storedVariables(String action) {
+    return Projection.STORED;
+  }
+
+  @Override
+  public boolean isAnotherNodeAlive(ActionInstance step) {
+    return cluster.nodes().stream()
+        .anyMatch(other -> !node(step).equals(Optional.of(other)) && cluster.registry().state(other).isAlive());
+  }
+
+  @Override
+  public List<StoreEffects.Mutant> mutantsOf(ActionInstance step) {
+    // A step that a process takes without the store has no transaction that could write too much.
+    return isCut(step) ? List.of() : effectMutants.of(step.action(), entriesOfLastStep());
+  }
+
+  private boolean isCut(ActionInstance step) {
+    return cluster.cut().stream().map(cluster.processNames()::get).map(Value::of).anyMatch(process(step)::equals);
   }
 
   @Override
@@ -187,6 +264,13 @@ public class MembershipSystem extends SpecAdapter {
 
   private boolean areAll(Predicate<NodeState> condition) {
     return cluster.nodes().stream().map(cluster.registry()::state).allMatch(condition);
+  }
+
+  private boolean doesPrimaryStay() {
+    PrimaryRecord primary = cluster.registry().primary();
+    return (primary.term() == 0 || primary.holder().isPresent())
+        && IntStream.range(0, cluster.processNames().size()).allMatch(i -> primary.isHeldBy(cluster.nodeOf(i))
+            ? cluster.isLeaseLive(i) : !cluster.process(i).isRunning() || cluster.silentTo(i).isEmpty());
   }
 
   private boolean areFaultsLast() {
@@ -218,6 +302,7 @@ public class MembershipSystem extends SpecAdapter {
   @Override
   public void restore(Object snapshot) {
     cluster.restore((SimulatedCluster.Snapshot) snapshot);
+    lastAction = null;
   }
 
   @Override

@@ -39,6 +39,8 @@ final class Projection {
       "registry", "running", "silent", "suspicions", "term", "viewNum", "viewNumber"));
 
   static final Set<String> VARIABLES = Set.copyOf(NAMES.list());
+  /** TLA+ {@code store}. */
+  static final Set<String> STORED = Set.of("registry", "owner", "viewNumber", "primary", "term", "suspicions");
 
   private final SimulatedCluster cluster;
   private final List<NodeId> nodes;

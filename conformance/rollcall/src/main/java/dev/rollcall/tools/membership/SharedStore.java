@@ -8,6 +8,8 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The store that the processes of one simulated cluster share, and all that it holds. Not thread-safe. */
@@ -17,9 +19,11 @@ public final class SharedStore {
   private final MemoryStore embedded;
   private MemorySnapshot contents = MemorySnapshot.EMPTY;
   private boolean isCurrent;
+  /** Runs after each commit, given the store and what it held before; null for production as it is. */
+  private BiConsumer<Store, MemorySnapshot> amendment;
 
   private SharedStore(Store store, MemoryStore embedded) {
-    this.store = store;
+    this.store = new InterceptedStore(store, this::amended);
     this.embedded = embedded;
   }
 
@@ -41,6 +45,26 @@ public final class SharedStore {
   /** Returns the same store, which processes reach another way. */
   SharedStore through(UnaryOperator<Store> way) {
     return new SharedStore(way.apply(store), embedded);
+  }
+
+  /** Returns the result of steps in which each commit is amended at once. Only for the embedded store. */
+  <T> T amendingCommits(BiConsumer<Store, MemorySnapshot> amend, Supplier<T> steps) {
+    amendment = amend;
+    try {
+      return steps.get();
+    } finally {
+      amendment = null;
+    }
+  }
+
+  private Transaction amended(Transaction transaction) {
+    return amendment == null ? transaction
+        : InterceptedStore.intercepting(transaction, "tryCommit", (arguments, commit) -> {
+          MemorySnapshot before = embedded.snapshot();
+          Object outcome = commit.get();
+          amendment.accept(embedded, before);
+          return outcome;
+        });
   }
 
   /** Returns the store to give to processes. */

@@ -7,7 +7,6 @@ import dev.rollcall.StaleFenceException;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import dev.rollcall.migration.ActorFence;
 import dev.rollcall.migration.HostedActors;
-import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PlacementRecord;
@@ -20,7 +19,7 @@ import java.util.stream.IntStream;
 
 /**
  * The invariants of ActorProperties, asked of the production objects through what they show to their users,
- * independently of any projection; and one of the store's, which the specification does not speak of.
+ * independently of any projection; and two of the store's, which the specification does not speak of.
  */
 final class ActorInvariants {
   /** The names of the properties that are evaluated here. */
@@ -29,6 +28,8 @@ final class ActorInvariants {
 
   /** Index and counters follow from the placements. */
   static final String INDEX = "IndexFollowsPlacements";
+  /** An actor is among the arrivals of its host until the host runs it: the host learns of it in no other way. */
+  static final String ARRIVALS = "ArrivalsFollowPlacements";
 
   private final SimulatedCluster cluster;
   private final Keys keys;
@@ -59,9 +60,16 @@ final class ActorInvariants {
     check("SingleActivation", run.size() <= 1, () -> run + " all run " + actor + " under a live lease");
     for (String process : run) {
       int i = names.indexOf(process);
-      check("RunsWherePlaced", isPlacedAt(actor, placement, i),
+      check("RunsWherePlaced", isAt(placement, i) && placement.epoch() == hosts.shown(i).epoch(actor),
           () -> process + " runs " + actor + " in epoch " + hosts.shown(i).epoch(actor) + ", the store has "
               + placement);
+    }
+    if (!keys.actors().areOfElections()) {
+      List<String> wrong = processes(i -> isAt(placement, i)
+          && stored.arriving().contains(actor) == (hosts.shown(i).epoch(actor) == placement.epoch()));
+      check(ARRIVALS, wrong.isEmpty(), () -> actor + " is placed at " + wrong + ", which "
+          + (stored.arriving().contains(actor) ? "runs it, but it is still" : "does not run it, but it is not")
+          + " listed among the arrivals there");
     }
     List<String> pass = processes(i -> passesFence(actor, hosts.shown(i)));
     check("FencePassesOne", pass.size() <= 1, () -> pass + " all pass the fence of " + actor);
@@ -79,10 +87,9 @@ final class ActorInvariants {
         .toList();
   }
 
-  private boolean isPlacedAt(ActorId actor, PlacementRecord placement, int index) {
-    ProcessState process = cluster.process(index);
-    ActorHost host = new ActorHost(cluster.nodeOf(index), process.incarnation());
-    return placement.isAt(host) && placement.epoch() == hosts.shown(index).epoch(actor) && isActive(host);
+  private boolean isAt(PlacementRecord placement, int index) {
+    ActorHost host = new ActorHost(cluster.nodeOf(index), cluster.process(index).incarnation());
+    return placement.isAt(host) && isActive(host);
   }
 
   private boolean isActive(ActorHost host) {

@@ -24,6 +24,8 @@ final class ActorProjection {
   /** Those that ClusterMembership does not have. */
   private static final Set<String> OWN = Set.of("host", "epoch", "floor", "due", "hosted");
 
+  /** Those of them that are in the store. */
+  static final Set<String> STORED = Set.of("host", "epoch", "floor", "due");
   /** As TLC has them: in the order of their names. */
   private static final VariableMap.Names NAMES = new VariableMap.Names(List.copyOf(all()));
 

@@ -78,6 +78,8 @@ final class MigrationSystem extends MembershipSystem {
     this.projection = new ActorProjection(cluster(), constants, hosts);
     this.moves = new Parameter<>("moves", "batches", constants.batches(cluster().nodes()));
     actions.all().forEach(this::declare);
+    constraint("ActorBounds", this::areActorsBounded);
+    constraint("ForgottenFirst", this::isForgottenFirst);
   }
 
   /** Declares an action with its kind of parameter, and the way in which a process takes it. */
@@ -220,22 +222,38 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   @Override
+  protected boolean writesUnder(Keys keys) {
+    return keys.actors().areOfElections() == ofElections;
+  }
+
+  @Override
+  public boolean isOwn(String action) {
+    return ofActors.contains(action);
+  }
+
+  /** The models of the membership show what its actions do to its own variables. */
+  @Override
+  public Set<String> storedVariables(String action) {
+    Set<String> variables = new TreeSet<>(ActorProjection.STORED);
+    variables.addAll(isOwn(action) ? super.storedVariables(action) : Set.of());
+    return variables;
+  }
+
+  @Override
   public Set<String> properties() {
     Set<String> properties = new TreeSet<>(super.properties());
     properties.addAll(ActorInvariants.NAMES);
     return properties;
   }
 
-  /** Of MCActorMigration, which bounds epochs, too. */
-  @Override
-  public List<String> constraints() {
-    return List.of("ActorBounds");
+  private boolean areActorsBounded() {
+    return satisfies("Bounds")
+        && constants.actors().stream().allMatch(actor -> stored().placement(actor).epoch() <= constants.maxEpoch());
   }
 
-  @Override
-  public boolean satisfies(String constraint) {
-    return super.satisfies("Bounds")
-        && constants.actors().stream().allMatch(actor -> stored().placement(actor).epoch() <= constants.maxEpoch());
+  private boolean isForgottenFirst() {
+    return stored().epochFloor() == 1 || stored().epochFloor() == 0 && cluster().registry().records().size() <= 1
+        && constants.actors().stream().filter(actor -> stored().placement(actor).epoch() > 0).count() <= 1;
   }
 
   @Override

@@ -1,0 +1,89 @@
+package dev.rollcall.conformance.explore;
+
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepCheck;
+import dev.rollcall.conformance.trace.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Records the situations in which a system takes each action, and tries its effect mutants. Belongs to one worker. */
+final class EffectCheck {
+  private final StoreEffects system;
+  private final Map<String, Value> initial;
+  private final StepCheck check;
+  private final Map<String, Seen> actions = new HashMap<>();
+  private final IdentityHashMap<StoreEffects.Mutant, String> mutants = new IdentityHashMap<>();
+
+  /** What the steps of one action have met. */
+  private static final class Seen {
+    boolean hadAnotherNode;
+    /** Stored variables that some step left unchanged. */
+    final Set<String> unchanged = new HashSet<>();
+    /** Stored variables that no step has left unchanged at a non-initial value. */
+    final List<String> open;
+
+    Seen(Set<String> stored) {
+      this.open = new ArrayList<>(stored);
+    }
+  }
+
+  EffectCheck(StoreEffects system, Map<String, Value> initial) {
+    this.system = system;
+    this.initial = initial;
+    this.check = new StepCheck(system, new KnownEquals());
+    // An action that is never taken must not go without its row.
+    system.instances().forEach(
+        step -> actions.computeIfAbsent(step.action(), action -> new Seen(system.storedVariables(action))));
+  }
+
+  /** Examines the step that the system has just taken. It leaves the system in any state. */
+  void examine(ActionInstance step, Object from, Map<String, Value> before, Successors successors) {
+    if (system.isOwn(step.action())) {
+      for (StoreEffects.Mutant mutant : system.mutantsOf(step)) {
+        if (mutants.getOrDefault(mutant, "").isEmpty()) {
+          mutants.put(mutant, mutant.during(() -> diverges(step, from, successors)) ? step.step() : "");
+        }
+      }
+    }
+    Seen seen = actions.get(step.action());
+    Map<String, Value> after = successors.wanted().to().values();
+    seen.open.removeIf(variable -> {
+      Value value = before.get(variable);
+      boolean isUnchanged = value.equals(after.get(variable));
+      if (isUnchanged) {
+        seen.unchanged.add(variable);
+      }
+      return isUnchanged && !value.equals(initial.get(variable));
+    });
+    if (!seen.hadAnotherNode) {
+      system.restore(from);
+      seen.hadAnotherNode = system.isAnotherNodeAlive(step);
+    }
+  }
+
+  private boolean diverges(ActionInstance step, Object from, Successors successors) {
+    system.restore(from);
+    Optional<StepCheck.Mismatch> mismatch = check.take(step.action(), step.params(), successors.wanted().to().values());
+    return mismatch.isPresent() && successors.choice(system, mismatch).isEmpty();
+  }
+
+  EffectCoverage coverage() {
+    Map<String, Boolean> situations = new HashMap<>();
+    actions.forEach((action, seen) -> {
+      if (system.isOwn(action)) {
+        situations.put(EffectCoverage.withAnotherNode(action), seen.hadAnotherNode);
+      }
+      seen.unchanged.forEach(
+          variable -> situations.put(EffectCoverage.preserving(action, variable), !seen.open.contains(variable)));
+    });
+    Map<String, String> tried = new HashMap<>();
+    mutants.forEach((mutant, kill) -> tried.put(mutant.name(), kill));
+    return new EffectCoverage(situations, tried);
+  }
+}

@@ -1,0 +1,68 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.EffectCoverage;
+import dev.rollcall.conformance.report.Verdict;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What the models of one system show together of the effects of its actions. Immutable. */
+final class EffectFindings {
+  private final String system;
+  private final EffectCoverage coverage;
+  private final Map<String, String> impossible;
+
+  /** @param impossible situations and mutants that no model can show, each with the reason */
+  EffectFindings(String system, List<SpecFindings.Explored> explorations, Map<String, String> impossible) {
+    this.system = system;
+    this.coverage = explorations.stream().map(EffectFindings::withModel)
+        .reduce(EffectCoverage.NONE, EffectCoverage::plus);
+    this.impossible = new TreeMap<>(impossible);
+  }
+
+  private static EffectCoverage withModel(SpecFindings.Explored explored) {
+    Map<String, String> mutants = new TreeMap<>(explored.effects().mutants());
+    mutants.replaceAll((name, step) -> step.isEmpty() ? "" : step + " in " + explored.row().name());
+    return new EffectCoverage(explored.effects().situations(), mutants);
+  }
+
+  /** Returns the problems: what no model shows, and what is listed as impossible although a model shows it. */
+  List<String> missing() {
+    List<String> problems = new ArrayList<>();
+    String remedy =
+        "; mark a model that shows it with \"mutants\": true in the manifest, or list it with the reason in "
+            + "impossibleEffects() of the system's factory";
+    coverage.situations().forEach((situation, isMet) -> {
+      if (!isMet && !impossible.containsKey(situation)) {
+        problems.add("production of " + system + " never took " + situation + " in this set, so a write too many would "
+            + "go unnoticed" + remedy);
+      }
+    });
+    mutants().stream().filter(mutant -> !mutant.killed())
+        .forEach(mutant -> problems.add("production mutant " + mutant.name() + " " + mutant.by() + remedy));
+    impossible.forEach((name, reason) -> {
+      if (coverage.situations().getOrDefault(name, false) || !coverage.mutants().getOrDefault(name, "").isEmpty()) {
+        problems.add(name + " is listed as impossible in " + system + " (" + reason + "), but a model shows it; "
+            + "remove it from impossibleEffects()");
+      }
+    });
+    return problems;
+  }
+
+  /** Returns the effect mutants, except those that are listed as impossible to kill. */
+  List<Verdict.MutantRow> mutants() {
+    List<Verdict.MutantRow> rows = new ArrayList<>();
+    String check = Check.TRANSITION.title();
+    coverage.mutants().forEach((mutant, step) -> {
+      String name = mutant + " (" + system + ")";
+      if (!step.isEmpty()) {
+        rows.add(new Verdict.MutantRow(name, true, check + ": " + step, List.of(check)));
+      } else if (!impossible.containsKey(mutant)) {
+        rows.add(new Verdict.MutantRow(name, false, "survived every step of its action", List.of()));
+      }
+    });
+    return rows;
+  }
+}

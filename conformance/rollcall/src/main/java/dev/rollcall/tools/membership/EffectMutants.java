@@ -1,0 +1,94 @@
+package dev.rollcall.tools.membership;
+
+import dev.rollcall.conformance.explore.StoreEffects;
+import dev.rollcall.protocol.schema.StoredKey.Kind;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.tools.membership.StoreDiff.Change;
+import dev.rollcall.tools.membership.StoreDiff.Entry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Derives mutants from what a step does to the store. For each kind of entry that it inserts, updates or deletes, one
+ * mutant drops that write. For each kind of entry that it leaves alone, one mutant wipes those entries. Not
+ * thread-safe.
+ */
+@SuppressWarnings("EnumOrdinal") // Mutants are looked up for each entry after each step.
+final class EffectMutants {
+  private static final int KINDS = Kind.values().length;
+  private static final int CHANGES = Change.values().length;
+
+  private final SharedStore shared;
+  private final StoreDiff diff;
+  private final Map<String, Mutant[]> byAction = new HashMap<>();
+
+  EffectMutants(SharedStore shared, StoreDiff diff) {
+    this.shared = shared;
+    this.diff = diff;
+  }
+
+  /** Returns the mutants of a step that has done this to the store. */
+  List<StoreEffects.Mutant> of(String action, List<Entry> entries) {
+    Mutant[] known = byAction.computeIfAbsent(action, any -> new Mutant[2 * KINDS * CHANGES]);
+    List<StoreEffects.Mutant> mutants = new ArrayList<>(entries.size());
+    int previous = -1;
+    for (Entry entry : entries) {
+      int index = index(entry);
+      if (known[index] == null) {
+        known[index] = new Mutant(name(action, entry), index);
+      }
+      if (index != previous) {
+        mutants.add(known[index]);
+      }
+      previous = index;
+    }
+    return mutants;
+  }
+
+  private static int index(Entry entry) {
+    return ((entry.isOfElections() ? KINDS : 0) + entry.kind().ordinal()) * CHANGES + entry.change().ordinal();
+  }
+
+  /** Such as {@code PrimaryResign.wipes-suspicion} and {@code NodeJoin.drops-insert-of-receipt}. */
+  private static String name(String action, Entry entry) {
+    String fault = entry.change() == Change.NONE ? "wipes-" : "drops-" + entry.change() + "-of-";
+    String data = (entry.isOfElections() ? "election-" : "") + entry.kind();
+    return action + "." + (fault + data).toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  private final class Mutant implements StoreEffects.Mutant {
+    private final String name;
+    private final int index;
+
+    Mutant(String name, int index) {
+      this.name = name;
+      this.index = index;
+    }
+
+    @Override
+    public String name() {
+      return name;
+    }
+
+    @Override
+    public <T> T during(Supplier<T> steps) {
+      return shared.amendingCommits(this::amend, steps);
+    }
+
+    private void amend(Store store, MemorySnapshot before) {
+      List<Entry> entries = diff.between(before, shared.contents());
+      store.run(transaction -> entries.stream().filter(entry -> index(entry) == index).forEach(entry -> {
+        if (entry.change() == Change.NONE || entry.change() == Change.INSERT) {
+          transaction.clear(entry.key());
+        } else {
+          transaction.set(entry.key(), entry.before());
+        }
+      }));
+    }
+  }
+}

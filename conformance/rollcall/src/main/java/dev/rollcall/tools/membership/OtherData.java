@@ -1,0 +1,54 @@
+package dev.rollcall.tools.membership;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.WritablePlacements;
+import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.memory.MemoryStore;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * An entry of each kind that a real store has and the actions of a model never write. Exploration starts with them, so
+ * that an action that wipes such entries breaks {@link StoreRules}.
+ */
+final class OtherData {
+  private static final ActorHost OUTSIDER = new ActorHost(NodeId.of("outsider"), 2);
+
+  private OtherData() {}
+
+  /** @param isInModel whether the model itself writes under these keys of actors or of elections */
+  static MemorySnapshot of(Keys cluster, Predicate<Keys> isInModel) {
+    MemoryStore store = MemoryStore.withoutLimits();
+    store.run(transaction -> {
+      WritableRegistry registry = Registry.writable(transaction, cluster);
+      registry.countFailure(OUTSIDER.node(), 0, 0);
+      registry.putEviction(OUTSIDER.node(), OUTSIDER.incarnation());
+      transaction.set(cluster.journal(), Bytes.EMPTY);
+      Stream.of(cluster, cluster.elections()).filter(isInModel.negate()).forEach(keys -> place(transaction, keys));
+    });
+    return store.snapshot();
+  }
+
+  private static void place(Transaction transaction, Keys keys) {
+    WritablePlacements placements = Placements.writable(transaction, keys);
+    ActorId forgotten = ActorId.of("forgotten");
+    placements.place(forgotten, OUTSIDER);
+    placements.vacate(forgotten, 0);
+    placements.forget(List.of(forgotten));
+    if (keys.actors().areOfElections()) {
+      placements.place(ActorId.of("placed"), OUTSIDER);
+    } else {
+      placements.move(ActorId.of("placed"), OUTSIDER);
+    }
+    placements.count();
+  }
+}

@@ -1,0 +1,72 @@
+package dev.rollcall.tools.membership;
+
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.StoredKey;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.memory.MemorySnapshot;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tells what became of each entry of a cluster's store in a step. Not thread-safe. */
+final class StoreDiff {
+  private final Keys keys;
+  /** A model has few keys, and each is met many million times. */
+  private final Map<Bytes, Optional<StoredKey>> parsed = new HashMap<>();
+
+  enum Change { INSERT, UPDATE, DELETE, NONE }
+
+  /** @param before its value before the step; null if it was inserted */
+  record Entry(Bytes key, StoredKey stored, Bytes before, Change change) {
+    StoredKey.Kind kind() {
+      return stored.kind();
+    }
+
+    boolean isOfElections() {
+      return stored.keys().actors().areOfElections();
+    }
+  }
+
+  StoreDiff(Keys keys) {
+    this.keys = keys;
+  }
+
+  /** Returns the entries of either store, in key order. Keys of no known kind are left to {@link HiddenState}. */
+  List<Entry> between(MemorySnapshot before, MemorySnapshot after) {
+    List<Entry> entries = new ArrayList<>(after.size() + 4);
+    Iterator<KeyValue> olds = before.iterator();
+    Iterator<KeyValue> news = after.iterator();
+    KeyValue old = next(olds);
+    KeyValue now = next(news);
+    while (old != null || now != null) {
+      int order = old == now ? 0 : old == null ? 1 : now == null ? -1 : old.key().compareTo(now.key());
+      if (order > 0) {
+        add(entries, now.key(), null, Change.INSERT);
+      } else {
+        add(entries, old.key(), old.value(), order < 0 ? Change.DELETE : old.equals(now) ? Change.NONE : Change.UPDATE);
+      }
+      old = order <= 0 ? next(olds) : old;
+      now = order >= 0 ? next(news) : now;
+    }
+    return entries;
+  }
+
+  private void add(List<Entry> entries, Bytes key, Bytes before, Change change) {
+    Optional<StoredKey> stored = parsed.get(key);
+    if (stored == null) {
+      stored = key.startsWith(keys.all().begin()) ? StoredKey.of(keys, key) : Optional.empty();
+      parsed.put(key, stored);
+    }
+    if (stored.isPresent()) {
+      entries.add(new Entry(key, stored.get(), before, change));
+    }
+  }
+
+  private static KeyValue next(Iterator<KeyValue> entries) {
+    return entries.hasNext() ? entries.next() : null;
+  }
+}

@@ -1,0 +1,147 @@
+package dev.rollcall.tools.membership;
+
+import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
+import dev.rollcall.protocol.schema.ChangeLog;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.StoredKey;
+import dev.rollcall.protocol.schema.StoredKey.Kind;
+import dev.rollcall.tools.membership.StoreDiff.Change;
+import dev.rollcall.tools.membership.StoreDiff.Entry;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * What a step may do to the stored data that no variable of the specification shows, such as receipts and the counters
+ * that wake watchers. No comparison of states notices if these are lost, but the runtime depends on them.
+ */
+final class StoreRules {
+  /** A step changes nothing that is not its own, and deletes nothing that only the runtime cleans up. */
+  static final String KEPT = "OtherDataIsKept";
+  /** A step makes the writes that go with each of its writes. */
+  static final String COMPLETE = "WritesAreComplete";
+
+  private static final Set<Kind> OF_ACTORS = EnumSet.range(Kind.PLACEMENT, Kind.GROUP_VACANCIES);
+
+  private final SimulatedCluster cluster;
+  private final Registry registry;
+  private final String action;
+  private final List<Entry> entries;
+  private final List<InvariantViolation> violations = new ArrayList<>(0);
+
+  private StoreRules(SimulatedCluster cluster, String action, List<Entry> entries) {
+    this.cluster = cluster;
+    this.registry = cluster.registry();
+    this.action = action;
+    this.entries = entries;
+  }
+
+  /**
+   * Returns the rules that the cluster's last step broke.
+   *
+   * @param isInModel whether the model writes under these keys of actors or of elections
+   */
+  static List<InvariantViolation> violatedBy(
+      SimulatedCluster cluster, String action, List<Entry> entries, Predicate<Keys> isInModel) {
+    StoreRules rules = new StoreRules(cluster, action, entries);
+    for (Entry entry : entries) {
+      if (entry.change() == Change.NONE) {
+        continue;
+      }
+      if (entry.kind() == Kind.FAILURES || entry.kind() == Kind.EVICTION
+          || OF_ACTORS.contains(entry.kind()) && !isInModel.test(entry.stored().keys())) {
+        rules.broken(KEPT, entry, "which no action may write");
+      } else if (entry.change() == Change.DELETE && !rules.mayDelete(entry)) {
+        rules.broken(KEPT, entry, "which must stay");
+      } else {
+        rules.requireCompanions(entry);
+      }
+    }
+    return rules.violations;
+  }
+
+  private boolean mayDelete(Entry entry) {
+    StoredKey key = entry.stored();
+    return switch (entry.kind()) {
+      case NODE, SUSPICION, PLACEMENT, PLACED -> true; // The specification's variables say when.
+      case HEARTBEAT -> !registry.state(key.node()).isAlive();
+      case CHANGE -> key.viewNumber() <= registry.viewNumber() - ChangeLog.KEPT;
+      case ARRIVAL -> action.equals("ActivateActor") || !placements(key).placement(key.actor()).isAt(key.host());
+      default -> false;
+    };
+  }
+
+  private void requireCompanions(Entry entry) {
+    StoredKey key = entry.stored();
+    switch (entry.kind()) {
+      case PRIMARY -> requireReceipt(entry);
+      case NODE -> {
+        requireReceipt(entry);
+        require(registry.state(key.node()).isAlive() == registry.heartbeat(key.node()).isPresent(), entry,
+            "only a living node has a heartbeat, and each has one");
+        require(entry.change() != Change.INSERT || registry.format() > 0 && isWritten(Kind.INCARNATION, any -> true),
+            entry, "a node that joins states the format and takes a new incarnation");
+      }
+      case HEARTBEAT -> require(cluster.stored().getRange(cluster.keys().suspicions(key.node())).isEmpty(), entry,
+          "suspicions of the former heartbeat must be deleted");
+      case VIEW_NUMBER -> require(cluster.stored().get(cluster.keys().change(registry.viewNumber())) != null, entry,
+          "each view has an entry in the log of changes");
+      case ARRIVAL -> require(
+          entry.change() != Change.INSERT || isWritten(Kind.ARRIVED, counter -> counter.node().equals(key.node())),
+          entry, "the node's counter of arrivals must change, or its watch does not fire");
+      case PLACEMENT -> requireCompanionsOfPlacement(entry);
+      default -> {
+        // Nothing goes with it.
+      }
+    }
+  }
+
+  /** The heartbeat itself is the receipt of SendHeartbeat, which FindSilent takes too. */
+  private void requireReceipt(Entry entry) {
+    require(isWritten(Kind.RECEIPT, any -> true) || action.equals("SendHeartbeat") || action.equals("FindSilent"),
+        entry,
+        "it must leave a receipt, or an unknown outcome cannot be settled");
+  }
+
+  private void requireCompanionsOfPlacement(Entry entry) {
+    StoredKey key = entry.stored();
+    if (entry.change() == Change.UPDATE && placements(key).placement(key.actor()).isVacant()) {
+      require(placements(key).vacatedBefore(Long.MAX_VALUE, Integer.MAX_VALUE).containsValue(key.actor()), entry,
+          "a vacant actor must be listed as vacated, or it is never forgotten");
+      require(!entry.isOfElections()
+          || isWritten(Kind.VACANCIES, any -> true) && isWritten(Kind.GROUP_VACANCIES, any -> true), entry,
+          "the counters of vacancies must change, or the watches of candidates do not fire");
+    }
+    for (Entry arrival : entries) {
+      if (arrival.kind() == Kind.ARRIVAL && arrival.change() == Change.NONE
+          && arrival.isOfElections() == entry.isOfElections() && arrival.stored().actor().equals(key.actor())) {
+        broken(COMPLETE, entry, "but its arrival at the former host must be deleted");
+      }
+    }
+  }
+
+  private Placements placements(StoredKey key) {
+    return new Placements(cluster.stored(), key.keys());
+  }
+
+  private boolean isWritten(Kind kind, Predicate<StoredKey> which) {
+    return entries.stream()
+        .anyMatch(entry -> entry.kind() == kind && entry.change() != Change.NONE && which.test(entry.stored()));
+  }
+
+  private void require(boolean holds, Entry entry, String rule) {
+    if (!holds) {
+      broken(COMPLETE, entry, "but " + rule);
+    }
+  }
+
+  private void broken(String rule, Entry entry, String why) {
+    String verb = entry.change().name().toLowerCase(Locale.ROOT) + "s";
+    violations.add(new InvariantViolation(rule, action + " " + verb + " " + Keys.describe(entry.key()) + ", " + why));
+  }
+}

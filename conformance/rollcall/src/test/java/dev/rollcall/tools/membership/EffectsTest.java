@@ -1,0 +1,95 @@
+package dev.rollcall.tools.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.Refusal;
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.ClosedExplorer;
+import dev.rollcall.conformance.explore.ClosedModel;
+import dev.rollcall.conformance.explore.EffectCoverage;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.explore.Variant;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelExploration;
+import dev.rollcall.protocol.Attempt;
+import dev.rollcall.protocol.Guard;
+import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.protocol.PrimaryResign;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.schema.WritableRegistry;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** That an action writes neither too much nor too little is checked, and the check knows where it is blind. */
+class EffectsTest {
+  private static final Path SPEC = Path.of("../../tla");
+  private static final Map<String, ClosedModel> READ = new HashMap<>();
+
+  private static Manifest.Model model(String name) {
+    return Manifest.read(SPEC).models().stream().filter(model -> model.name().equals(name)).findFirst().orElseThrow();
+  }
+
+  private static Exploration explore(String name, MembershipFactory factory) {
+    ClosedModel model =
+        READ.computeIfAbsent(name, any -> ModelExploration.read(SPEC, model(name), Set.of()).orElseThrow());
+    return Explorer.run(model, factory, ExploreOptions.ALL.withChecks(Set.of(Check.TRANSITION)),
+        List.of(new Variant("any", factory, Set.of(), Set.of())), ClosedExplorer.Options.DEFAULT);
+  }
+
+  /** Returns production with a PrimaryResign that also does this in its transaction. */
+  private static MembershipFactory resigningAnd(Consumer<WritableRegistry> more) {
+    List<Guard<? super Attempt>> guards = new ArrayList<>(new PrimaryResign().guards());
+    guards.add(new Guard<Attempt>("more", Refusal.FENCED, attempt -> {
+      more.accept(attempt.registry());
+      return true;
+    }));
+    return new MembershipFactory(Protocol.standard().with(GuardedAction.withGuards(new PrimaryResign(), guards)));
+  }
+
+  @Test
+  void a_resignation_that_clears_all_suspicions_has_another_state_graph() {
+    Exploration found = explore("QuickBystanders",
+        resigningAnd(registry -> registry.records().keySet().forEach(registry::clearSuspicions)));
+    assertThat(found.digest()).isPresent().isNotEqualTo(model("QuickBystanders").digestOf(SPEC));
+  }
+
+  @Test
+  void a_write_that_no_variable_shows_breaks_a_rule_of_the_store() {
+    Exploration found = explore("QuickClones",
+        resigningAnd(registry -> registry.records().keySet().forEach(node -> registry.putEviction(node, 2))));
+    assertThat(found.divergence().orElseThrow().text(""))
+        .contains(StoreRules.KEPT, "PrimaryResign inserts cluster/replay/evictions/n1, which no action may write");
+  }
+
+  @Test
+  void next_to_other_nodes_each_derived_mutant_is_killed() {
+    Exploration found = explore("QuickBystanders", new MembershipFactory());
+    assertThat(found.digest()).isEqualTo(model("QuickBystanders").digestOf(SPEC));
+    assertThat(found.effects().situations())
+        .containsEntry(EffectCoverage.withAnotherNode("PrimaryResign"), true)
+        .containsEntry(EffectCoverage.preserving("PrimaryResign", "suspicions"), true)
+        .doesNotContainKey(EffectCoverage.preserving("PrimaryResign", "primary"));
+    assertThat(found.effects().mutants()).doesNotContainValue("").containsKeys(
+        "PrimaryResign.wipes-suspicion", "PrimaryResign.wipes-election-placement", "PrimaryResign.wipes-journal",
+        "NodeJoin.drops-insert-of-format", "NodeJoin.drops-update-of-incarnation",
+        "SendHeartbeat.drops-delete-of-suspicion", "NodeLeaveComplete.drops-delete-of-heartbeat");
+  }
+
+  @Test
+  void a_model_of_one_node_does_not_show_that_other_nodes_are_left_alone() {
+    assertThat(explore("QuickClones", new MembershipFactory()).effects().situations())
+        .containsEntry(EffectCoverage.withAnotherNode("PrimaryResign"), false)
+        .containsEntry(EffectCoverage.preserving("PrimaryResign", "suspicions"), false)
+        .containsEntry(EffectCoverage.preserving("PrimaryResign", "term"), true)
+        .as("an action that the model never takes")
+        .containsEntry(EffectCoverage.withAnotherNode("PrimaryStepDown"), false);
+  }
+}

@@ -1,0 +1,5 @@
+------------------------ MODULE MCElectionBystanders ------------------------
+(* As MCActorBystanders, for elections. *)
+EXTENDS MCElections, MCActorBystanders
+
+=============================================================================
