@@ -8,9 +8,13 @@ ASSUME MaxEpoch \in Nat
 
 ActorBounds == Bounds /\ \A a \in Actors : epoch[a] <= MaxEpoch
 
-(* Or ActorSymmetry is unsound. *)
-ASSUME Releasable \in {{}, Actors} /\ Forgettable \in {{}, Actors}
-
-ActorSymmetry == Symmetry \cup Permutations(Actors)
+(* Sound only if all actors are alike.  That is not an ASSUME, which the proofs *)
+(* would take for granted.  Keep the union outermost: TLC ignores a symmetry   *)
+(* that has fewer permutations than its outermost operator has arguments.      *)
+ActorSymmetry ==
+  Symmetry \cup
+    IF Releasable \in {{}, Actors} /\ Forgettable \in {{}, Actors}
+    THEN Permutations(Actors)
+    ELSE Assert(FALSE, "ActorSymmetry needs Releasable and Forgettable to be {} or Actors")
 
 =============================================================================

@@ -1,0 +1,35 @@
+package dev.rollcall.tools.migration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What TLC's symmetry needs of the constants must not narrow the proofs, which take every ASSUME for granted. */
+class ActorSymmetryTest {
+  private static final Path SPEC = Path.of("../../tla");
+
+  @TempDir
+  private Path temp;
+
+  @Test
+  void when_only_some_actors_are_releasable_then_the_assumptions_hold_but_symmetry_is_refused() throws IOException {
+    String config = Files.readString(SPEC.resolve("ActorsQuick.cfg")).replace("Actors = {a1}", "Actors = {a1, a2}")
+        .replace("Releasable = {}", "Releasable = {a1}").replace("Forgettable = {}", "Forgettable = {a2}")
+        .replace("MaxViewNumber = 3", "MaxViewNumber = 0");
+    assertThat(check(config.replace("SYMMETRY ActorSymmetry", ""))).isInstanceOf(Outcome.Passed.class);
+    assertThat(ModelCheck.describe(check(config))).contains("ActorSymmetry needs Releasable and Forgettable");
+  }
+
+  private Outcome check(String config) throws IOException {
+    Path file = Files.writeString(temp.resolve("Some.cfg"), config);
+    return Tlc.check(TlcRun.of(SPEC, "MCActorMigration", file)).outcome();
+  }
+}
