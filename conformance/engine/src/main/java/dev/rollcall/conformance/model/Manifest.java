@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -229,12 +230,14 @@ public record Manifest(
    * @param name what it is a proof of, in a word
    * @param set the smallest set that includes it
    * @param left the properties that are left to TLC, for all others must be proved; if it is not given, any may be
-   * @param covers models of the same spec with other constants and bounds, in which TLC does not check again what is proved
+   * @param covers models that are instances of the proof, in which TLC skips the proved properties; a verification
+   *     checks that they are
    */
   public record Proof(String name, String module, String cfg, ModelSet set, @JsonProperty Set<String> left,
       @JsonProperty Set<String> covers) implements Configured {
     public Proof {
-      covers = covers == null ? Set.of() : Set.copyOf(covers);
+      // Sorted, because the text of an entry is part of the key of its cached result.
+      covers = covers == null ? Set.of() : Collections.unmodifiableSet(new TreeSet<>(covers));
     }
 
     public Proof(String name, String module, String cfg, ModelSet set) {

@@ -14,9 +14,11 @@ import java.util.stream.Collectors;
  * @param properties in the order of the configuration
  * @param gaps where the proof fails; empty if it is complete
  * @param obligations how many formulas were proved
+ * @param crossCheck what TLC found with the same module and configuration
  */
 public record Proof(
-    List<String> constants, List<Property> properties, List<Gap> gaps, int obligations, double seconds) {
+    List<String> constants, List<Property> properties, List<Gap> gaps, int obligations, double seconds,
+    CrossCheck crossCheck) {
   private static final int MOST_NAMED = 3;
 
   public Proof {
@@ -25,12 +27,17 @@ public record Proof(
     gaps = List.copyOf(gaps);
   }
 
-  /** Returns whether all holds that a proof by induction can show. */
-  public boolean holds() {
-    return gaps.isEmpty();
+  /** A proof that is not cross-checked yet. */
+  public Proof(List<String> constants, List<Property> properties, List<Gap> gaps, int obligations, double seconds) {
+    this(constants, properties, gaps, obligations, seconds, CrossCheck.NOT_RUN);
   }
 
-  /** Returns how much is proved and for which constants, and on a line for each what is left to TLC and why. */
+  /** Returns whether all holds that a proof by induction can show, and the cross-check has not failed. */
+  public boolean holds() {
+    return gaps.isEmpty() && !crossCheck.failed();
+  }
+
+  /** Returns how much is proved and for which constants, what is left to TLC and why, and how far TLC got. */
   public String text() {
     long proved = properties.stream().filter(property -> property.status() == Status.PROVED).count();
     StringBuilder text =
@@ -42,7 +49,7 @@ public record Proof(
         .forEach((reason, all) -> text.append("\nleft to TLC: ").append(all.size() <= MOST_NAMED
             ? all.stream().map(Property::name).collect(Collectors.joining(", ")) : all.size() + " others")
             .append(", as ").append(all.size() == 1 ? "it " + reason : "each " + reason));
-    return text.toString();
+    return text + "\n" + crossCheck.text();
   }
 
   /** The result for a property. */

@@ -80,12 +80,12 @@ public final class Summary {
   private Table proofs() {
     Table table = new Table().texts("Proved for any size (Z3)").numbers("properties", "formulas", "time");
     for (Verdict.ProofRow row : verdict.proofs()) {
-      long proved = row.properties().stream().filter(Verdict.ProvedProperty::isProved).count();
-      table.row(marked(row.passed(), row.name()), proved, row.formulas(), time(row.name(), row.seconds()));
+      table.row(marked(row.passed(), row.name()), row.proved().size(), row.formulas(), time(row.name(), row.seconds()));
       Map<String, List<String>> left = row.properties().stream().filter(Verdict.ProvedProperty::isLeft).collect(
           Collectors.groupingBy(property -> property.reason().replaceFirst(" \\(.*", ""), TreeMap::new,
               Collectors.mapping(Verdict.ProvedProperty::name, Collectors.toList())));
       left.forEach((reason, names) -> table.row(NOTE + "left to TLC (" + reason + "): " + String.join(", ", names)));
+      table.row(NOTE + row.crossCheck().text());
     }
     if (!verdict.proofs().isEmpty()) {
       table.row(NOTE + "What is proved holds for any values of the constants, so for systems of any size.");
@@ -204,9 +204,11 @@ public final class Summary {
   }
 
   private String conclusion() {
-    return String.format(Locale.ROOT, verdict.verified()
+    String line = String.format(Locale.ROOT, verdict.verified()
         ? "VERIFIED (%s) in %.1f s: within these bounds, every checked step of production is a step of the spec."
         : "NOT VERIFIED (%s) in %.1f s:", verdict.set(), verdict.seconds());
+    return line + verdict.notRun().stream().filter(Verdict.NotRun::isProof).findFirst()
+        .map(proof -> " The proofs did not run: " + proof.reason() + ".").orElse("");
   }
 
   private static String shortened(Set<String> names) {

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * All that a verification found, for machines; {@link Summary} shows it to people. Its JSON has the schema {@code
@@ -95,12 +97,32 @@ public record Verdict(
   /**
    * A model whose properties are proved for any values of its constants.
    *
-   * @param passed whether all is proved that is not left to TLC
+   * @param passed whether all is proved that is not left to TLC, and the cross-check has not failed
    * @param properties in the order of its configuration; empty if the spec cannot be read by the prover
    * @param formulas how many were proved
    */
   public record ProofRow(
-      String name, boolean passed, List<ProvedProperty> properties, int formulas, double seconds) {}
+      String name, boolean passed, List<ProvedProperty> properties, int formulas, double seconds,
+      CrossCheckRow crossCheck) {
+
+    /** A row without a cross-check. */
+    public ProofRow(String name, boolean passed, List<ProvedProperty> properties, int formulas, double seconds) {
+      this(name, passed, properties, formulas, seconds, new CrossCheckRow("not_run", 0, 0, "TLC cross-check: not run"));
+    }
+
+    /** Returns the names of the proved properties. */
+    public Set<String> proved() {
+      return properties.stream().filter(ProvedProperty::isProved).map(ProvedProperty::name).collect(Collectors.toSet());
+    }
+  }
+
+  /**
+   * How far TLC got with the module and configuration of a proof.
+   *
+   * @param result {@code complete}, {@code bounded}, {@code timed_out}, {@code failed} or {@code not_run}
+   * @param text the same for people
+   */
+  public record CrossCheckRow(String result, long states, long transitions, String text) {}
 
   /**
    * A property with what became of its proof.
@@ -149,7 +171,18 @@ public record Verdict(
       String name, boolean passed, long traces, long steps, long refused, double seconds, String note) {}
 
   /** A part that was left out, and how to ask for it. */
-  public record NotRun(String name, String reason) {}
+  public record NotRun(String name, String reason) {
+    private static final String PROOF = "proof of ";
+
+    /** A proof that was asked for, but for which Z3 could not be loaded. */
+    public static NotRun ofProof(String proof, String reason) {
+      return new NotRun(PROOF + proof, reason);
+    }
+
+    boolean isProof() {
+      return name.startsWith(PROOF);
+    }
+  }
 
   /**
    * A mutant.

@@ -2,12 +2,15 @@ package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.mutate.ProofMutants;
+import dev.rollcall.conformance.prove.CrossCheck;
 import dev.rollcall.conformance.prove.GapReport;
 import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Prover;
 import dev.rollcall.conformance.prove.Prover.UnprovableException;
+import dev.rollcall.conformance.prove.Z3Library;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -17,7 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 
-/** Proves the properties of models for any values of their constants. Stateless. */
+/** Proves the properties of models for any values of their constants, and has TLC cross-check the proofs. Stateless. */
 final class ProofJob {
   private static final int MOST_WORKERS = 4;
 
@@ -32,23 +35,29 @@ final class ProofJob {
     return String.valueOf(ProofJob.class.getResource("/com/microsoft/z3/Context.class"));
   }
 
+  /** Returns the number of transitions after which a cross-check stops. */
+  static long bound(ModelSet set) {
+    return set.includes(ModelSet.FULL) ? CrossCheck.BOUND : CrossCheck.QUICK_BOUND;
+  }
+
   /** @param workers more than a few only take time to prepare */
   SpecFindings.Proof run(Manifest.Proof entry, int workers) throws IOException {
     TlcRun run = entry.runIn(options.specDir());
     Thread job = Thread.currentThread();
     try {
-      return finding(entry, Prover.prove(run, Math.min(workers, MOST_WORKERS), (done, all) -> {
+      Z3Library.require();
+      Proof proof = Prover.prove(run, Math.min(workers, MOST_WORKERS), (done, all) -> {
         if (job.isInterrupted()) {
           throw new CancellationException(entry.name());
         }
-      }));
+      });
+      return finding(entry, CrossCheck.of(proof, run, bound(options.set())));
     } catch (UnprovableException e) {
       return without(entry, "", List.of(entry.name() + " cannot be proved: " + e.getMessage()));
     } catch (SpecErrorException e) {
       return without(entry, "", List.of(entry.name() + " cannot be proved: " + ModelCheck.describe(e.error())));
     } catch (LinkageError e) {
-      return without(entry, "Z3 is not there for this machine; is tools.aqua:z3-turnkey on the class path? (" + e + ")",
-          List.of());
+      return without(entry, Z3Library.explain(e), List.of());
     }
   }
 
@@ -56,6 +65,7 @@ final class ProofJob {
   SpecFindings.MutantProofs run(List<Manifest.Proof> proofs, List<Manifest.Mutant> mutants) {
     ProofMutants runner = new ProofMutants(options.specDir(), proofs, options.workDir().resolve("proofs"));
     try {
+      Z3Library.require();
       // One worker: other jobs run beside it.
       return new SpecFindings.MutantProofs(true, runner.run(mutants, 1, result -> {}).stream()
           .filter(result -> !result.passed())
@@ -75,6 +85,9 @@ final class ProofJob {
   private SpecFindings.Proof finding(Manifest.Proof entry, Proof proof) throws IOException {
     List<String> problems = new ArrayList<>(GapReport.unlisted(entry, proof));
     String command = options.command() + " prove " + entry.name();
+    CrossCheck check = proof.crossCheck();
+    check.write(entry, options.counterexamplesDir())
+        .ifPresent(problem -> problems.add(problem + "\nto see it again: " + command));
     for (Gap gap : proof.gaps()) {
       String explained = GapReport.write(entry, gap, options.counterexamplesDir(), command);
       // The first has its picture; what comes after it mostly has the same cause.
@@ -82,7 +95,9 @@ final class ProofJob {
     }
     List<Verdict.ProvedProperty> properties = proof.properties().stream().map(property -> new Verdict.ProvedProperty(
         property.name(), property.status().name().toLowerCase(Locale.ROOT), property.reason())).toList();
+    Verdict.CrossCheckRow checked = new Verdict.CrossCheckRow(
+        check.result().name().toLowerCase(Locale.ROOT), check.states(), check.transitions(), check.text());
     return new SpecFindings.Proof(new Verdict.ProofRow(entry.name(), proof.holds(), properties, proof.obligations(),
-        proof.seconds()), "", problems.stream().distinct().toList());
+        proof.seconds() + check.seconds(), checked), "", problems.stream().distinct().toList());
   }
 }

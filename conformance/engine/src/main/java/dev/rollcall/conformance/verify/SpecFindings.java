@@ -78,7 +78,8 @@ record SpecFindings(
   record Proof(Verdict.ProofRow row, String notRun, List<String> problems) implements Finding {
     @Override
     public boolean mayBeKept() {
-      return problems.isEmpty() && notRun.isEmpty();
+      // A cross-check that reached its time limit may get further on a machine with less load.
+      return problems.isEmpty() && notRun.isEmpty() && !row.crossCheck().result().equals("timed_out");
     }
   }
 

@@ -19,6 +19,7 @@ import dev.rollcall.conformance.model.ModelExploration.KnownSpec;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.mutate.SpecMutants;
+import dev.rollcall.conformance.prove.Covers;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -37,7 +38,9 @@ import dev.rollcall.conformance.verify.SpecFindings.Finding;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,6 +57,7 @@ final class SpecJobs {
   private final Witnesses witnesses;
   private final WitnessFiles witnessFiles;
   private final SpecMutants mutants;
+  private final Covers covers;
   private final AtomicBoolean hasDiverged = new AtomicBoolean();
 
   SpecJobs(VerifyOptions options, Systems systems, ClosedModelCache models) {
@@ -63,6 +67,7 @@ final class SpecJobs {
     this.witnesses = new Witnesses(options.specDir(), options.workDir().resolve("witnesses"));
     this.witnessFiles = new WitnessFiles(options.tracesDir());
     this.mutants = new SpecMutants(options.specDir(), options.workDir().resolve("mutants"));
+    this.covers = new Covers(options.specDir(), options.workDir().resolve("covers"));
   }
 
   /** Returns whether the files of a finding are as they were written. */
@@ -79,19 +84,28 @@ final class SpecJobs {
     return witnessFiles.file(witness);
   }
 
-  /** @param proved properties that TLC need not check */
-  SpecFindings.Model check(Manifest.Model model, Set<String> proved, ProgressListener progress) throws IOException {
+  /** @param proofs with their proved properties, which TLC skips if the model is an instance of the proof */
+  SpecFindings.Model check(Manifest.Model model, Map<Manifest.Proof, Set<String>> proofs, ProgressListener progress)
+      throws IOException {
+    List<String> problems = new ArrayList<>();
+    Set<String> proved = new HashSet<>();
+    for (Map.Entry<Manifest.Proof, Set<String>> proof : proofs.entrySet()) {
+      covers.mismatch(proof.getKey(), proof.getValue(), model).ifPresentOrElse(
+          reason -> problems.add("model " + model.name() + ": the proof " + proof.getKey().name()
+              + " does not cover it: "
+              + reason + "\nremove it from \"covers\" in " + Manifest.FILE + ", or make it an instance of the proof"),
+          () -> proved.addAll(proof.getValue()));
+    }
     ModelCheck.Result checked = proved.isEmpty() ? ModelCheck.run(options.specDir(), model, progress)
         : ModelCheck.run(options.specDir(), model, progress, proved, options.workDir().resolve("models"));
     RunStats stats = checked.result().stats();
     Outcome outcome = checked.result().outcome();
-    List<String> problems = new ArrayList<>();
     if (!checked.passed()) {
       String shown = counterexample(model, checked.result().spec(), outcome) + again("check " + model.name());
       checked.problems().forEach(problem -> problems.add("model " + model.name() + ": " + problem + shown));
     }
     return new SpecFindings.Model(model.system(),
-        new Verdict.ModelRow(model.name(), model.about(), checked.passed(), outcome instanceof Outcome.Passed,
+        new Verdict.ModelRow(model.name(), model.about(), problems.isEmpty(), outcome instanceof Outcome.Passed,
             outcome instanceof Outcome.Violated violated ? violated.property() : "", checked.properties(),
             stats.distinct(), stats.transitions(), stats.depth(), stats.seconds(), checked.result().warnings()),
         checked.taken(), checked.digest().map(GraphDigest::toString).orElse(""), checked.isSpecError(), problems);

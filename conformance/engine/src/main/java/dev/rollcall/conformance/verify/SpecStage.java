@@ -10,7 +10,6 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.Tlc;
@@ -23,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,7 +32,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -104,7 +103,7 @@ final class SpecStage {
   private List<Job> jobs(Dependencies on) {
     List<Job> all = new ArrayList<>();
     manifest.proofsOf(options.set()).forEach(proof -> all.add(new Job(proof.name(), proof, Turn.PROOFS,
-        SpecFindings.Proof.class, () -> on.hash(proof, ProofJob.library()),
+        SpecFindings.Proof.class, () -> on.hash(proof, ProofJob.library(), ProofJob.bound(options.set())),
         progress -> new ProofJob(options).run(proof, workersOfProof()))));
     List<Manifest.Model> models = manifest.modelsOf(options.set());
     models.stream().sorted(Comparator.comparingLong(Manifest.Model::transitions)).forEach(model -> all.add(new Job(
@@ -137,12 +136,15 @@ final class SpecStage {
         proofsCovering(model).map(proof -> on.hash(proof, ProofJob.library()))).toArray());
   }
 
-  /** Returns the properties that proofs have shown by now of the spec of this model, so that TLC need not. */
-  private Set<String> provedOf(Manifest.Model model) {
-    return proofsCovering(model).map(proof -> found.get(proof.name())).filter(SpecFindings.Proof.class::isInstance)
-        .map(proof -> ((SpecFindings.Proof) proof).row()).filter(Verdict.ProofRow::passed)
-        .flatMap(row -> row.properties().stream()).filter(property -> property.status().equals("proved"))
-        .map(Verdict.ProvedProperty::name).collect(Collectors.toSet());
+  /** Returns the proofs that have passed by now and claim to cover this model, each with its proved properties. */
+  private Map<Manifest.Proof, Set<String>> provedOf(Manifest.Model model) {
+    Map<Manifest.Proof, Set<String>> proved = new LinkedHashMap<>();
+    proofsCovering(model).forEach(proof -> {
+      if (found.get(proof.name()) instanceof SpecFindings.Proof finding && finding.row().passed()) {
+        proved.put(proof, finding.row().proved());
+      }
+    });
+    return proved;
   }
 
   /** One job for all mutants: to load TLC for each takes much longer than to try the proofs on it. */

@@ -101,7 +101,7 @@ public final class Verification {
     ActionCoverage coverage = evidence.coverage();
     complete.forEach(system -> coverage.add(system.coverage()));
     Stream<Verdict.NotRun> noProofs = spec.proofs().stream().filter(proof -> !proof.notRun().isEmpty())
-        .map(proof -> new Verdict.NotRun("proof of " + proof.row().name(), proof.notRun()));
+        .map(proof -> Verdict.NotRun.ofProof(proof.row().name(), proof.notRun()));
     List<Verdict.NotRun> notRun = isWhole
         ? Stream.concat(noProofs, found.stream().flatMap(f -> f.notRun().stream())).distinct().toList()
         : List.of(new Verdict.NotRun("the rest", "the first problem ended the run; --no-fail-fast goes on"));

@@ -196,7 +196,8 @@ function proofs() {
       proof.properties.map(({name, status, reason}) => [element("span", {}, status === "left" ? "" : mark(status === "proved"),
         " ", name), proof.name, {proved: "proved", open: "not proved", left: "left to TLC"}[status], reason]))),
     element("p", {class: "quiet"}, verdict.proofs.map(proof =>
-      `${proof.name}: ${number(proof.formulas)} formulas in ${proof.seconds.toFixed(1)} s. `)));
+      `${proof.name}: ${number(proof.formulas)} formulas in ${proof.seconds.toFixed(1)} s. `
+        + (proof.crossCheck ? `${proof.crossCheck.text}. ` : ""))));
 }
 
 function actions() {

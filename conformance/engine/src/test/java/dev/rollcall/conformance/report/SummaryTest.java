@@ -8,7 +8,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SummaryTest {
@@ -28,6 +30,15 @@ class SummaryTest {
   @Test
   void aFailedRunReadsLikeThis() throws IOException {
     assertThat(print(Verdicts.failed())).isEqualTo(Files.readString(GOLDEN.resolve("failed.txt")));
+  }
+
+  @Test
+  void theVerdictLineSaysIfTheProofsDidNotRun() {
+    Verdict verdict = new Verdict(true, "quick", 1, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
+        List.of(Verdict.NotRun.ofProof("Cluster", "no Z3")), Map.of(), Map.of(), Map.of(), List.of(), List.of(),
+        List.of(), false, List.of(), 2);
+    assertThat(print(verdict)).endsWith("\nVERIFIED (quick) in 2.0 s: within these bounds, every checked step of "
+        + "production is a step of the spec. The proofs did not run: no Z3.\n");
   }
 
   @Test

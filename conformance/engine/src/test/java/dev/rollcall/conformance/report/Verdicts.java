@@ -47,7 +47,9 @@ final class Verdicts {
                     new Verdict.ProvedProperty("Sound", "proved", ""),
                     new Verdict.ProvedProperty("Quorum", "left", "counts (Cluster.tla, line 7)"),
                     new Verdict.ProvedProperty("Votes", "left", "counts (Cluster.tla, line 9)")),
-                1234, 3.5)),
+                1234, 3.5,
+                new Verdict.CrossCheckRow("complete", 12, 34,
+                    "TLC cross-check: no violation in all 12 states and 34 transitions"))),
         64.25);
   }
 }

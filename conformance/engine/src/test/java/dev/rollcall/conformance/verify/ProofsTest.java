@@ -7,6 +7,8 @@ import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict.CrossCheckRow;
+import dev.rollcall.conformance.report.Verdict.ProofRow;
 import dev.rollcall.conformance.report.Verdict.ProvedProperty;
 import dev.rollcall.conformance.verify.SpecStage.Turn;
 import dev.rollcall.conformance.verify.Verification.Problems;
@@ -16,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,6 +114,8 @@ class ProofsTest {
           new ProvedProperty("TypeOK", "proved", ""), new ProvedProperty("HolderIsInside", "proved", ""));
       assertThat(proof.row().properties().get(2)).extracting(ProvedProperty::name, ProvedProperty::status)
           .containsExactly("Few", "left");
+      assertThat(proof.row().crossCheck()).extracting(CrossCheckRow::result, CrossCheckRow::states)
+          .containsExactly("complete", 3L);
     });
     SpecFindings second = run(false);
     assertThat(second.kept()).containsExactly("Safety");
@@ -129,6 +134,33 @@ class ProofsTest {
         .contains(", HolderIsInside may not hold (Room.tla, line 18)\n", "rollcall prove Safety");
     assertThat(temp.resolve("out/counterexamples/Safety.Enter.HolderIsInside.18.itf.json")).isRegularFile();
     assertThat(run(false).kept()).isEmpty();
+  }
+
+  @Test
+  void when_a_property_that_is_left_to_tlc_is_false_then_the_proof_fails_with_a_trace() throws IOException {
+    write("Room.tla", ROOM.replace("(inside) <= 1", "(inside) < 1"));
+    SpecFindings.Proof proof = proof();
+    assertThat(proof.row().passed()).isFalse();
+    assertThat(proof.row().proved()).isEmpty();
+    assertThat(proof.mayBeKept()).isFalse();
+    assertThat(proof.problems()).singleElement().asString()
+        .startsWith("Safety is not proved: TLC finds that Few is violated after 1 steps").endsWith("prove Safety");
+    assertThat(temp.resolve("out/counterexamples/Safety.Few.itf.json")).isRegularFile();
+  }
+
+  @Test
+  void when_a_cross_check_reached_its_time_limit_then_the_proof_is_not_cached() {
+    Function<String, Boolean> isCached = result -> new SpecFindings.Proof(
+        new ProofRow("Safety", true, List.of(), 1, 1, new CrossCheckRow(result, 1, 1, "")), "", List.of()).mayBeKept();
+    assertThat(isCached.apply("bounded")).isTrue();
+    assertThat(isCached.apply("timed_out")).isFalse();
+  }
+
+  @Test
+  void when_a_proof_covers_several_models_then_its_cache_key_is_the_same_in_every_process() {
+    Set<String> covers = Set.of("f", "b", "Z", "ab", "a", "zz", "k");
+    assertThat(new Manifest.Proof("Safety", "Room", "Room.cfg", ModelSet.QUICK, null, covers).toString())
+        .contains("[Z, a, ab, b, f, k, zz]");
   }
 
   @Test
@@ -157,6 +189,17 @@ class ProofsTest {
       assertThat(model.problems()).isEmpty();
       assertThat(model.row().properties()).containsExactly("Few");
     });
+    // In a model that is not an instance of the proof, TLC skips nothing.
+    write("Room.tla", ROOM.replace("====", "Rush(c) == holder' = c /\\ inside' = inside \\cup {c}\n===="));
+    write("Rush.cfg", CONFIGURATION + "CONSTANT Enter <- Rush\n");
+    write("models.json", manifest.replaceFirst("Room.cfg", "Rush.cfg"));
+    assertThat(run(false).models()).singleElement().satisfies(model -> {
+      assertThat(model.problems().get(0))
+          .startsWith("model Small: the proof Safety does not cover it: the next-state relation is not the one");
+      assertThat(model.row().violated()).isEqualTo("HolderIsInside");
+    });
+    Files.delete(temp.resolve("spec/Rush.cfg"));
+    write("models.json", manifest);
     // Without a whole proof, TLC checks all, and finds the run that leads to the gap.
     write("Room.tla", ROOM.replace("  /\\ holder = None\n", ""));
     assertThat(run(false).models().get(0).row().violated()).isEqualTo("HolderIsInside");
@@ -211,13 +254,25 @@ class ProofsTest {
 
   @Test
   void when_Z3_is_not_on_the_class_path_then_the_proof_is_not_run_and_not_kept() throws Exception {
-    @SuppressWarnings("unchecked")
-    Function<Path, String> run = (Function<Path, String>) new WithoutZ3().loadClass(NotRun.class.getName())
-        .getDeclaredConstructor().newInstance();
-    assertThat(run.apply(temp)).startsWith("Z3 is not there");
+    assertThat(notRun(new WithoutZ3(false)).apply(temp)).startsWith("Z3 is not on the class path")
+        .contains("add the dependency tools.aqua:z3-turnkey");
     try (Stream<Path> kept = Files.list(temp.resolve("out/kept"))) {
       assertThat(kept).isEmpty();
     }
+  }
+
+  @Test
+  void when_the_native_library_of_Z3_does_not_load_then_each_proof_gives_that_cause() throws Exception {
+    Function<Path, String> run = notRun(new WithoutZ3(true));
+    String first = run.apply(temp);
+    assertThat(first).startsWith("Z3's native library cannot be loaded (java.lang.UnsatisfiedLinkError: ")
+        .contains("libz3", "glibc 2.34").doesNotContain("dependency");
+    assertThat(run.apply(temp)).isEqualTo(first);
+  }
+
+  @SuppressWarnings("unchecked")
+  private static Function<Path, String> notRun(ClassLoader loader) throws ReflectiveOperationException {
+    return (Function<Path, String>) loader.loadClass(NotRun.class.getName()).getDeclaredConstructor().newInstance();
   }
 
   /** Says why a proof is not run. */
@@ -228,17 +283,26 @@ class ProofsTest {
     }
   }
 
-  /** Loads the classes of this project again, so that they do not find Z3. */
+  /** Loads the classes of this project again, so that they do not find Z3, or only its classes and empty libraries. */
   private static final class WithoutZ3 extends ClassLoader {
-    WithoutZ3() {
+    private final boolean hasClasses;
+
+    WithoutZ3(boolean hasClasses) {
       super(ProofsTest.class.getClassLoader());
+      this.hasClasses = hasClasses;
+    }
+
+    @Override
+    public InputStream getResourceAsStream(String name) {
+      return name.contains("/libz3") ? InputStream.nullInputStream() : super.getResourceAsStream(name);
     }
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      if (name.startsWith("com.microsoft.z3.")) {
+      boolean isOfZ3 = name.startsWith("com.microsoft.z3.");
+      if (isOfZ3 && !hasClasses) {
         throw new ClassNotFoundException(name);
-      } else if (!name.startsWith("dev.rollcall.")) {
+      } else if (!isOfZ3 && !name.startsWith("dev.rollcall.")) {
         return super.loadClass(name, resolve);
       }
       synchronized (getClassLoadingLock(name)) {

@@ -12,6 +12,7 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,8 +27,10 @@ import picocli.CommandLine.Parameters;
     description = {
         "Proves with Z3 that the specification keeps its properties for any values of its constants, so for any number of "
             + "nodes.",
+        "TLC cross-checks each proof on the same module and configuration, within a bound.",
         "Where a proof has a gap, the step that may break the property is shown, and written as an ITF trace for 'report'."},
-    footer = {"", "Exit codes: 0 proved, 1 a proof has a gap, 2 bad usage or input.",
+    footer = {"",
+        "Exit codes: 0 proved, 1 a proof has a gap or fails its cross-check, 2 bad usage or input, or no Z3.",
         "Example: scripts/rollcall prove ClusterMembership"})
 final class ProveCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", arity = "0..*",
@@ -93,13 +96,15 @@ final class ProveCommand implements Callable<Integer> {
 
   private void print(Manifest.Proof entry, Proof proof) throws IOException {
     System.out.println((proof.holds() ? "ok   " : "FAIL ") + entry.name() + ": " + proof.text().indent(5).strip());
-    Set<String> gaps = new LinkedHashSet<>();
+    Set<String> problems = new LinkedHashSet<>();
+    Path traces = workspace.outDir().resolve("counterexamples");
+    proof.crossCheck().write(entry, traces).ifPresent(problems::add);
     String again = Rollcall.COMMAND + " prove " + entry.name() + workspace.specOption();
     for (Gap gap : proof.gaps()) {
-      gaps.add(GapReport.write(entry, gap, workspace.outDir().resolve("counterexamples"), again));
+      problems.add(GapReport.write(entry, gap, traces, again));
     }
-    gaps.forEach(gap -> System.out.println("\n" + gap.indent(5).stripTrailing()));
-    if (!gaps.isEmpty()) {
+    problems.forEach(problem -> System.out.println("\n" + problem.indent(5).stripTrailing()));
+    if (!problems.isEmpty()) {
       System.out.println("\n     to see it again: " + again);
     }
   }

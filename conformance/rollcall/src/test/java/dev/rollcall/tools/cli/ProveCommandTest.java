@@ -73,7 +73,17 @@ class ProveCommandTest {
     CommandRun done = prove();
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).startsWith("ok   AnyClients: 2 of 3 properties proved for any Clients; ")
-        .contains("\n     left to TLC: FewHolders, as it counts (Lock.tla, line 16)\n");
+        .contains("\n     left to TLC: FewHolders, as it counts (Lock.tla, line 16)\n")
+        .contains("\n     TLC cross-check: no violation in all 5 states and ");
+  }
+
+  @Test
+  void when_tlc_refutes_a_property_that_is_left_to_it_then_the_proof_fails() throws IOException {
+    write("Lock.tla", SPEC.replace("(holders) < 2", "(holders) < 1"));
+    CommandRun done = prove();
+    assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(done.out()).startsWith("FAIL AnyClients: 0 of 3 properties proved")
+        .contains("TLC finds that FewHolders is violated after 1 steps", "Acquire(c = c1)", "counterexample: ");
   }
 
   @Test

@@ -1,0 +1,152 @@
+package dev.rollcall.conformance.prove;
+
+import dev.rollcall.conformance.tlc.Expression.Spec;
+import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.trace.Value;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The values that a covered model gives to the constants of a proof, checked against the kinds that {@link Theory}
+ * derives from the proof's configuration.
+ *
+ * <p>A proof may have more constants than the model. Such a set is taken as empty if the behavior or a property uses
+ * it: a proof for any set of misconfigured processes covers a model that has none. Other constants keep the proof's
+ * value.
+ */
+final class CoveredConstants {
+  private final Spec proof;
+  private final Spec model;
+  /** By the proof's constants; null where TLC has no finite value. */
+  private final Map<Symbol, Value> values = new HashMap<>();
+  private final List<Symbol> undeclared = new ArrayList<>();
+  private final Set<Symbol> empty = new HashSet<>();
+
+  /** A kind of value, as a message names it. */
+  private record Kind(String name, Predicate<Value> includes) {}
+
+  CoveredConstants(Spec proof, Spec model) {
+    this.proof = proof;
+    this.model = model;
+    Map<String, Value> declared = new HashMap<>();
+    model.constants().forEach((constant, value) -> declared.put(constant.name(), value));
+    List<Symbol> used = proof.constantsInUse();
+    proof.constants().forEach((constant, value) -> {
+      if (declared.containsKey(constant.name())) {
+        values.put(constant, declared.get(constant.name()));
+        return;
+      } else if (value instanceof Value.Set && used.contains(constant)) {
+        empty.add(constant);
+      }
+      values.put(constant, empty.contains(constant) ? Value.setOf() : value);
+      undeclared.add(constant);
+    });
+  }
+
+  Set<Symbol> takenAsEmpty() {
+    return Set.copyOf(empty);
+  }
+
+  /** Returns the assignments that the model's configuration lacks, as TLC reads them. */
+  List<String> undeclared() {
+    return undeclared.stream().filter(constant -> values.get(constant) != null)
+        .map(constant -> constant + " = " + text(values.get(constant), proof)).toList();
+  }
+
+  /** Returns the first constant whose value is not of the proved kind. */
+  Optional<String> mismatch() {
+    for (Map.Entry<Symbol, Value> constant : proof.constants().entrySet()) {
+      Value value = values.get(constant.getKey());
+      Spec source = undeclared.contains(constant.getKey()) ? proof : model;
+      for (Kind kind : kinds(constant.getValue(), source)) {
+        if (!kind.includes.test(value)) {
+          return Optional.of("the proof takes " + constant.getKey() + " to be " + kind.name + ", but it "
+              + (value == null ? "has no finite value" : "is " + text(value, source)));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns none for a value of which the proof knows only what is ASSUMEd. */
+  private List<Kind> kinds(Value example, Spec source) {
+    if (example instanceof Value.Int number) {
+      return List.of(number.value().signum() < 0 ? new Kind("an integer", Value.Int.class::isInstance)
+          : new Kind("a natural number", value -> value instanceof Value.Int n && n.value().signum() >= 0));
+    } else if (example instanceof Value.Bool) {
+      return List.of(new Kind("a boolean", Value.Bool.class::isInstance));
+    } else if (example instanceof Value.Str) {
+      return kindsOfName(example, source);
+    }
+    return example instanceof Value.Set set && !set.elements().isEmpty() ? kindsOfSet(set, source) : List.of();
+  }
+
+  private List<Kind> kindsOfName(Value example, Spec source) {
+    List<Kind> elements = setsOfNames(set -> set.contains(example)).stream()
+        .map(set -> new Kind("an element of " + set, value -> value != null && contains(set, value))).toList();
+    if (!elements.isEmpty()) {
+      return elements;
+    }
+    return List.of(isModelValue(example, proof)
+        ? new Kind("the model value " + example, value -> example.equals(value) && isModelValue(value, source))
+        : new Kind("a string", value -> value instanceof Value.Str && !isModelValue(value, source)));
+  }
+
+  private List<Kind> kindsOfSet(Value.Set example, Spec source) {
+    if (isSetOf(example, element -> isModelValue(element, proof))) {
+      // The proof knows that a model value which stands for itself, such as None, is in no such set.
+      List<Value> apart = source.modelValues().stream().sorted().map(Value::of)
+          .filter(name -> isModelValue(name, proof) && setsOfNames(set -> set.contains(name)).isEmpty()).toList();
+      return List.of(new Kind("a set of model values" + (apart.isEmpty() ? "" : " other than " + Value.setOf(apart)),
+          value -> isSetOf(value, element -> isModelValue(element, source) && !apart.contains(element))));
+    } else if (isSetOf(example, Value.Str.class::isInstance)) {
+      return List
+          .of(new Kind("a set of strings or model values", value -> isSetOf(value, Value.Str.class::isInstance)));
+    } else if (isSetOf(example, Value.Int.class::isInstance)) {
+      return List.of(new Kind("a set of integers", value -> isSetOf(value, Value.Int.class::isInstance)));
+    }
+    return setsOfNames(set -> isSetOf(example, member -> isSetOf(member, set::contains))).stream().limit(1)
+        .map(set -> new Kind("a set of subsets of " + set,
+            value -> isSetOf(value, member -> isSetOf(member, element -> contains(set, element)))))
+        .toList();
+  }
+
+  /**
+   * Returns the constants that are sets of strings or model values in the proof's configuration, and pass the test
+   * there.
+   */
+  private List<Symbol> setsOfNames(Predicate<Value.Set> test) {
+    return proof.constants().entrySet().stream()
+        .filter(constant -> constant.getValue() instanceof Value.Set set && !set.elements().isEmpty()
+            && isSetOf(set, Value.Str.class::isInstance) && test.test(set))
+        .map(Map.Entry::getKey).toList();
+  }
+
+  private boolean contains(Symbol set, Value element) {
+    return values.get(set) instanceof Value.Set value && value.contains(element);
+  }
+
+  private static boolean isSetOf(Value value, Predicate<Value> element) {
+    return value instanceof Value.Set set && set.elements().stream().allMatch(element);
+  }
+
+  private static boolean isModelValue(Value value, Spec spec) {
+    return value instanceof Value.Str name && spec.modelValues().contains(name.value());
+  }
+
+  private static String text(Value value, Spec spec) {
+    if (value instanceof Value.Set set) {
+      return set.elements().stream().map(element -> text(element, spec)).collect(Collectors.joining(", ", "{", "}"));
+    }
+    boolean needsQuotes =
+        value instanceof Value.Str name && !isModelValue(name, spec) && !name.value().startsWith("\"");
+    return needsQuotes ? "\"" + value + "\"" : value.toString();
+  }
+}
