@@ -5,8 +5,10 @@ import java.util.Set;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
@@ -14,6 +16,7 @@ import org.objectweb.asm.commons.SimpleRemapper;
 final class ClassPatcher extends ClassVisitor {
   private static final String HOOKS = ClassPatcher.class.getPackageName().replace('.', '/') + "/engine/TlcHooks";
   private static final String FUNCTION = "tlc2/value/impl/FcnLambdaValue";
+  private static final String LIVENESS = "tlc2/tool/liveness/Liveness";
   private static final String WRITER = "tlc2/util/IStateWriter";
 
   private static final Map<String, String> CLASSES = Map.of("java/rmi/server/UnicastRemoteObject", HOOKS + "$Local");
@@ -35,8 +38,24 @@ final class ClassPatcher extends ClassVisitor {
       "tlc2/tool/ModelChecker$DoInitFunctor.writeState", WRITER,
       "tlc2/output/MP.record", "java/lang/Object",
       "tlc2/tool/liveness/LiveCheck$TableauLiveChecker.recordNode", "tlc2/tool/liveness/TableauDiskGraph",
+      LIVENESS + ".simplify", "tlc2/tool/liveness/LiveExprNode",
+      LIVENESS + ".cons", "tlc2/util/Context",
+      LIVENESS + ".nextElement", "tlc2/tool/IContextEnumerator",
       FUNCTION + ".takeExcept", "tlc2/value/impl/Value",
       "tlc2/value/impl/OpLambdaValue.eval", "tlc2/tool/ITool");
+
+  /** A predicate first asks this hook, and returns {@code result} if that says yes. The hook takes {@code Object}s. */
+  private record Shortcut(String hook, boolean result) {}
+
+  private static final Shortcut FINITE = new Shortcut("isFinite", true);
+
+  private static final Map<String, Shortcut> PREDICATES = Map.of(
+      "tlc2/value/impl/SetOfFcnsValue.equals(Ljava/lang/Object;)Z", new Shortcut("areEqual", true),
+      "tlc2/value/impl/SetOfFcnsValue.isFinite()Z", FINITE,
+      "tlc2/value/impl/SetOfRcdsValue.isFinite()Z", FINITE,
+      "tlc2/value/impl/SetOfTuplesValue.isFinite()Z", FINITE,
+      "tlc2/module/Sequences.isFinite()Z", FINITE,
+      "tlc2/tool/liveness/TBPar.isLocallyConsistent()Z", new Shortcut("containsFalse", false));
 
   private final String caller;
 
@@ -67,7 +86,30 @@ final class ClassPatcher extends ClassVisitor {
       next.visitEnd();
       return null;
     }
+    Shortcut shortcut = PREDICATES.get(caller + "." + name + descriptor);
     return new MethodVisitor(Opcodes.ASM9, next) {
+      @Override
+      public void visitCode() {
+        super.visitCode();
+        if (shortcut != null) {
+          insert(shortcut, next, descriptor);
+        }
+      }
+
+      @Override
+      public void visitInsn(int opcode) {
+        if (opcode == Opcodes.IMUL && caller.equals("tlc2/tool/liveness/LNConj") && name.equals("toDNF")) {
+          super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "countDisjuncts", "(II)I", false);
+        } else {
+          super.visitInsn(opcode);
+        }
+      }
+
+      @Override
+      public void visitMaxs(int stack, int locals) {
+        super.visitMaxs(shortcut == null ? stack : Math.max(stack, locals), locals);
+      }
+
       @Override
       public void visitMethodInsn(int opcode, String owner, String called, String type, boolean onInterface) {
         // States are also written to traces, by methods of the same name.
@@ -83,5 +125,21 @@ final class ClassPatcher extends ClassVisitor {
         }
       }
     };
+  }
+
+  private static void insert(Shortcut shortcut, MethodVisitor code, String descriptor) {
+    for (int local = 0; local <= Type.getArgumentTypes(descriptor).length; local++) {
+      code.visitVarInsn(Opcodes.ALOAD, local);
+    }
+    code.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, shortcut.hook(),
+        descriptor.replace("(", "(Ljava/lang/Object;"), false);
+    Label original = new Label();
+    code.visitJumpInsn(Opcodes.IFEQ, original);
+    code.visitInsn(shortcut.result() ? Opcodes.ICONST_1 : Opcodes.ICONST_0);
+    code.visitInsn(Opcodes.IRETURN);
+    code.visitLabel(original);
+    code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
+    // The original may begin with a frame, and no instruction may have two.
+    code.visitInsn(Opcodes.NOP);
   }
 }

@@ -75,6 +75,7 @@ final class ActionTable {
     this.names = new VariableMap.Names(variables.stream().map(UniqueString::toString).toList());
     ActionSplitter splitter = new ActionSplitter(tool);
     this.actions = splitter.actions();
+    new SharedValues().normalize(actions, tool);
     this.parts = actions.stream().map(splitter::of).toList();
     List<Whole> wholes = parts.stream().flatMap(part -> part.wholes().stream()).toList();
     ParameterSets sets = new ParameterSets(tool.getNextStateSpec(), new SourceText(tool.getResolver()));
@@ -142,12 +143,31 @@ final class ActionTable {
   List<Successor> successors(TLCState state) {
     List<Successor> found = new ArrayList<>();
     for (Named action : in(state)) {
-      StateVec states = tool.getNextStates(action.action(), state);
-      for (int i = 0; i < states.size(); i++) {
-        found.add(new Successor(action, states.elementAt(i)));
-      }
+      addSuccessors(action, state, found);
     }
     return found;
+  }
+
+  /** The same without the actions that cannot be evaluated in this state: the search may have ended before them. */
+  List<Successor> evaluableSuccessors(TLCState state) {
+    return in(state).stream().flatMap(action -> evaluableSuccessors(action, state).stream()).toList();
+  }
+
+  private List<Successor> evaluableSuccessors(Named action, TLCState state) {
+    try {
+      List<Successor> found = new ArrayList<>();
+      addSuccessors(action, state, found);
+      return found;
+    } catch (RuntimeException e) {
+      return List.of();
+    }
+  }
+
+  private void addSuccessors(Named action, TLCState state, List<Successor> found) {
+    StateVec states = tool.getNextStates(action.action(), state);
+    for (int i = 0; i < states.size(); i++) {
+      found.add(new Successor(action, states.elementAt(i)));
+    }
   }
 
   /** Returns the names of these steps, each as {@link ActionLabel#step} writes it. */

@@ -25,6 +25,7 @@ import tlc2.output.EC;
 import tlc2.output.MP;
 import tlc2.tool.Action;
 import tlc2.tool.TLCState;
+import tlc2.tool.impl.CallStackTool;
 import tlc2.tool.impl.FastTool;
 
 /** Reads from TLC's messages how a run ended. */
@@ -58,7 +59,7 @@ final class OutcomeReader {
   private final Behaviours behaviours;
 
   /**
-   * @param errorState the initial state that is wrong, if one is
+   * @param errorState the state in which the run ended, if TLC holds one
    */
   OutcomeReader(
       TlcRun run, LoadedSpec spec, ActionTable actions, Recorder recorder,
@@ -94,7 +95,7 @@ final class OutcomeReader {
     } else if (code == EC.TLC_TEMPORAL_PROPERTY_VIOLATED) {
       return temporal();
     } else if (code == EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR) {
-      List<TLCState> states = shown(violates(spec.tool().getImpliedActions()));
+      List<TLCState> states = violating(violates(spec.tool().getImpliedActions()));
       Counterexample trace = finite(states);
       int index = firstOf(spec.tool().getImpliedActNames(), name, i -> states.size() < 2 || !spec.tool().isValid(
           spec.tool().getImpliedActions()[i], states.get(states.size() - 2), states.get(states.size() - 1)));
@@ -107,7 +108,7 @@ final class OutcomeReader {
       return named(Kind.INVARIANT, name, index, Share::inits, trace);
     }
     boolean atStart = code == EC.TLC_INVARIANT_VIOLATED_INITIAL;
-    return invariant(name, finite(atStart ? initial() : shown(breaksInvariant())));
+    return invariant(name, finite(atStart ? initial() : violating(breaksInvariant())));
   }
 
   /**
@@ -187,10 +188,28 @@ final class OutcomeReader {
 
   private Outcome error(Message message) {
     String text = MP.getMessage(MP.NONE, message.code(), message.parameters().toArray(String[]::new));
-    String stack = recorder.messages().stream().filter(m -> m.code() == EC.TLC_NESTED_EXPRESSION)
-        .map(m -> m.parameter(0)).findFirst().orElse("");
     List<TLCState> states = recorder.states().isEmpty() ? initial() : shown((a, b) -> true);
+    String stack = stackOfInvariant(states, text).or(() -> recorder.messages().stream()
+        .filter(m -> m.code() == EC.TLC_NESTED_EXPRESSION).map(m -> m.parameter(0)).findFirst()).orElse("");
     return SpecErrors.whileEvaluating(plain(text), stack, behaviours.label(states));
+  }
+
+  /**
+   * Returns the nested expressions of an invariant that fails with this error in the last state. TLC takes the step
+   * again to find them, but skips the invariants of a state that it knows: it reports no position, or that of another
+   * error.
+   */
+  private Optional<String> stackOfInvariant(List<TLCState> states, String error) {
+    if (states.size() < 2) {
+      return Optional.empty();
+    }
+    CallStackTool tool = new CallStackTool(spec.tool());
+    try {
+      Arrays.stream(tool.getInvariants()).forEach(invariant -> tool.isValid(invariant, states.get(states.size() - 1)));
+      return Optional.empty();
+    } catch (RuntimeException | StackOverflowError e) {
+      return error.contains(SpecErrors.message(e)) ? Optional.of(tool.toString()) : Optional.empty();
+    }
   }
 
   /** TLC wraps what an evaluation error says in advice on how to read it. */
@@ -210,6 +229,15 @@ final class OutcomeReader {
 
   private List<TLCState> shown(BiPredicate<TLCState, TLCState> violates) {
     return behaviours.follow(recorder.states(), violates);
+  }
+
+  /** TLC leaves out the violating state if another step from the state before it cannot be evaluated. */
+  private List<TLCState> violating(BiPredicate<TLCState, TLCState> violates) {
+    List<TLCState> states = new ArrayList<>(recorder.states());
+    errorState.get()
+        .filter(last -> !states.isEmpty() && last.fingerPrint() != states.get(states.size() - 1).fingerPrint())
+        .ifPresent(states::add);
+    return behaviours.follow(states, violates);
   }
 
   private BiPredicate<TLCState, TLCState> violates(Action[] formulas) {
@@ -278,7 +306,7 @@ final class OutcomeReader {
     private Step successor(TLCState from, TLCState shown, BiPredicate<TLCState, TLCState> wanted) {
       // A state that lacks a value for a variable cannot be fingerprinted; it is shown as it is.
       List<Step> steps = !shown.allAssigned() ? List.of()
-          : actions.successors(from).stream().filter(next -> next.state().allAssigned())
+          : actions.evaluableSuccessors(from).stream().filter(next -> next.state().allAssigned())
               .map(next -> new Step(next.state(), Optional.of(next.action().label()))).toList();
       return steps.stream().filter(step -> step.state.equals(shown)).findFirst()
           .or(() -> steps.stream().filter(step -> step.state.fingerPrint() == shown.fingerPrint())

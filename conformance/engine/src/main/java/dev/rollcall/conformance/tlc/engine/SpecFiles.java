@@ -5,13 +5,13 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.ProviderNotFoundException;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -89,12 +89,22 @@ final class SpecFiles implements FilenameToStream {
     try (InputStream in = FilenameToStream.class.getResourceAsStream(STANDARD + fileName)) {
       if (in != null) {
         Files.createDirectories(standard);
-        Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
+        String text = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
+        Files.writeString(copy, fileName.equals("Naturals.tla") ? withLevelOfProducts(text) : text,
+            StandardCharsets.ISO_8859_1);
       }
       return copy;
     } catch (IOException e) {
       throw new UncheckedIOException("cannot copy standard module " + fileName, e);
     }
+  }
+
+  /**
+   * The parser takes the level of a product from a placeholder definition that ignores the factors. So {@code 2 * x}
+   * counts as a constant, and TLC evaluates {@code <>(2 * x = 4)} without a state.
+   */
+  private static String withLevelOfProducts(String naturals) {
+    return naturals.replaceFirst("(?m)^(a\\*b +== )TRUE", "$1{a, b}");
   }
 
   @Override

@@ -6,20 +6,26 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
 import tlc2.tool.EvalControl;
+import tlc2.tool.IContextEnumerator;
 import tlc2.tool.INextStateFunctor;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateFun;
+import tlc2.tool.liveness.LiveExprNode;
+import tlc2.tool.liveness.TBPar;
 import tlc2.tool.liveness.TableauDiskGraph;
 import tlc2.util.Context;
 import tlc2.util.IStateWriter;
 import tlc2.util.IStateWriter.Visualization;
 import tlc2.value.IValue;
+import tlc2.value.impl.SetOfFcnsValue;
 import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueExcept;
 
@@ -164,5 +170,59 @@ public final class TlcHooks {
    */
   public static IValue eval(ITool tool, SemanticNode body, Context context, TLCState from, TLCState to, int control) {
     return tool.eval(body, context, from, to, to instanceof TLCStateFun ? EvalControl.setEnabled(control) : control);
+  }
+
+  /**
+   * Asked before TLC compares a set of functions by its domain and its range, which is wrong if one of them is empty.
+   */
+  public static boolean areEqual(Object functions, Object other) {
+    return other instanceof SetOfFcnsValue those && SetSizes.areTriviallyEqual((SetOfFcnsValue) functions, those);
+  }
+
+  /** Asked before TLC calls a set infinite because a part of it is. */
+  public static boolean isFinite(Object set) {
+    return SetSizes.isTriviallyFinite(set);
+  }
+
+  /**
+   * Prepares the formula whose models are counterexamples. TLC's tableau ignores a negated temporal formula below
+   * another temporal operator, and so finds counterexamples that are none. Here all negations are moved to the leaves
+   * first.
+   */
+  public static LiveExprNode simplify(LiveExprNode formula) {
+    return formula.pushNeg(false).simplify();
+  }
+
+  /** Asked before TLC accepts a node of the tableau. Older versions overlook FALSE in it, as of {@code FALSE ~> P}. */
+  public static boolean containsFalse(Object node) {
+    TBPar formulas = (TBPar) node;
+    return IntStream.range(0, formulas.size()).mapToObj(formulas::exprAt)
+        .anyMatch(formula -> formula.getLevel() == 0 && !formula.eval(null, null, null));
+  }
+
+  /** Replaces a multiplication. Before release 1.8.0 it overflows to 0, and TLC drops the formula as unsatisfiable. */
+  public static int countDisjuncts(int these, int those) {
+    if ((long) these * those > Integer.MAX_VALUE) {
+      throw new IllegalArgumentException(
+          "a temporal formula is too large for TLC: its disjunctive normal form has 2^31 or"
+              + " more terms. Each strong fairness condition doubles them: use fewer");
+    }
+    return these * those;
+  }
+
+  /** Binds a parameter of a temporal formula, which all workers then share. */
+  public static Context cons(Context context, SymbolNode name, Object value) {
+    return shared(context.cons(name, value));
+  }
+
+  /** Binds the variables of a quantifier around a temporal formula; null after the last binding. */
+  public static Context nextElement(IContextEnumerator bindings) {
+    Context next = bindings.nextElement();
+    return next == null ? null : shared(next);
+  }
+
+  private static Context shared(Context context) {
+    new SharedValues().normalize(context);
+    return context;
   }
 }

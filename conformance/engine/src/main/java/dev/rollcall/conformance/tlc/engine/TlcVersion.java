@@ -1,11 +1,14 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Optional;
 import tlc2.TLCGlobals;
+import tlc2.module.Sequences;
 import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
+import tlc2.value.impl.Value;
 
 /** Finds by name what has another place or type in newer versions of TLC than in the one that this is compiled with. */
 final class TlcVersion {
@@ -33,6 +36,17 @@ final class TlcVersion {
   /** The state of the spec where TLC shows one, which may look other by the configuration's ALIAS. */
   static TLCState original(TLCStateInfo shown) {
     return ORIGINAL_STATE.map(method -> (TLCState) call(method, shown)).orElse(shown.state);
+  }
+
+  /** The S of {@code Seq(S)}, which TLC does not expose. */
+  static Value elementsOf(Sequences sequences) {
+    try {
+      Field range = Sequences.class.getDeclaredField("range");
+      range.setAccessible(true);
+      return (Value) range.get(sequences);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot tell whether " + sequences + " is finite in this TLC", e);
+    }
   }
 
   private static Optional<Method> method(Class<?> type, String name, Class<?>... parameters) {

@@ -1,0 +1,66 @@
+package dev.rollcall.conformance.tlc.engine;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.Action;
+import tlc2.tool.ITool;
+import tlc2.util.Context;
+import tlc2.value.impl.Enumerable;
+import tlc2.value.impl.LazyValue;
+import tlc2.value.impl.SetEnumValue;
+import tlc2.value.impl.SetPredValue;
+import tlc2.value.impl.Value;
+
+/**
+ * Normalizes the values that all workers share, before any worker runs. TLC sorts a set or a function in place, without
+ * a lock, when it first needs the order; two workers that do so at once lose elements. TLC guards against that for
+ * constants and states, but not for the parameters that it binds when it splits a formula. Not thread-safe.
+ */
+final class SharedValues {
+  private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** Normalizes the parameters of these actions and of all properties. */
+  void normalize(List<Action> actions, ITool tool) {
+    Stream<Action> properties = Stream.of(tool.getInvariants(), tool.getImpliedActions(), tool.getImpliedTemporals(),
+        tool.getTemporals()).filter(Objects::nonNull).flatMap(Arrays::stream);
+    Stream.concat(actions.stream(), properties).forEach(formula -> normalize(formula.con));
+  }
+
+  void normalize(Context context) {
+    List<SymbolNode> names = new ArrayList<>();
+    // A context can only be searched; a search that never succeeds visits every name.
+    context.lookupName(name -> !names.add(name));
+    for (SymbolNode name : names) {
+      if (name != null && context.lookup(name) instanceof Value value && seen.add(value)) {
+        if (value instanceof LazyValue lazy) {
+          normalize(lazy.con);
+        } else {
+          normalize(value);
+        }
+      }
+    }
+  }
+
+  private static void normalize(Value value) {
+    // A set such as SUBSET S may be too large to enumerate. Once its parts are normalized, TLC does so under a lock.
+    boolean isSafeUnexpanded =
+        value instanceof Enumerable && !(value instanceof SetEnumValue || value instanceof SetPredValue);
+    try {
+      value.deepNormalize();
+      if (!isSafeUnexpanded) {
+        // This evaluates whatever is still lazy, as it does for the values of a state.
+        value.fingerPrint(0);
+      }
+    } catch (RuntimeException e) {
+      // An infinite or undefined value is never sorted. TLC reports the error if the spec needs the elements.
+      return;
+    }
+  }
+}
