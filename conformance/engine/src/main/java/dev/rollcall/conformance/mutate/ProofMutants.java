@@ -52,13 +52,24 @@ public final class ProofMutants {
   public record Result(Manifest.Mutant mutant, boolean passed, String finding) {}
 
   /**
-   * Leaves out mutants of modules that no proof is about.
+   * Leaves out mutants of modules that no proof is about. A mutant fails if the unmutated spec has a gap in the same
+   * part of the proof.
    *
    * @param workers how many threads take part
    * @param progress gets each result as soon as it is there
    * @return in the order of the mutants
    */
   public List<Result> run(List<Manifest.Mutant> asked, int workers, Consumer<Result> progress) {
+    return run(asked, workers, true, progress);
+  }
+
+  /** The same for a caller that checks the proofs of the unmutated spec itself. */
+  public List<Result> runWithoutBaseline(List<Manifest.Mutant> asked, int workers, Consumer<Result> progress) {
+    return run(asked, workers, false, progress);
+  }
+
+  private List<Result> run(
+      List<Manifest.Mutant> asked, int workers, boolean checksBaseline, Consumer<Result> progress) {
     Map<Manifest.Mutant, Result> found = new ConcurrentHashMap<>();
     Consumer<Result> ended = result -> {
       found.put(result.mutant, result);
@@ -78,7 +89,7 @@ public final class ProofMutants {
       Map<Manifest.Mutant, Written> left = new LinkedHashMap<>(written);
       left.keySet().removeAll(found.keySet());
       left.values().removeIf(mutant -> modules.stream().noneMatch(module -> module.endsWith(mutant.module() + ".tla")));
-      run(proof, left, workers, ended);
+      run(proof, left, workers, checksBaseline, ended);
       tried.addAll(left.keySet());
     }
     tried.removeAll(found.keySet());
@@ -88,23 +99,30 @@ public final class ProofMutants {
 
   /** Looks for gaps in one proof: a copy of TLC that has read one module mistakes the names of another. */
   private void run(
-      Manifest.Proof proof, Map<Manifest.Mutant, Written> asked, int workers, Consumer<Result> found) {
+      Manifest.Proof proof, Map<Manifest.Mutant, Written> asked, int workers, boolean checksBaseline,
+      Consumer<Result> found) {
     if (asked.isEmpty()) {
       return;
     }
     TlcRun run = proof.runIn(specDir);
+    Spec unmutated;
     MutantProof original;
     try {
-      original = new MutantProof(Tlc.read(run));
+      unmutated = Tlc.read(run);
+      original = new MutantProof(unmutated);
     } catch (SpecErrorException | UnprovableException e) {
       asked.keySet().forEach(mutant -> found.accept(failed(mutant, e)));
       return;
     }
+    Map<String, Optional<Gap>> byDefinition = new ConcurrentHashMap<>();
+    Function<String, Optional<Gap>> baseline = definition -> checksBaseline
+        ? byDefinition.computeIfAbsent(definition, any -> original.firstGap(unmutated, definition, ""))
+        : Optional.empty();
     ConcurrentLinkedQueue<Manifest.Mutant> left = new ConcurrentLinkedQueue<>(asked.keySet());
     IntStream.range(0, Math.min(workers, asked.size())).parallel().forEach(worker -> Tlc.reading(read -> {
       Manifest.Mutant mutant = left.poll();
       while (mutant != null && !Thread.currentThread().isInterrupted()) {
-        run(mutant, asked.get(mutant), run, read, original).ifPresent(found);
+        run(mutant, asked.get(mutant), run, read, original, baseline).ifPresent(found);
         mutant = left.poll();
       }
       return left;
@@ -112,13 +130,19 @@ public final class ProofMutants {
   }
 
   private static Optional<Result> run(Manifest.Mutant mutant, Written written, TlcRun run,
-      Function<TlcRun, Spec> read, MutantProof original) {
+      Function<TlcRun, Spec> read, MutantProof original, Function<String, Optional<Gap>> baseline) {
     try {
       return original.firstGap(read.apply(run.withOverlay(written.overlay())), written.definition(), mutant.violates())
-          .map(gap -> result(mutant, Optional.of(gap)));
+          .map(gap -> baseline.apply(written.definition()).map(old -> inconclusive(mutant, old))
+              .orElseGet(() -> result(mutant, Optional.of(gap))));
     } catch (SpecErrorException | UnprovableException e) {
       return Optional.of(failed(mutant, e));
     }
+  }
+
+  private static Result inconclusive(Manifest.Mutant mutant, Gap unmutated) {
+    return new Result(mutant, false, "inconclusive: the unmutated spec is not proved either: " + unmutated.property()
+        + " may not hold after " + unmutated.action() + ". Complete that proof first");
   }
 
   private static Result failed(Manifest.Mutant mutant, RuntimeException e) {

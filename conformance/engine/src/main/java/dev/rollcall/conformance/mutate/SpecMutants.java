@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Runs TLC on mutants of a spec, each with the one property that must notice, so that a mutant cannot be
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 public final class SpecMutants {
   private final Path specDir;
   private final Path workDir;
+  private final Baseline baseline;
 
   /**
    * @param workDir where mutated modules are written, one directory each; kept for a look at them
@@ -27,17 +29,23 @@ public final class SpecMutants {
   public SpecMutants(Path specDir, Path workDir) {
     this.specDir = specDir;
     this.workDir = workDir;
+    this.baseline = new Baseline(specDir);
   }
 
   /**
    * What TLC said of a mutant.
    *
-   * @param killed whether it refuted exactly the property that it must
+   * @param killed whether it refuted exactly the property that it must, and only because of the mutation
+   * @param unmutated how the same check fails without the mutation; empty if it does not, or was not run
    */
-  public record Result(Manifest.Mutant mutant, String what, boolean killed, CheckResult result) {
+  public record Result(
+      Manifest.Mutant mutant, String what, boolean killed, CheckResult result, Optional<Outcome> unmutated) {
     /** What was found instead of the refutation, for a person. */
     public String finding() {
-      if (result.outcome() instanceof Outcome.Violated violated) {
+      if (unmutated.isPresent()) {
+        return "inconclusive: the unmutated spec does not pass " + mutant.cfg() + " either: "
+            + ModelCheck.describe(unmutated.get()) + ". Correct the spec or the configuration first";
+      } else if (result.outcome() instanceof Outcome.Violated violated) {
         return "TLC refuted " + violated.property() + " in " + violated.counterexample().steps().size() + " states";
       } else if (result.outcome() instanceof Outcome.SpecError error) {
         return "TLC could not check it: " + error.message();
@@ -50,9 +58,30 @@ public final class SpecMutants {
   }
 
   /**
+   * Runs a mutant. It counts as killed only if the unmutated spec passes the same check.
+   *
    * @throws BadManifestException if the mutant does not fit the spec
    */
   public Result run(Manifest.Mutant mutant) {
+    Result found = runWithoutBaseline(mutant);
+    if (!found.killed() || !(found.result().outcome() instanceof Outcome.Violated violated)) {
+      return found;
+    }
+    Path directory = workDir.resolve(mutant.name()).resolve("unmutated");
+    try {
+      Optional<Outcome> failure = baseline.failure(mutant, violated.counterexample(), directory);
+      return new Result(mutant, found.what(), failure.isEmpty(), found.result(), failure);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot check the unmutated spec in " + directory, e);
+    }
+  }
+
+  /**
+   * Runs a mutant whose unmutated model is known to pass.
+   *
+   * @throws BadManifestException if the mutant does not fit the spec
+   */
+  public Result runWithoutBaseline(Manifest.Mutant mutant) {
     ConfigFile config = mutant.config(specDir);
     if (!config.properties().contains(mutant.violates())) {
       throw new BadManifestException(specDir.resolve(Manifest.FILE), mutant.name() + ": " + mutant.cfg()
@@ -67,7 +96,7 @@ public final class SpecMutants {
     }
     boolean killed = result.outcome() instanceof Outcome.Violated violated
         && violated.property().equals(mutant.violates());
-    return new Result(mutant, written.what, killed, result);
+    return new Result(mutant, written.what, killed, result, Optional.empty());
   }
 
   /**

@@ -72,4 +72,11 @@ class ProofMutantsTest {
     ProofMutants none = new ProofMutants(door.directory(), List.of(), temp.resolve("work"));
     assertThat(none.run(List.of(FREE), 1, result -> {})).isEmpty();
   }
+
+  @Test
+  void when_the_unmutated_spec_is_not_proved_either_then_the_mutant_fails() {
+    door.replacing("Door.tla", "\\A a, b \\in holder : a = b", "holder = {}");
+    assertThat(run(FREE)).containsExactly(new Result(FREE, false, "inconclusive: the unmutated spec is not proved "
+        + "either: OneIsInside may not hold after Acquire. Complete that proof first"));
+  }
 }

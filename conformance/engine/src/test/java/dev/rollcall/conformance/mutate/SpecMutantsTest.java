@@ -71,4 +71,26 @@ class SpecMutantsTest {
     assertThatThrownBy(() -> run("Steal.free", "MutualExclusion")).isInstanceOf(BadManifestException.class)
         .hasMessageContainingAll("Steal.free.mutant", "no module that Door is made of defines Steal");
   }
+
+  @Test
+  void when_the_unmutated_spec_violates_the_property_too_then_the_mutant_is_not_killed() {
+    door.replacing("Door.tla", "Cardinality(holder) <= 1", "\\A c \\in Clients : uses[c] = 0");
+    SpecMutants.Result verdict = run("Acquire.free", "MutualExclusion");
+    assertThat(verdict.killed()).isFalse();
+    assertThat(verdict.finding()).startsWith(
+        "inconclusive: the unmutated spec does not pass Small.cfg either: MutualExclusion is violated after 1 steps");
+  }
+
+  @Test
+  void when_the_unmutated_spec_violates_a_temporal_property_too_then_the_mutant_is_not_killed() {
+    door.replacing("Door.tla", "UsesAreLimited ==", "IsEntered == <>(holder # {})\nUsesAreLimited ==")
+        .replacing("Small.cfg", "  UsesNeverFall", "  IsEntered");
+    assertThat(run("Acquire.free", "IsEntered").finding()).startsWith("inconclusive: ");
+  }
+
+  @Test
+  void when_the_unmutated_model_is_infinite_then_it_is_checked_as_far_as_the_counterexample_goes() {
+    door.replacing("Door.tla", "  /\\ uses[c] < MaxUses\n", "");
+    assertThat(run("Acquire.free", "MutualExclusion").killed()).isTrue();
+  }
 }

@@ -4,6 +4,8 @@ import dev.rollcall.conformance.Proofs.MissingProverException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.mutate.ProofMutants;
 import dev.rollcall.conformance.mutate.SpecMutants;
+import dev.rollcall.conformance.replay.ReplaySuite;
+import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.TraceSource;
@@ -121,9 +123,25 @@ final class MutantsCommand implements Callable<Integer> {
       if (!wanted.get(false).isEmpty()) {
         notRun(wanted.get(false), suite.isEmpty());
       }
-      all &= wanted.get(true).isEmpty() || production(wanted.get(true), suite);
+      all &= wanted.get(true).isEmpty()
+          || passesUnmutated(system, systems.of(system), suite) && production(wanted.get(true), suite);
     }
     return all;
+  }
+
+  /** A trace from which the unmutated code diverges would kill every mutant. */
+  private boolean passesUnmutated(String system, Implementation implementation, List<TraceSource> traces)
+      throws IOException, InterruptedException {
+    List<ReplaySuite.Failure> failures =
+        new ReplaySuite(new Replayer(implementation.factory()), new ReplaySuite.Options(workspace.threads(), true))
+            .run(traces, (done, steps, failed) -> {}).failures();
+    for (ReplaySuite.Failure failure : failures) {
+      System.out.printf(Locale.ROOT,
+          "FAIL production: no mutant of %s was run: the unmutated code diverges, %s at step %d of %s%n"
+              + "     Correct the code, or export the trace again if the spec has changed. To see it: %s replay %4$s%n",
+          system, failure.diverged().kind(), failure.diverged().step(), failure.trace().name(), Rollcall.COMMAND);
+    }
+    return failures.isEmpty();
   }
 
   /** Says which mutants of production no trace can show, and what does. */

@@ -1,0 +1,85 @@
+package dev.rollcall.conformance.mutate;
+
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Outcome.Counterexample;
+import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.tlc.Transition;
+import dev.rollcall.conformance.tlc.TransitionListener;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Checks the property that refuted a mutant on the unmutated spec: if it fails there too, the refutation says nothing
+ * about the mutation. The models of mutants may be too large to finish, so a safety property is checked up to the
+ * length of the counterexample. Thread-safe.
+ */
+final class Baseline {
+  private static final int ALL = Integer.MAX_VALUE;
+
+  private final Path specDir;
+  /** Up to how many steps a property is known to hold, by module, configuration and property. */
+  private final Map<List<String>, Integer> holdsUpTo = new ConcurrentHashMap<>();
+
+  Baseline(Path specDir) {
+    this.specDir = specDir;
+  }
+
+  /**
+   * Returns how the unmutated spec fails; empty if it does not.
+   *
+   * @param directory for the configuration; holds no module
+   */
+  Optional<Outcome> failure(Manifest.Mutant mutant, Counterexample refutation, Path directory) throws IOException {
+    List<String> key = List.of(mutant.module(), mutant.cfg(), mutant.violates());
+    int steps = refutation.loopStart().isPresent() || refutation.stuttering() ? ALL : refutation.steps().size() - 1;
+    if (holdsUpTo.getOrDefault(key, -1) >= steps) {
+      return Optional.empty();
+    }
+    String config = mutant.config(specDir).checkingOnly(mutant.violates());
+    Files.createDirectories(directory);
+    Depth depth = new Depth();
+    Outcome outcome = steps == ALL ? ModelCheck.ask(specDir, mutant.module(), directory, config).outcome()
+        : Tlc.check(TlcRun.of(specDir, mutant.module(), Files.writeString(directory.resolve("Baseline.cfg"), config))
+            .withWorkers(1).withTransitions(depth).withCancellation(() -> depth.checked >= steps)).outcome();
+    if (outcome instanceof Outcome.Passed || depth.checked >= steps) {
+      holdsUpTo.merge(key, outcome instanceof Outcome.Passed ? ALL : depth.checked, Math::max);
+      return Optional.empty();
+    }
+    // The search runs on for a moment after it is cancelled. What it finds then would make the result depend on timing.
+    boolean isBeyond = outcome instanceof Outcome.Violated found && found.counterexample().steps().size() - 1 > steps;
+    return isBeyond ? Optional.empty() : Optional.of(outcome);
+  }
+
+  /** Follows the levels of a breadth-first search with one worker. */
+  private static final class Depth implements TransitionListener {
+    /** All behaviours of up to this many steps are checked. Initial states count once a step has been taken. */
+    private volatile int checked = -1;
+    private long leftInLevel;
+    private long inNextLevel;
+
+    @Override
+    public void onInitial(StateHandle state) {
+      leftInLevel++;
+    }
+
+    @Override
+    public void onExpanded(StateHandle state, List<Transition> steps) {
+      inNextLevel += steps.stream().filter(Transition::isNew).count();
+      leftInLevel--;
+      checked = Math.max(checked, 0) + (leftInLevel == 0 ? 1 : 0);
+      if (leftInLevel == 0) {
+        leftInLevel = inNextLevel;
+        inNextLevel = 0;
+      }
+    }
+  }
+}
