@@ -10,6 +10,7 @@ import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.replay.Difference;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Progress;
@@ -35,10 +36,13 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Compares two versions of a spec: what they say, what their models allow, and what the implementation does of it. */
 public final class SpecComparison {
@@ -84,11 +88,18 @@ public final class SpecComparison {
    * @throws BadSpecException if a version cannot be read or evaluated
    */
   public SpecDiff compare(Collection<Manifest.Model> wanted) throws IOException {
-    hasSameModules = texts(before).equals(texts(after));
+    Map<String, String> oldTexts = texts(before, "*.tla");
+    Map<String, String> newTexts = texts(after, "*.tla");
+    hasSameModules = oldTexts.equals(newTexts);
+    Set<String> unused = new TreeSet<>(newTexts.keySet());
+    unused.removeIf(file -> newTexts.get(file).equals(oldTexts.get(file)));
+    wanted.stream().map(Manifest.Model::module).distinct().flatMap(module -> ModuleFiles.of(after, module).stream())
+        .forEach(file -> unused.remove(String.valueOf(file.getFileName())));
+    ActionFiring firing = new ActionFiring(entryPoints());
     for (Manifest.Model model : wanted) {
       progress.at(model.name(), "");
       try {
-        compare(model);
+        compare(model, firing);
       } catch (SpecErrorException e) {
         throw new BadSpecException(model.name() + ": " + ModelCheck.describe(e.error()));
       }
@@ -97,12 +108,19 @@ public final class SpecComparison {
     List<String> gone = Manifest.modelsNamedIn(before);
     gone.removeAll(Manifest.modelsNamedIn(after));
     gone.forEach(model -> addIncomparable(model, "The later version lacks this model."));
-    return new SpecDiff(definitions.changes(), models, unchanged, List.copyOf(steps.values()), production());
+    return new SpecDiff(definitions.changes(), models, unchanged, List.copyOf(steps.values()), production(),
+        firing.neverFired(), List.copyOf(unused));
   }
 
-  private static Map<String, String> texts(Path directory) throws IOException {
+  private Set<String> entryPoints() throws IOException {
+    Set<String> names = new HashSet<>(ActionFiring.namesIn(String.join(" ", texts(after, "*.cfg").values())));
+    Manifest.read(after).witnesses().forEach(witness -> names.add(witness.name()));
+    return names;
+  }
+
+  private static Map<String, String> texts(Path directory, String glob) throws IOException {
     Map<String, String> texts = new HashMap<>();
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.tla")) {
+    try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
       for (Path file : files) {
         texts.put(directory.relativize(file).toString(), TextFile.read(file));
       }
@@ -110,7 +128,7 @@ public final class SpecComparison {
     return texts;
   }
 
-  private void compare(Manifest.Model model) throws IOException {
+  private void compare(Manifest.Model model, ActionFiring firing) throws IOException {
     if (!Files.exists(before.resolve(model.module() + ".tla")) || !Files.exists(before.resolve(model.cfg()))) {
       addIncomparable(model.name(), "The earlier version lacks this model.");
       return;
@@ -135,6 +153,9 @@ public final class SpecComparison {
     }
     CheckResult oldResult = check(before, model);
     CheckResult newResult = check(after, model);
+    if (!model.liveness()) {
+      firing.add(model.name(), old.definitions, now.definitions, newResult);
+    }
     String note = !oldResult.passed() || !newResult.passed()
         ? "Numbers are not compared: " + ModelCheck.describe((newResult.passed() ? oldResult : newResult).outcome())
         : "";

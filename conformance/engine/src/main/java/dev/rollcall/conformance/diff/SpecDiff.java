@@ -14,10 +14,12 @@ import java.util.stream.Collectors;
  * @param unchanged how many of the models that were looked at it does not concern
  * @param steps that only one version allows: for each action and version the shortest way to one
  * @param production how the implementation diverges from the models whose steps have changed, each a text
+ * @param neverFire actions that are new or changed, or use a definition that is, and fire in none of the models
+ * @param unusedModules files that are new or changed, and that none of the models uses
  */
 public record SpecDiff(
     List<DefinitionChange> definitions, List<ModelChange> models, int unchanged, List<StepChange> steps,
-    List<String> production) {
+    List<String> production, List<IdleAction> neverFire, List<String> unusedModules) {
   private static final int WIDTH = 120;
   /** Keeps a step on one line. */
   private static final char UNBROKEN = '\u00A0';
@@ -58,6 +60,14 @@ public record SpecDiff(
   public record StepChange(
       String action, String allowed, String model, List<String> trace, List<String> changes, String file) {}
 
+  /**
+   * An action that never fires.
+   *
+   * @param inNext whether the next-state relation of a model has an instance of it
+   * @param models those that were explored to their end and have its definition
+   */
+  public record IdleAction(String module, String name, boolean inNext, List<String> models) {}
+
   /** Returns whether models behave otherwise than before, or the implementation otherwise than they do. */
   public boolean changesBehaviour() {
     return !steps.isEmpty() || !production.isEmpty()
@@ -78,12 +88,33 @@ public record SpecDiff(
       out.blank();
       problem.lines().forEach(out::line);
     }
+    neverFire.forEach(action -> write(action, out));
+    if (!unusedModules.isEmpty()) {
+      out.blank().hanging("changed, but used by none of these models: ", String.join(", ", unusedModules));
+    }
+    out.blank().line(verdict());
+    return out.toString().replace(UNBROKEN, ' ').stripLeading();
+  }
+
+  private String verdict() {
+    if (changesBehaviour()) {
+      return "Behaviour differs: see above.";
+    } else if (!neverFire.isEmpty()) {
+      return "Inconclusive: the change affects " + neverFire.size()
+          + (neverFire.size() == 1 ? " action that never fires" : " actions that never fire") + " in these models.";
+    }
     long compared = models.stream().filter(ModelChange::compared).count();
     long same = compared + unchanged;
-    out.blank().line(changesBehaviour() ? "Behaviour differs: see above."
-        : "No behaviour differs in " + same + (same == 1 ? " model" : " models")
-            + (compared == models.size() ? "." : "; " + (models.size() - compared) + " could not be compared."));
-    return out.toString().replace(UNBROKEN, ' ').stripLeading();
+    return "No behaviour differs in " + same + (same == 1 ? " model" : " models")
+        + (compared == models.size() ? "." : "; " + (models.size() - compared) + " could not be compared.");
+  }
+
+  private static void write(IdleAction action, TextLayout out) {
+    out.blank().hanging("never fires: ",
+        action.name() + " (" + action.module() + ".tla) in " + String.join(", ", action.models()));
+    out.hanging("  ", action.inNext()
+        ? "It is never enabled within the bounds of these models. Check its guards, or name a model that enables it."
+        : "The next-state relation has no instance of it. Add it there, or check the sets of its parameters.");
   }
 
   private static void write(ModelChange model, TextLayout out) {

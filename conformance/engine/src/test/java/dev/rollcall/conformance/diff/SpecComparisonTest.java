@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.rollcall.conformance.diff.SpecDiff.IdleAction;
 import dev.rollcall.conformance.explore.Door;
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.DoorSpec;
@@ -143,5 +144,48 @@ class SpecComparisonTest {
   void aVersionThatDoesNotParseIsNamed() {
     before.replacing("Door.tla", "/\\ UNCHANGED uses", "/\\ UNCHANGED usse");
     assertThatThrownBy(this::compare).isInstanceOf(BadSpecException.class).hasMessageContaining("Door.tla, line 25");
+  }
+
+  private static String kick(String guard) {
+    return "Kick(c) == " + guard + " /\\ holder' = {} /\\ UNCHANGED uses\n";
+  }
+
+  @Test
+  void aNewActionThatNeverFiresMakesTheComparisonInconclusive() throws IOException {
+    after.replacing("Door.tla", "Next == \\E c \\in Clients :",
+        kick("uses[c] > MaxUses") + "Next == \\E c \\in Clients : Kick(c) \\/");
+    assertThat(compare().text()).endsWith("""
+        never fires: Kick(c) (Door.tla) in Small
+          It is never enabled within the bounds of these models. Check its guards, or name a model that enables it.
+
+        Inconclusive: the change affects 1 action that never fires in these models.
+        """);
+  }
+
+  @Test
+  void anActionThatNeverFiresIsNamedOnlyIfItUsesAChangedDefinition() throws IOException {
+    for (DoorSpec door : List.of(before, after)) {
+      door.replacing("Door.tla", "Next == \\E c \\in Clients :", "IsGreedy(c) == uses[c] > 7\n" + kick("IsGreedy(c)")
+          + "Wait == holder = Clients /\\ UNCHANGED vars\nNext == \\E c \\in Clients : Kick(c) \\/ Wait \\/");
+    }
+    after.replacing("Door.tla", "> 7", "> 8");
+    assertThat(compare().neverFire()).containsExactly(new IdleAction("Door", "Kick(c)", true, List.of("Small")));
+  }
+
+  @Test
+  void newActionsOfWhichNextHasNoInstanceNeverFireButPropertiesAndWitnessesAreNoActions() throws IOException {
+    after.replacing("Door.tla", "Next == ", kick("TRUE") + "Forgotten == holder' = {} /\\ UNCHANGED uses\n"
+        + "Grows == uses' # uses\nLive == []<><<Grows>>_vars\nNext == (\\E c \\in {} : Kick(c)) \\/ ")
+        .replacing("Door.tla", "SomeoneComesOut == ", "SomeoneComesOut == TRUE /\\ ");
+    SpecDiff diff = compare();
+    assertThat(diff.neverFire()).extracting(IdleAction::name, IdleAction::inNext)
+        .containsExactly(tuple("Forgotten", false), tuple("Kick(c)", false));
+    assertThat(diff.text()).contains("The next-state relation has no instance of it.");
+  }
+
+  @Test
+  void aChangedModuleThatNoModelUsesIsNamed() throws IOException {
+    after.with("Gate.tla", "---- MODULE Gate ----", "====");
+    assertThat(compare().text()).startsWith("changed, but used by none of these models: Gate.tla\n");
   }
 }

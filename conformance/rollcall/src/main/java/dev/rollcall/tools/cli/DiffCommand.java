@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
             + "that only one of them allows, each with the shortest way there.",
         "Where steps differ, production is taken through the model to see whether it still matches. A page in the output "
             + "directory, diff.html, plays these steps."},
-    footer = {"", "Exit codes: 0 no behaviour differs, 1 some does, 2 bad usage or input.",
+    footer = {"",
+        "Exit codes: 0 no behaviour differs, 1 some does or a changed action never fires, 2 bad usage or input.",
         "Example: scripts/rollcall diff HEAD",
         "Example: scripts/rollcall diff main Quick QuickSplit"})
 final class DiffCommand implements Callable<Integer> {
@@ -57,7 +58,7 @@ final class DiffCommand implements Callable<Integer> {
     System.out.print(diff.text());
     workspace.write("diff.json", diff);
     System.out.println("Report: " + page(diff));
-    return diff.changesBehaviour() ? Rollcall.VIOLATION : Rollcall.VERIFIED;
+    return diff.changesBehaviour() || !diff.neverFire().isEmpty() ? Rollcall.VIOLATION : Rollcall.VERIFIED;
   }
 
   /** Returns the same text, and a player for the steps that only one version allows. */

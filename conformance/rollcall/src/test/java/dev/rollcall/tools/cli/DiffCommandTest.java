@@ -44,6 +44,15 @@ class DiffCommandTest {
   }
 
   @Test
+  void aNewActionThatNeverFiresIsNoPass() {
+    door.replacing("Door.tla", "Next == ", "Jam == holder = Clients /\\ UNCHANGED vars\nNext == Jam \\/ ");
+    CommandRun run = diff("HEAD");
+    assertThat(run.out()).as(run.err()).contains("never fires: Jam (Door.tla) in Small")
+        .doesNotContain("No behaviour differs");
+    assertThat(run.exit()).isEqualTo(1);
+  }
+
+  @Test
   void aChangeOfBehaviourIsTold() {
     door.replacing("Door.tla", "  holder,\n", "  holder, other,\n").replacing("Door.tla", "<<holder, uses>>",
         "<<holder, other, uses>>").replacing("Door.tla", "/\\ holder = {}\n  /\\ uses = ",
