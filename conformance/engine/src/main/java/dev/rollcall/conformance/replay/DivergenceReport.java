@@ -116,7 +116,7 @@ public record DivergenceReport(
     }
     details.crash().ifPresent(crash -> writeCrash(out, crash));
     if (!details.note().isEmpty()) {
-      details.note().lines().forEach(line -> out.hanging("", line));
+      TextLayout.wrap(details.note(), WIDTH).forEach(out::line);
       out.blank();
     }
   }

@@ -14,6 +14,8 @@ import java.util.function.BiPredicate;
 
 /** Compares what a system does in one step with what the spec says of that step. Not thread-safe. */
 public final class StepCheck {
+  private static final int MOST_CHANGES = 20;
+
   private final SystemUnderTest system;
   private final BiPredicate<Map<String, Value>, Map<String, Value>> same;
 
@@ -49,10 +51,10 @@ public final class StepCheck {
     try {
       result = system.perform(action, params, expected);
     } catch (RuntimeException | Error e) {
-      return crashed(e);
+      return crashed(e).map(this::withExtraSteps);
     }
     if (result instanceof StepResult.Refused refused) {
-      return Optional.of(new Mismatch(Kind.REFUSED, Details.refused(refused.reason())));
+      return Optional.of(withExtraSteps(new Mismatch(Kind.REFUSED, Details.refused(refused.reason()))));
     }
     return compare(expected);
   }
@@ -73,7 +75,19 @@ public final class StepCheck {
     checkVariables(expected.keySet(), actual.keySet());
     var differences = Difference.betweenStates(expected, actual);
     Kind kind = differences.isEmpty() ? Kind.INVARIANT_VIOLATED : Kind.STATE_DIFFERS;
-    return Optional.of(new Mismatch(kind, new Details("", differences, violations, Optional.empty())));
+    return Optional.of(withExtraSteps(new Mismatch(kind, new Details("", differences, violations, Optional.empty()))));
+  }
+
+  /** Adds the steps that the adapter took on its own during the latest step, if it took any. */
+  public Mismatch withExtraSteps(Mismatch mismatch) {
+    List<String> steps = system.extraSteps();
+    return steps.isEmpty() ? mismatch : mismatch.withNote(
+        listed("The test harness also took these steps as part of this one:", steps)
+            + "\nIf one of them causes the difference, change the harness or this action of the spec.");
+  }
+
+  private static String listed(String heading, List<String> lines) {
+    return heading + "\n  " + String.join("\n  ", lines);
   }
 
   /** Checks that trace and projection have the same variables, as some would go unchecked otherwise. */
@@ -103,16 +117,33 @@ public final class StepCheck {
     try {
       StepResult result = system.perform(step.action(), step.params());
       if (!(result instanceof StepResult.Refused refused)) {
-        return Optional.of(new Mismatch(Kind.PERFORMED_THOUGH_DISABLED, seen(vars, "")));
+        return Optional.of(new Mismatch(Kind.PERFORMED_THOUGH_DISABLED, changed(before, vars, "")));
       }
       if (!before.equals(system.fingerprint())) {
-        return Optional.of(new Mismatch(Kind.CHANGED_THOUGH_REFUSED, seen(vars, refused.reason())));
+        return Optional.of(new Mismatch(Kind.CHANGED_THOUGH_REFUSED, changed(before, vars, refused.reason())));
       }
       counts.count(step.action(), refused.reason());
       return Optional.empty();
     } catch (RuntimeException | Error e) {
       return crashed(e);
     }
+  }
+
+  /**
+   * As {@link #seen}; if the spec's variables show no change, it says what else has changed.
+   *
+   * @param before the system's fingerprint before the step
+   */
+  public Details changed(Object before, Map<String, Value> vars, String reason) {
+    Details seen = seen(vars, reason);
+    if (!seen.differences().isEmpty() || seen.crash().isPresent()) {
+      return seen;
+    }
+    List<String> changes = system.changesSince(before);
+    int more = changes.size() - MOST_CHANGES;
+    return changes.isEmpty() ? seen : seen.withNote(
+        listed("What changed outside the spec's variables:", changes.stream().limit(MOST_CHANGES).toList())
+            + (more > 0 ? "\n  and " + more + " more" : ""));
   }
 
   /** Returns what a step changed that should have changed nothing; the system may be too broken to show it. */

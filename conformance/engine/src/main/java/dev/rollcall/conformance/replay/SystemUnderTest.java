@@ -72,6 +72,22 @@ public interface SystemUnderTest extends AutoCloseable {
     return project();
   }
 
+  /**
+   * Returns what has changed since an earlier {@link #fingerprint}, one line for each place, for a report. The default
+   * compares the fingerprints, and looks into records and collections.
+   */
+  default List<String> changesSince(Object fingerprint) {
+    return FingerprintChanges.between(fingerprint, fingerprint());
+  }
+
+  /**
+   * Returns what the adapter did in the latest step besides the action itself, such as heartbeats that it sent while
+   * time passed; one line each. A divergence at that step lists them, as the spec's action does not show them.
+   */
+  default List<String> extraSteps() {
+    return List.of();
+  }
+
   @Override
   default void close() {}
 

@@ -153,7 +153,8 @@ class DivergenceReportTest {
         .contains(headline, "changes something", "  nobody holds the lock\n")
         .containsPattern("grants\\[alice] +0 +1\n");
     assertThat(report(ToyLock.Fault.SECRETIVE, trace, "").text())
-        .contains(headline, "After this try every variable of the spec is as before.\n");
+        .contains(headline, "After this try every variable of the spec is as before.\n",
+            "What changed outside the spec's variables:\n  fingerprint[1] gained ");
   }
 
   @Test

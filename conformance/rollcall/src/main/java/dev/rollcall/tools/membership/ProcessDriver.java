@@ -29,6 +29,7 @@ import dev.rollcall.store.memory.ScriptedStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,11 @@ public final class ProcessDriver {
   /** An incarnation whose process does not know yet that it has it, and answers probes as if it did; 0 for none. */
   private long joining;
 
+  /**
+   * What was done in the latest step besides its action. Worded only for a report, as steps are taken by the million.
+   */
+  private final List<Supplier<String>> extraSteps = new ArrayList<>();
+
   ProcessDriver(SimulatedCluster cluster, Settlement settlement, Journal journal) {
     this.cluster = cluster;
     this.settlement = settlement;
@@ -104,6 +110,20 @@ public final class ProcessDriver {
 
   public SimulatedCluster cluster() {
     return cluster;
+  }
+
+  /** Begins a step of the spec. */
+  void beginStep() {
+    extraSteps.clear();
+  }
+
+  /** Records something that the harness does as part of the current step, and that the spec's action does not name. */
+  public void addExtraStep(Supplier<String> description) {
+    extraSteps.add(description);
+  }
+
+  List<String> extraSteps() {
+    return extraSteps.stream().map(Supplier::get).toList();
   }
 
   private NodeContext context(int process) {
@@ -299,14 +319,19 @@ public final class ProcessDriver {
     Duration betweenPolls = timeout.dividedBy(2);
     for (Duration watched = Duration.ZERO; watched.compareTo(timeout) < 0; watched = watched.plus(betweenPolls)) {
       if (cluster.process(process).isRunning()) {
-        perform(heartbeat, process, null);
+        StepOutcome outcome = perform(heartbeat, process, null);
+        addExtraStep(() -> heartbeat.name() + "(p = " + cluster.processNames().get(process) + "), to keep its lease"
+            + (outcome instanceof StepOutcome.Refused refused ? ", refused: " + refused.reason() : ""));
       }
+      addExtraStep(
+          () -> "the clock of " + cluster.processNames().get(process) + " advances by half the failure timeout");
       cluster.pass(process, betweenPolls);
       poll(process, targets);
     }
   }
 
   private void poll(int process, Set<NodeId> targets) {
+    addExtraStep(() -> cluster.processNames().get(process) + " polls the heartbeats of " + targets);
     actingNanos = cluster.reading(process).nanos();
     Observer observer = new Observer((context, registry) -> heartbeats(registry, targets));
     cluster.put(process, observer.poll(contexts.get(process), cluster.process(process)));
