@@ -164,6 +164,11 @@ final class AnnotatedInstance implements ExplorableSystem {
   }
 
   @Override
+  public List<String> changesSince(Object fingerprint) {
+    return goesBack ? state.changesSince(fingerprint) : ExplorableSystem.super.changesSince(fingerprint);
+  }
+
+  @Override
   public Object snapshot() {
     return state.snapshot();
   }

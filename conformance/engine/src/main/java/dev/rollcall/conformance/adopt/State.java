@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** A driven object, and how it goes back to where it was. Not thread-safe. */
 final class State {
@@ -49,6 +50,14 @@ final class State {
   /** Returns something to compare by. */
   Object fingerprint() {
     return new Snapshot(fields.stream().map(field -> see(field, field.value(driven), null)).toArray(), null);
+  }
+
+  /** Returns the first difference in each field that has changed since a fingerprint or a snapshot. */
+  List<String> changesSince(Object earlier) {
+    Object[] before = ((Snapshot) earlier).seen;
+    Object[] now = ((Snapshot) fingerprint()).seen;
+    return IntStream.range(0, now.length).filter(i -> !Objects.equals(before[i], now[i]))
+        .mapToObj(i -> ObjectSnapshot.difference(fields.get(i).name(), before[i], now[i])).toList();
   }
 
   /**

@@ -139,7 +139,8 @@ final class ClosedWorker {
   private Optional<StepFinding> refused(Step step, String reason) {
     if (!source.state.snapshot.equals(system.fingerprint())) {
       return Optional.of(finding(Check.REFUSAL, step, Optional.empty(),
-          new Mismatch(Kind.CHANGED_THOUGH_REFUSED, check.seen(source.state.values, reason))));
+          new Mismatch(Kind.CHANGED_THOUGH_REFUSED,
+              check.changed(source.state.snapshot, source.state.values, reason))));
     }
     counts.coverage.refusals().count(step.instance.action(), reason);
     return Optional.empty();

@@ -190,7 +190,8 @@ final class Driver {
     }
     if (explorer.audit.isPresent()) {
       hash.state(landed.to().values());
-      fail(Check.HIDDEN_STATE, instance, Optional.of(landed.to()), explorer.audit.get().check(hash.plain(), hidden));
+      fail(Check.HIDDEN_STATE, instance, Optional.of(landed.to()),
+          explorer.audit.get().check(hash.plain(), hidden).map(check::withExtraSteps));
     }
     if (!landed.isExcluded()) {
       arrive(landed, instance);

@@ -84,7 +84,7 @@ final class FaultCheck {
         return Optional.empty();
       }
       if (taken.struck() && !isLeftAlone(taken, from)) {
-        return different(Kind.TORN, fault, before, reason(taken));
+        return torn(fault, from, before, taken);
       }
       Object left = null;
       for (int call = 0;; call++) {
@@ -96,7 +96,7 @@ final class FaultCheck {
         boolean isWhole = left != null ? left.equals(system.snapshot())
             : isLeftAlone(taken, from) || actWithoutStore.contains(step.action());
         if (!isWhole) {
-          return different(Kind.TORN, fault, before, reason(taken));
+          return torn(fault, from, before, taken);
         }
         left = left == null ? system.snapshot() : left;
       }
@@ -110,8 +110,9 @@ final class FaultCheck {
     return taken.result() instanceof StepResult.Refused && from.equals(system.snapshot());
   }
 
-  private static String reason(FaultedStep taken) {
-    return taken.result() instanceof StepResult.Refused refused ? refused.reason() : "";
+  private Optional<Mismatch> torn(StoreFault fault, Object from, Map<String, Value> vars, FaultedStep taken) {
+    String reason = taken.result() instanceof StepResult.Refused refused ? refused.reason() : "";
+    return Optional.of(new Mismatch(Kind.TORN, check.changed(from, vars, reason)).withNote(said(fault)));
   }
 
   private Optional<Mismatch> different(Kind kind, StoreFault fault, Map<String, Value> vars, String reason) {

@@ -67,7 +67,7 @@ final class ProofJob {
     try {
       Z3Library.require();
       // One worker: other jobs run beside it.
-      return new SpecFindings.MutantProofs(true, runner.run(mutants, 1, result -> {}).stream()
+      return new SpecFindings.MutantProofs(true, runner.runWithoutBaseline(mutants, 1, result -> {}).stream()
           .filter(result -> !result.passed())
           .map(result -> "proof of mutant " + result.mutant().name() + ": " + result.finding() + "\nto see it again: "
               + options.command() + " mutants --prove " + result.mutant().name())

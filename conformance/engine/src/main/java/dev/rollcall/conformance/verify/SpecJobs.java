@@ -199,9 +199,10 @@ final class SpecJobs {
     return new SpecFindings.Witness(new Verdict.WitnessRow(witness.name(), found.passed(), states), problems);
   }
 
-  SpecFindings.Mutant run(Manifest.Mutant mutant) {
+  /** @param hasModelPassed whether the unmutated model of the mutant has passed in this run */
+  SpecFindings.Mutant run(Manifest.Mutant mutant, boolean hasModelPassed) {
     try {
-      SpecMutants.Result result = mutants.run(mutant);
+      SpecMutants.Result result = hasModelPassed ? mutants.runWithoutBaseline(mutant) : mutants.run(mutant);
       return result.killed()
           ? new SpecFindings.Mutant(new Verdict.MutantRow(mutant.name(), true, mutant.violates(), List.of()), List.of())
           : survived(mutant, result.what(), result.finding());

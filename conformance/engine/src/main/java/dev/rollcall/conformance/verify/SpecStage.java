@@ -123,8 +123,14 @@ final class SpecStage {
     addMutantProofs(on, all);
     manifest.mutantsOf(options.set()).forEach(mutant -> all.add(new Job(mutant.name(), mutant, Turn.THE_REST,
         SpecFindings.Mutant.class, () -> on.hash(mutant, mutant.file(options.specDir())),
-        progress -> jobs.run(mutant))));
+        progress -> jobs.run(mutant, hasModelPassed(mutant)))));
     return all;
+  }
+
+  private boolean hasModelPassed(Manifest.Mutant mutant) {
+    return manifest.models().stream()
+        .filter(model -> model.module().equals(mutant.module()) && model.cfg().equals(mutant.cfg()))
+        .anyMatch(model -> found.get(model.name()) instanceof SpecFindings.Model checked && checked.row().passed());
   }
 
   private Stream<Manifest.Proof> proofsCovering(Manifest.Model model) {

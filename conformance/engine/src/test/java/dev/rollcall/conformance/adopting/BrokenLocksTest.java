@@ -150,7 +150,8 @@ class BrokenLocksTest {
   void a_lock_that_counts_refusals_is_caught_changing_though_it_refuses() {
     Divergence found = explore(Counting::new).divergence().orElseThrow();
     assertThat(found.diverged().kind()).isEqualTo(Kind.CHANGED_THOUGH_REFUSED);
-    assertThat(words(found)).contains("production refuses what the spec forbids in this state, but changes something");
+    assertThat(words(found)).contains("production refuses what the spec forbids in this state, but changes something")
+        .containsPattern("What changed outside the spec's variables: \\S+refused was 0 and is 1");
   }
 
   private static final class Counting extends FencedLock {

@@ -140,11 +140,17 @@ public class MembershipSystem extends SpecAdapter implements StoreEffects {
 
   @Override
   public StepResult perform(String action, Map<String, Value> params) {
+    driver.beginStep();
     MemorySnapshot before = cluster.stored();
     StepResult result = super.perform(action, params);
     lastAction = action;
     beforeLastStep = before;
     return result;
+  }
+
+  @Override
+  public List<String> extraSteps() {
+    return driver.extraSteps();
   }
 
   @Override

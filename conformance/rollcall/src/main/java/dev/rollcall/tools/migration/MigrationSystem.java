@@ -192,7 +192,14 @@ final class MigrationSystem extends MembershipSystem {
     int leaver = action.equals("NodeLeave") ? cluster().processNames().indexOf(String.valueOf(params.get("p"))) : -1;
     StepResult result = leaver < 0
         ? super.perform(action, params) : hosts.leaving(leaver, () -> super.perform(action, params));
+    if (leaver >= 0) {
+      driver.addExtraStep(() -> params.get("p") + " stops its actors first, and resumes them if it may not leave");
+    }
+    List<SimulatedHosts.Running> hosted = hosts.snapshot();
     hosts.forget();
+    if (hosts.snapshot() != hosted) {
+      driver.addExtraStep(() -> "a process drops the actors of an ended incarnation, or elections of an expired lease");
+    }
     return result;
   }
 

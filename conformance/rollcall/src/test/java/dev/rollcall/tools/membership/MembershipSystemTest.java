@@ -126,4 +126,15 @@ class MembershipSystemTest {
     assertThat(Set.of(first, joined, beaten, cut, partitioned, later, system.fingerprint())).hasSize(7);
     assertThat(first).isEqualTo(start().fingerprint());
   }
+
+  @Test
+  void the_heartbeats_and_polls_of_find_silent_are_listed_for_that_step_only() {
+    SystemUnderTest system = start();
+    system.perform("NodeJoin", process("n1"));
+    system.perform("FindSilent", Map.of("d", Value.of("n1"), "t", Value.of("n2")));
+    assertThat(system.extraSteps()).startsWith("n1 polls the heartbeats of [n2]",
+        "SendHeartbeat(p = n1), to keep its lease", "the clock of n1 advances by half the failure timeout");
+    system.perform("SendHeartbeat", process("n1"));
+    assertThat(system.extraSteps()).isEmpty();
+  }
 }

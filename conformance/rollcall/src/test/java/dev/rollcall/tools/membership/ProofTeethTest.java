@@ -25,7 +25,8 @@ class ProofTeethTest {
   void when_a_guard_is_missing_then_the_proofs_have_a_gap_or_the_manifest_says_why_not() {
     Manifest manifest = Manifest.read(SPEC);
     List<Manifest.Mutant> some = manifest.mutants().stream().filter(mutant -> SOME.contains(mutant.name())).toList();
-    List<Result> results = new ProofMutants(SPEC, manifest.proofs(), temp).run(some, 2, result -> {});
+    List<Result> results =
+        new ProofMutants(SPEC, manifest.proofs(), temp).runWithoutBaseline(some, 2, result -> {});
     assertThat(results).hasSize(SOME.size()).allMatch(Result::passed);
   }
 }

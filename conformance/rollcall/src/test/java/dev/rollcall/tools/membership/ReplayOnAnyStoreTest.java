@@ -122,6 +122,8 @@ class ReplayOnAnyStoreTest {
     assertThat(found).filteredOn(diverged -> diverged.kind() != Kind.REFUSED).allSatisfy(diverged -> {
       assertThat(diverged.kind()).isEqualTo(Kind.STATE_DIFFERS);
       assertThat(diverged.expected().action()).isEqualTo("FindSilent");
+      assertThat(diverged.details().note()).contains("The test harness also took these steps as part of this one:")
+          .containsPattern("SendHeartbeat\\(p = \\w+\\), to keep its lease, refused: ");
     });
   }
 
@@ -131,6 +133,7 @@ class ReplayOnAnyStoreTest {
     Store disturbed = new DisturbedStore(shared, 12);
     var diverged = (Diverged) replay(new MembershipFactory().on(() -> disturbed), TwoNodes.join());
     assertThat(diverged.kind()).isEqualTo(Kind.CHANGED_THOUGH_REFUSED);
+    assertThat(diverged.details().note()).contains("fingerprint.store gained ");
   }
 
   @Test

@@ -38,7 +38,7 @@ class StepPropertiesTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("mutants")
   void whatTlcRefutesByAPropertyIsRefutedByItsCheck(Manifest.Mutant mutant) {
-    CheckResult result = new SpecMutants(SPEC, temp).run(mutant).result();
+    CheckResult result = new SpecMutants(SPEC, temp).runWithoutBaseline(mutant).result();
     List<TraceState> steps = ((Outcome.Violated) result.outcome()).counterexample().steps();
     TraceState first = steps.get(0);
     TraceHeader header =

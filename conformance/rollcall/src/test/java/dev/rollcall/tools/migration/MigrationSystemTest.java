@@ -154,4 +154,12 @@ class MigrationSystemTest {
     assertThat(new MigrationFactory().refusalReasons())
         .containsKeys("NodeJoin", "ActivateActor", "DeactivateActor", "MigrateActors");
   }
+
+  @Test
+  void whatTheHarnessDoesWithActorsBesideAStepIsListed() {
+    leave();
+    assertThat(system.extraSteps()).singleElement().asString().startsWith("n2 stops its actors");
+    take("MigrateActors n1", "ActivateActor n1", "NodeCrash n1");
+    assertThat(system.extraSteps()).singleElement().asString().startsWith("a process drops the actors");
+  }
 }
