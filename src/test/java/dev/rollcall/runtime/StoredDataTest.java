@@ -6,6 +6,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.NodeState;
 import dev.rollcall.doctor.Doctor;
 import dev.rollcall.protocol.journal.JournalReader;
+import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.protocol.schema.Keys;
@@ -17,6 +18,7 @@ import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.NodeStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.store.memory.MemoryStore;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -39,20 +42,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What earlier builds left in a store opens, and they can read what this build writes. */
 class StoredDataTest {
-  private static final String WITHOUT_TAGS = "format-1-without-tags";
-  private static final String WITH_JOURNAL = "format-1-with-journal";
+  private static final String WITHOUT_TAGS = "format-1-without-tags"; // Written by db8543a.
+  private static final String WITH_JOURNAL = "format-1-with-journal"; // By e7b0a50f.
+  private static final String WITH_ELECTIONS = "format-1-with-elections"; // By 5cb8cbb0.
   private static final Keys KEYS = new Keys("orders");
   private static final ActorId VACATED = ActorId.of("cart-1");
   private static final List<ActorId> PLACED =
       IntStream.rangeClosed(2, 12).mapToObj(i -> ActorId.of("cart-" + i)).sorted().toList();
 
-  /** Decodes a value and encodes it again, by the second part of the key's path. */
+  /** Decodes a value and encodes it again, by the key's path below the cluster. */
   private static final Map<String, BinaryOperator<Bytes>> WRITTEN_AGAIN = Map.of(
       "nodes", (key, value) -> NodeRecord.decode(key, value).encode(),
       "heartbeats", (key, value) -> Heartbeat.decode(key, value).encode(),
       "receipts", (key, value) -> Receipt.decode(key, value).encode(),
       "primary", (key, value) -> PrimaryRecord.decode(key, value).encode(),
       "actors", (key, value) -> PlacementRecord.decode(key, value).encode(),
+      "elections/actors", (key, value) -> PlacementRecord.decode(key, value).encode(),
+      "changes", (key, value) -> ChangeLog.encode(ChangeLog.decode(KEYS, 1, new KeyValue(key, value))),
       "journal", (key, value) -> JournalEvent.decode(key, value).encode());
 
   private static Map<Bytes, Bytes> entries(String name) throws IOException {
@@ -79,26 +85,28 @@ class StoredDataTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_TAGS, WITH_JOURNAL})
-  void when_an_earlier_build_stored_a_cluster_then_its_status_is_read_and_nothing_is_defective(String name)
-      throws IOException {
+  @CsvSource(delimiter = ';', value = {
+      WITHOUT_TAGS + "; [(n1, FAILED), (n2, ACTIVE), (n4, ACTIVE)]",
+      WITH_JOURNAL + "; [(n1, FAILED), (n2, ACTIVE), (n4, ACTIVE)]",
+      WITH_ELECTIONS + "; [(gw, ACTIVE), (n1, ACTIVE), (n2, ACTIVE), (n4, ACTIVE)]"})
+  void when_an_earlier_build_stored_a_cluster_then_its_status_is_read_and_nothing_is_defective(String name,
+      String nodes) throws IOException {
     MemoryStore store = open(name);
     ClusterStatus status = status(store);
-    assertThat(status.nodes()).extracting(NodeStatus::node, NodeStatus::state).hasToString(
-        "[(n1, FAILED), (n2, ACTIVE), (n4, ACTIVE)]");
+    assertThat(status.nodes()).extracting(NodeStatus::node, NodeStatus::state).hasToString(nodes);
     assertThat(status.actorsPlaced()).isEqualTo(PLACED.size());
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
   }
 
   @ParameterizedTest
-  @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85"})
+  @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68"})
   void when_an_earlier_build_kept_a_journal_then_all_its_events_are_read(String name, long events) throws IOException {
     JournalReader journal = new JournalReader(open(name), KEYS);
     assertThat(journal.read(Versionstamp.NONE, Long.MAX_VALUE, event -> {})).isEqualTo(events);
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {WITHOUT_TAGS, WITH_JOURNAL})
+  @ValueSource(strings = {WITHOUT_TAGS, WITH_JOURNAL, WITH_ELECTIONS})
   void when_a_member_takes_over_what_an_earlier_build_stored_then_it_runs_all_actors(String name) throws IOException {
     MemoryStore store = open(name);
     ClusterStatus before = status(store);
@@ -115,17 +123,34 @@ class StoredDataTest {
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
   }
 
-  /** So members of that build can run beside members of this one. */
   @Test
-  void when_this_build_writes_what_an_earlier_one_stored_then_the_bytes_are_the_same() throws IOException {
+  void when_a_member_campaigns_in_elections_that_an_earlier_build_stored_then_their_terms_go_on() throws IOException {
+    MemoryStore store = open(WITH_ELECTIONS);
+    ManualMember n2 = new ManualMember(KEYS, "n2", store);
+    n2.driver().join();
+    CompletableFuture<Long> reports = n2.driver().election("reports").campaign();
+    CompletableFuture<Long> billing = n2.driver().election("billing").campaign();
+    n2.pass(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
+
+    assertThat(reports).isCompletedWithValue(3L);
+    assertThat(billing).isCompletedWithValue(2L);
+    assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
+  }
+
+  /** So members of that build can run beside members of this one. */
+  @ParameterizedTest
+  @CsvSource({
+      WITH_JOURNAL + ", nodes heartbeats receipts primary actors journal",
+      WITH_ELECTIONS + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
+  void when_this_build_writes_what_an_earlier_one_stored_then_the_bytes_are_the_same(String name, String kinds)
+      throws IOException {
     Set<String> compared = new HashSet<>();
-    entries(WITH_JOURNAL).forEach((key, value) -> {
-      String[] path = Keys.describe(key).split("/");
-      if (path.length > 2 && WRITTEN_AGAIN.containsKey(path[2])) {
-        assertThat(WRITTEN_AGAIN.get(path[2]).apply(key, value)).as(Keys.describe(key)).isEqualTo(value);
-        compared.add(path[2]);
+    entries(name).forEach((key, value) -> WRITTEN_AGAIN.forEach((kind, writtenAgain) -> {
+      if ((Keys.describe(key) + "/").startsWith("cluster/orders/" + kind + "/")) {
+        assertThat(writtenAgain.apply(key, value)).as(Keys.describe(key)).isEqualTo(value);
+        compared.add(kind);
       }
-    });
-    assertThat(compared).isEqualTo(WRITTEN_AGAIN.keySet());
+    }));
+    assertThat(compared).containsExactlyInAnyOrder(kinds.split(" "));
   }
 }

@@ -21,7 +21,6 @@ final class UpgradeStorm {
   private static final int PAUSES = 6;
   private static final Duration SLOW = Duration.ofMillis(100);
   private static final Duration LASTS = Duration.ofMinutes(5);
-  private static final ScheduleGenerator GENERATOR = new ScheduleGenerator(NODES, LASTS, ScheduleGenerator.RATES);
 
   private final MemberBuild earlier;
   private final SplittableRandom random;
@@ -35,7 +34,8 @@ final class UpgradeStorm {
   private MemoryStore store;
   private ListenerChecks listeners;
 
-  UpgradeStorm(long seed, MemberBuild earlier) {
+  /** @param rates of faults and requests, as {@link ScheduleGenerator#RATES} */
+  UpgradeStorm(long seed, MemberBuild earlier, Map<ScheduledAction, Double> rates) {
     this.earlier = earlier;
     this.random = new SplittableRandom(seed);
     this.earlierFirst = random.nextInt(4) > 0;
@@ -43,7 +43,7 @@ final class UpgradeStorm {
     for (int left = 1 + random.nextInt(3); left > 0; left--) {
       changes.add(a(LASTS));
     }
-    Schedule faults = GENERATOR.generate(seed);
+    Schedule faults = new ScheduleGenerator(NODES, LASTS, rates).generate(seed);
     List<Entry> entries = new ArrayList<>(faults.entries());
     changes.forEach(change -> restartAll(entries, change));
     pauseSome(entries, faults.config().leaseDuration());

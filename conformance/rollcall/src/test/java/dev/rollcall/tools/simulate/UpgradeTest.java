@@ -13,6 +13,7 @@ import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.NodeStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.memory.MemoryStore;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,13 +25,13 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters that are upgraded from an earlier build node by node, and go back: in good order, and in storms. */
+/** Clusters that are upgraded from each release node by node, and go back: gracefully, and under random faults. */
 @Timeout(600)
 class UpgradeTest {
-  private static final EarlierBuild EARLIER = new EarlierBuild("e7b0a50f");
   private static final int SEEDS = 60;
+  private static final EarlierBuild FIRST = new EarlierBuild("e7b0a50f");
 
   /** The doctor of any build. */
   private interface AnyDoctor {
@@ -43,11 +44,11 @@ class UpgradeTest {
   }
 
   /** An earlier doctor may meet keys that it does not know, and must leave them alone. */
-  private static void earlierToolsRead(MemoryStore store) {
-    List<Defect> defects = EARLIER.open(AnyDoctor.class, "doctor.Doctor", store, Fleet.CLUSTER)
+  private static void earlierToolsRead(EarlierBuild build, MemoryStore store) {
+    List<Defect> defects = build.open(AnyDoctor.class, "doctor.Doctor", store, Fleet.CLUSTER)
         .examine().orElseThrow().defects();
     assertThat(defects).filteredOn(defect -> defect.kind() != Defect.Kind.UNKNOWN || defect.removable()).isEmpty();
-    ClusterStatus earlier = EARLIER
+    ClusterStatus earlier = build
         .open(AnyStatusReader.class, "status.StatusReader", store, Fleet.CLUSTER).read().orElseThrow();
     ClusterStatus today = new StatusReader(store, Fleet.CLUSTER).read().orElseThrow();
     assertThat(earlier.view()).isEqualTo(today.view());
@@ -56,50 +57,72 @@ class UpgradeTest {
         today.nodes().stream().map(node -> tuple(node.node(), node.state(), node.incarnation())).toList());
   }
 
-  @Test
-  void when_nodes_change_their_build_in_a_storm_then_all_promises_hold() {
+  /**
+   * Runs random schedules in which nodes change their build, and checks all properties.
+   *
+   * @param more what processes of each build must have taken besides the usual steps
+   * @return how many views followed a gap in the change log
+   */
+  private static int mix(EarlierBuild build, int seeds, Map<ScheduledAction, Double> rates, String... more) {
     Map<Boolean, Set<String>> steps =
         Map.of(true, new ConcurrentSkipListSet<>(), false, new ConcurrentSkipListSet<>());
     AtomicInteger skipped = new AtomicInteger();
-    LongStream.rangeClosed(1, SEEDS).parallel().forEach(seed -> {
-      UpgradeStorm storm = new UpgradeStorm(seed, EARLIER);
+    LongStream.rangeClosed(1, seeds).parallel().forEach(seed -> {
+      UpgradeStorm storm = new UpgradeStorm(seed, build, rates);
       SimulationResult result = storm.run();
       assertThat(result.isFine()).as(() -> result.isFine() ? "" : storm.explain(result)).isTrue();
       assertThat(storm.listeners().violations()).as("seed %d", seed).isEmpty();
-      earlierToolsRead(storm.store());
+      earlierToolsRead(build, storm.store());
       skipped.addAndGet(storm.listeners().skipped());
       storm.steps().forEach((earlier, taken) -> steps.get(earlier).addAll(taken));
     });
-    assertThat(skipped).as("views that follow a gap").hasPositiveValue();
-    assertThat(steps.values()).as("taken by processes of each build").allSatisfy(taken -> assertThat(taken).contains(
-        "ElectPrimary", "MarkNodeFailed", "NodeJoinComplete", "TakeOver", "MigrateActors"));
+    assertThat(steps.values()).as("taken by processes of each build").allSatisfy(taken -> assertThat(taken)
+        .contains("ElectPrimary", "MarkNodeFailed", "NodeJoinComplete", "TakeOver", "MigrateActors")
+        .containsAll(List.of(more)));
+    return skipped.get();
   }
 
-  /** A process of that build goes on claiming to be primary after another one was elected. */
+  @Test
+  void when_nodes_change_between_e7b0a50f_and_this_build_under_faults_then_all_promises_hold() {
+    assertThat(mix(FIRST, SEEDS, ScheduleGenerator.RATES)).as("views that follow a gap").isPositive();
+  }
+
+  /** With elections: by TakeDueActor, a candidate succeeds a leader that is gone. */
+  @Test
+  void when_nodes_change_between_5cb8cbb0_and_this_build_under_faults_then_all_promises_hold() {
+    Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
+    rates.put(ScheduledAction.CAMPAIGN, 10.0);
+    assertThat(mix(new EarlierBuild("5cb8cbb0"), SEEDS / 2, rates, "TakeDueActor"))
+        .as("views that follow a gap").isZero();
+  }
+
+  /** A process of e7b0a50f goes on claiming to be primary after another one was elected. */
   @Test
   void when_records_of_the_earlier_build_state_todays_level_then_two_nodes_are_primary_at_once() {
-    MemberBuild posing = (context, settings, environment) -> EARLIER.start(
+    MemberBuild posing = (context, settings, environment) -> FIRST.start(
         new NodeContext(context.self(), context.address(), SharedSettings.of(context.config()).in(context.tags()),
             context.keys(), context.store(), context.clock(), context.wallClock(), context.reachability(),
             context.config(), context.tokens(), context.journal()),
         settings, environment);
-    assertThat(LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> new UpgradeStorm(seed, posing).run().broken())
+    assertThat(LongStream.rangeClosed(1, SEEDS)
+        .mapToObj(seed -> new UpgradeStorm(seed, posing, ScheduleGenerator.RATES).run().broken())
         .filter(broken -> !broken.isEmpty()).findFirst()).hasValueSatisfying(
             broken -> assertThat(broken).contains("NoSplitBrain"));
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void when_nodes_change_their_build_one_by_one_then_all_actors_run_and_no_node_fails(boolean probing) {
+  @CsvSource({"e7b0a50f, true", "e7b0a50f, false", "5cb8cbb0, true", "5cb8cbb0, false"})
+  void when_nodes_change_their_build_one_by_one_then_all_actors_run_and_no_node_fails(String commit, boolean probing) {
+    EarlierBuild earlier = new EarlierBuild(commit);
     MembershipConfig config = MembershipConfig.DEFAULT;
     TestCluster cluster = TestCluster.of(config, MemberSettings.of(config), probing, 1);
-    cluster.fleet.installed((node, time) -> EARLIER);
+    cluster.fleet.installed((node, time) -> earlier);
     for (int i = 0; i < 3; i++) {
       cluster.fleet.add().start();
     }
     cluster.mustBecomeWhole();
     cluster.members().forEach(member -> cluster.placeActors(member, 10));
-    for (MemberBuild next : List.of(MemberActions.STANDARD, EARLIER)) {
+    for (MemberBuild next : List.of(MemberActions.STANDARD, earlier)) {
       cluster.fleet.installed((node, time) -> next);
       for (FleetMember member : cluster.members()) {
         CompletableFuture<Void> left = member.leave();
