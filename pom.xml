@@ -11,7 +11,6 @@
   <packaging>pom</packaging>
   <name>Rollcall</name>
   <description>Cluster membership on FoundationDB, specified in TLA+ and checked against its spec step by step.</description>
-  <url>https://github.com/rollcall/rollcall</url>
 
   <licenses>
     <license>
@@ -23,16 +22,8 @@
   <developers>
     <developer>
       <name>The Rollcall authors</name>
-      <url>https://github.com/rollcall/rollcall</url>
     </developer>
   </developers>
-
-  <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
-       child.scm.url.inherit.append.path="false">
-    <connection>scm:git:https://github.com/rollcall/rollcall.git</connection>
-    <developerConnection>scm:git:https://github.com/rollcall/rollcall.git</developerConnection>
-    <url>https://github.com/rollcall/rollcall</url>
-  </scm>
 
   <modules>
     <module>src</module>
@@ -44,9 +35,10 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- Sources and javadoc are made late, so that "package", which the scripts wait for, stays quick. -->
+    <!-- Sources and javadoc are made late, so that "package" stays quick. -->
     <companion-jars.phase>verify</companion-jars.phase>
-    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <!-- Z3, fdb-java and JLine load native libraries; Java 24 and later warn unless that is enabled. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</test.jvm>
     <!--
       Each run of TLC loads its classes again. Worker processes and scripts/rollcall, which tests start, verify them.
       Methods of a short run are rarely worth compiling: a threshold of 5 times the default saves a fifth of the work.
@@ -143,9 +135,7 @@
             </execution>
           </executions>
           <configuration>
-            <!-- All but "missing": what a name says already is not said again. -->
-            <doclint>all,-missing</doclint>
-            <failOnWarnings>true</failOnWarnings>
+            <doclint>none</doclint> <!-- The lint profile checks the comments. -->
             <quiet>true</quiet>
           </configuration>
         </plugin>
@@ -156,7 +146,6 @@
             <parameters>true</parameters>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial</arg>
-              <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -213,12 +202,16 @@
 
   <profiles>
     <!--
-      Error Prone makes building take 2.8 times as long: who skips the tests, as scripts/rollcall does, skips it. What it
-      needs of javac is opened in .mvn/jvm.config.
+      Warnings are errors here and nowhere else. It is active on JDK 17 only: each JDK adds warnings and changes the
+      internals that the linters use, and neither may fail a user's build. Error Prone makes building take 2.8 times as
+      long, so -DskipTests skips it, too. What it needs of javac is opened in .mvn/jvm.config.
     -->
     <profile>
       <id>lint</id>
-      <activation><property><name>!skipTests</name></property></activation>
+      <activation>
+        <jdk>[17,18)</jdk>
+        <property><name>!skipTests</name></property>
+      </activation>
       <properties>
         <!-- All that Error Prone warns of is an error (-Werror), but for what is a matter of style or meant in this code. -->
         <errorprone.checks>
@@ -240,9 +233,18 @@
         <pluginManagement>
           <plugins>
             <plugin>
+              <artifactId>maven-javadoc-plugin</artifactId>
+              <configuration>
+                <!-- All but "missing": what a name says already is not said again. -->
+                <doclint>all,-missing</doclint>
+                <failOnWarnings>true</failOnWarnings>
+              </configuration>
+            </plugin>
+            <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
+                  <arg>-Werror</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
@@ -320,7 +322,27 @@
         <skipITs>true</skipITs>
         <spotbugs.skip>true</spotbugs.skip>
         <errorprone.checks>-XepDisableAllChecks</errorprone.checks>
+        <maven.build.timestamp.format>yyyyMMdd-HHmmss</maven.build.timestamp.format>
+        <some-tests.reports>${maven.multiModuleProjectDirectory}/target/surefire-reports/${maven.build.timestamp}</some-tests.reports>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <!--
+                A module that is built alone must have a matching test. From the root, any module may have it: the last
+                one, conformance/rollcall, fails if none has written a report.
+              -->
+              <configuration>
+                <failIfNoTests>${session.topLevelProject.modules.empty}</failIfNoTests>
+                <failIfNoSpecifiedTests>${session.topLevelProject.modules.empty}</failIfNoSpecifiedTests>
+                <reportsDirectory>${some-tests.reports}</reportsDirectory>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <!-- Who skips the tests wants the jars: no javadoc, no projects of src/it. -->
     <profile>
@@ -361,6 +383,28 @@
       </properties>
       <build>
         <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>addresses</id>
+                <phase>verify</phase>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>project.url</property>
+                      <message>Maven Central requires a url in pom.xml: see "Release" in .github/CONTRIBUTING.md</message>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>project.scm.connection</property>
+                      <message>Maven Central requires an scm in pom.xml: see "Release" in .github/CONTRIBUTING.md</message>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-gpg-plugin</artifactId>
             <version>3.2.8</version>

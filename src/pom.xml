@@ -48,10 +48,10 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <!-- Lincheck looks into all that an object refers to. -->
+        <!-- Lincheck attaches an agent, and looks into all that an object refers to, also with sun.misc.Unsafe. -->
         <configuration>
           <useModulePath>false</useModulePath>
-          <argLine>${test.jvm} --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.function=ALL-UNNAMED</argLine>
+          <argLine>${test.jvm} -XX:+EnableDynamicAgentLoading -Dsun.misc.unsafe.memory.access=allow --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.function=ALL-UNNAMED</argLine>
         </configuration>
       </plugin>
       <plugin>

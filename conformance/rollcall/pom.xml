@@ -49,8 +49,8 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- scripts/rollcall compiles and starts Java with this class path, so that it needs Maven only once.
-             Before the tests, as TutorialTest runs that script. -->
+        <!-- The file that scripts/rollcall otherwise gets from scripts/pom.xml. Before the tests, as TutorialTest runs
+             that script. -->
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -136,4 +136,34 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Completes the parent's profile of this name: a -Dtest that matches nothing in any module fails the build. -->
+    <profile>
+      <id>some-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>a-test-ran</id>
+                <phase>test</phase>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireFilesExist>
+                      <files><file>${some-tests.reports}</file></files>
+                      <message>No test in any module matches -Dtest=${test}</message>
+                    </requireFilesExist>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
