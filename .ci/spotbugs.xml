@@ -83,6 +83,7 @@
   </Match>
   <!-- A fault of the command line is shown to the person who runs it. -->
   <Match>
-    <Bug pattern="INFORMATION_EXPOSURE_THROUGH_AN_ERROR_MESSAGE"/><Class name="dev.rollcall.tools.cli.Rollcall"/>
+    <Bug pattern="INFORMATION_EXPOSURE_THROUGH_AN_ERROR_MESSAGE"/>
+    <Class name="~dev\.rollcall\.tools\.cli\.(Rollcall|Launcher)"/>
   </Match>
 </FindBugsFilter>

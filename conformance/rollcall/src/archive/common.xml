@@ -3,6 +3,14 @@
 <component xmlns="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0"
            xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
            xsi:schemaLocation="http://maven.apache.org/ASSEMBLY-COMPONENT/2.2.0 https://maven.apache.org/xsd/assembly-component-2.2.0.xsd">
+  <files>
+    <!-- As in the sources, so that what the manual shows works here, too. -->
+    <file>
+      <source>${project.basedir}/src/archive/bin/rollcall</source>
+      <outputDirectory>scripts</outputDirectory>
+      <fileMode>0755</fileMode>
+    </file>
+  </files>
   <fileSets>
     <fileSet>
       <directory>${project.basedir}/src/archive</directory>
@@ -13,7 +21,13 @@
     <fileSet>
       <directory>${project.basedir}/src/archive</directory>
       <outputDirectory>/</outputDirectory>
-      <includes><include>bin/rollcall.bat</include><include>THIRD-PARTY.txt</include></includes>
+      <includes><include>bin/rollcall.bat</include></includes>
+      <lineEnding>crlf</lineEnding> <!-- Otherwise cmd.exe may miss a label. -->
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/src/archive</directory>
+      <outputDirectory>/</outputDirectory>
+      <includes><include>THIRD-PARTY.txt</include></includes>
     </fileSet>
     <fileSet>
       <directory>${maven.multiModuleProjectDirectory}</directory>

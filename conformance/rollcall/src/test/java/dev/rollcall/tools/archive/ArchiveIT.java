@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,6 +61,7 @@ class ArchiveIT {
     builder.environment().clear();
     builder.environment().put("PATH", path);
     builder.environment().put("ROLLCALL_HEAP", heap);
+    builder.environment().put("CDPATH", "."); // Then cd prints where a relative path has led.
     builder.environment().put("FDB_CLUSTER_FILE", temp.resolve("none.cluster").toString());
     Process process = builder.start();
     try {
@@ -92,7 +94,54 @@ class ArchiveIT {
     String[] words = arguments.split(" ");
     Run run = run(temp, programs.toString(), "1g", link.toString(), words[0], words[1]);
     assertThat(run.out()).as(run.err()).startsWith(verdict);
+    assertThat(run.err()).doesNotContain("WARNING"); // Of native access, on Java 24 and later.
     assertThat(run.exit()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"bin, rollcall, rollcall [", "scripts, rollcall, rollcall [", "scripts, verify, rollcall verify "})
+  void when_a_script_is_called_by_a_relative_path_or_through_links_then_it_starts(String directory, String script,
+      String usage) throws IOException, InterruptedException {
+    Path links = Files.createTempDirectory(temp, "links");
+    Files.createSymbolicLink(links.resolve("directory"), home.resolve(directory));
+    Files.createSymbolicLink(links.resolve("file"), Path.of("directory", script));
+    for (Path path : List.of(home.resolve(directory).resolve(script), links.resolve("directory").resolve(script),
+        links.resolve("file"))) {
+      Run run = run(temp, programs.toString(), "1g", "/bin/sh", temp.relativize(path).toString(), "--help");
+      assertThat(run.out()).as("%s: %s", path, run.err()).startsWith("Usage: " + usage);
+      assertThat(run.exit()).isZero();
+    }
+  }
+
+  /** @param copied the files of the archive that are there */
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', value = {
+      "bin/rollcall; bin/.*; finds no directory lib",
+      "scripts/verify; scripts/verify; verify cannot run",
+      "bin/rollcall; bin/.*|lib/picocli.*; rollcall cannot start",
+      "bin/rollcall; bin/.*|lib/rollcall.*; a library is missing",
+      "bin/rollcall; bin/.*|lib/(?!jackson-databind).*jar; a library is missing"})
+  void when_a_part_of_the_archive_is_missing_then_one_line_says_so(String script, String copied, String message)
+      throws IOException, InterruptedException {
+    Path part = Files.createTempDirectory(temp, "part");
+    try (Stream<Path> files = Files.walk(home, 2)) {
+      for (Path file : files.map(home::relativize).filter(file -> file.toString().matches(copied)).toList()) {
+        Files.createDirectories(part.resolve(file).getParent());
+        Files.createLink(part.resolve(file), home.resolve(file));
+      }
+    }
+    Run run = run(part, programs.toString(), "1g", part.resolve(script).toString(), "check", "QuickSettings", "--spec",
+        home.resolve("tla").toString());
+    assertThat(run.err().lines()).singleElement().asString().contains(message);
+    assertThat(run.exit()).isEqualTo(2);
+  }
+
+  @Test
+  void when_the_jvm_cannot_start_then_one_line_says_why() throws IOException, InterruptedException {
+    Run run = run(home, programs.toString(), "1g", "/bin/sh", "-c",
+        "JDK_JAVA_OPTIONS=-XX:+NoSuchOption bin/rollcall --version");
+    assertThat(run.err().lines()).singleElement().asString().contains("rollcall cannot start", "NoSuchOption");
+    assertThat(run.exit()).isEqualTo(2);
   }
 
   @Test
@@ -160,6 +209,15 @@ class ArchiveIT {
     assertThat(jars).contains("fdb-java", "picocli", "z3");
     String licences = Files.readString(home.resolve("THIRD-PARTY.txt"));
     assertThat(jars).allSatisfy(jar -> assertThat(licences).containsPattern("(?m)(^  |, |lib/)" + jar + "([ ,)]|$)"));
+  }
+
+  @Test
+  void when_the_zip_has_a_dll_that_is_not_z3s_then_its_licence_is_named() throws IOException {
+    try (ZipFile zip = new ZipFile(archive.toString().replace(".tar.gz", ".zip"))) {
+      List<String> dlls = zip.stream().map(entry -> entry.getName().replaceFirst(".*/", ""))
+          .filter(name -> name.endsWith(".dll") && !name.startsWith("libz3")).toList();
+      assertThat(home.resolve("THIRD-PARTY.txt")).content().contains(dlls);
+    }
   }
 
   @Test

@@ -2,13 +2,20 @@ package dev.rollcall.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,41 +25,56 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code scripts/rollcall} in a project whose only class prints a word. */
 @Timeout(60)
 class LauncherTest {
+  private static final Path ROOT = Path.of("..", "..");
+
   @TempDir
   private Path temp;
   private Path home;
   private Path source;
-  private String heap = "100m";
+  private Path script;
+  private final Map<String, String> environment =
+      new HashMap<>(Map.of("ROLLCALL_HEAP", "100m", "JAVA_HOME", System.getProperty("java.home")));
+  private String errors;
 
   @BeforeEach
   void makeAProject() throws IOException {
     home = temp.resolve("a project");
-    for (String module : new String[] {"", "src", "conformance/engine", "conformance/rollcall"}) {
+    for (String module : new String[] {"", "scripts", "src", "conformance/engine", "conformance/rollcall"}) {
       Files.writeString(Files.createDirectories(home.resolve(module)).resolve("pom.xml"), "");
     }
-    for (String directory : new String[] {"scripts", "src/main", "conformance/engine/src/main/resources",
+    for (String directory : new String[] {"src/main", "conformance/engine/src/main/resources",
         "conformance/rollcall/src/main/java", "conformance/rollcall/target"}) {
       Files.createDirectories(home.resolve(directory));
     }
-    Files.copy(Path.of("../../scripts/rollcall"), home.resolve("scripts/rollcall"));
-    source = home.resolve("conformance/rollcall/src/main/java/Rollcall.java");
+    script = Files.copy(ROOT.resolve("scripts/rollcall"), home.resolve("scripts/rollcall"));
+    source = home.resolve("conformance/rollcall/src/main/java/Launcher.java");
     write("one");
     Files.writeString(home.resolve("conformance/rollcall/target/classpath"), "");
   }
 
   private void write(String word) throws IOException {
-    Files.writeString(source, "package dev.rollcall.tools.cli; class Rollcall { public static void main(String[] a) "
+    Files.writeString(source, "package dev.rollcall.tools.cli; class Launcher { public static void main(String[] a) "
         + "{ System.out.println(\"" + word + "\"); } }");
   }
 
   private String run(int exit, String... arguments) throws IOException, InterruptedException {
-    ProcessBuilder command = new ProcessBuilder("bash", home.resolve("scripts/rollcall").toString());
+    Path log = temp.resolve("errors");
+    ProcessBuilder command = new ProcessBuilder("bash", script.toString()).directory(temp.toFile());
     command.command().addAll(List.of(arguments));
-    command.environment().put("ROLLCALL_HEAP", heap);
-    Process process = command.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    command.environment().putAll(environment);
+    Process process = command.redirectError(log.toFile()).start();
     String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(process.waitFor()).isEqualTo(exit);
+    process.waitFor();
+    errors = Files.readString(log);
+    assertThat(process.exitValue()).as(errors).isEqualTo(exit);
     return printed.strip();
+  }
+
+  private Path program(String name, String text) throws IOException {
+    Path file = temp.resolve(name);
+    Files.createDirectories(file.getParent());
+    assertThat(Files.writeString(file, "#!/bin/sh\n" + text + "\n").toFile().setExecutable(true)).isTrue();
+    return file;
   }
 
   @Test
@@ -94,7 +116,7 @@ class LauncherTest {
   @Test
   void aHeapThatIsNoSizeIsNoViolation() throws IOException, InterruptedException {
     for (String wrong : List.of("much", "0g", "4 g", "4096")) {
-      heap = wrong;
+      environment.put("ROLLCALL_HEAP", wrong);
       run(2);
     }
   }
@@ -103,5 +125,71 @@ class LauncherTest {
   void aProjectThatCannotBeWrittenToIsNoViolation() throws IOException, InterruptedException {
     Files.writeString(home.resolve("target"), "in the way");
     run(2, "verify");
+  }
+
+  @Test
+  void when_it_is_called_through_a_linked_directory_with_cdpath_then_it_runs() throws Exception {
+    Files.createSymbolicLink(temp.resolve("linked"), home.resolve("scripts"));
+    script = Path.of("linked/rollcall");
+    environment.put("CDPATH", temp.toString());
+    assertThat(run(0)).isEqualTo("one");
+  }
+
+  @Test
+  void when_another_jdk_is_named_then_that_one_compiles_and_runs() throws IOException, InterruptedException {
+    assertThat(run(0)).isEqualTo("one");
+    String real = environment.put("JAVA_HOME", temp.resolve("jdk").toString());
+    program("jdk/bin/java", "echo \"$*\"");
+    program("jdk/bin/javac",
+        "[ $1 != -J-fullversion ] || exec echo 'full version \"99+1\"'; exec '" + real + "/bin/javac' \"$@\"");
+    assertThat(run(0)).contains("--enable-native-access=ALL-UNNAMED").endsWith("Launcher");
+    assertThat(errors).contains("Compiling...");
+  }
+
+  @Test
+  void when_there_is_no_jdk_or_an_old_one_then_one_line_says_so() throws IOException, InterruptedException {
+    environment.put("JAVA_HOME", temp.resolve("jdk").toString());
+    run(2);
+    assertThat(errors.lines()).singleElement().asString().contains("cannot run", "jdk/bin/javac");
+    program("jdk/bin/javac", "echo 'openjdk full version \"1.8.0_292-b10\"' >&2");
+    run(2);
+    assertThat(errors.lines()).singleElement().asString().endsWith("has version 1.8.0_292-b10");
+  }
+
+  @Test
+  void when_the_jvm_cannot_start_then_one_line_says_why() throws IOException, InterruptedException {
+    run(0);
+    environment.put("JDK_JAVA_OPTIONS", "-XX:+NoSuchOption");
+    run(2);
+    assertThat(errors.lines()).singleElement().asString().contains("cannot start", "NoSuchOption");
+  }
+
+  @Test
+  void when_the_libraries_are_unknown_then_maven_lists_them_once_and_builds_nothing() throws Exception {
+    Path libraries = home.resolve("conformance/rollcall/target/classpath");
+    Files.delete(libraries);
+    Path maven = program("maven/mvn", "echo \"mvn $*\"; : >'" + libraries + "'");
+    environment.put("PATH", maven.getParent() + File.pathSeparator + System.getenv("PATH"));
+    assertThat(run(0)).isEqualTo("one");
+    assertThat(errors).contains("/scripts/pom.xml dependency:build-classpath\n");
+    run(0);
+    assertThat(errors).doesNotContain("mvn");
+  }
+
+  @Test
+  void when_maven_lists_the_libraries_then_they_are_those_of_the_modules() throws IOException {
+    Set<String> needed = new HashSet<>();
+    for (String module : List.of("src", "conformance/engine", "conformance/rollcall")) {
+      needed.addAll(libraries(module, "(?!.*(?:>test<|>dev\\.rollcall<|pitest))"));
+    }
+    needed.removeAll(libraries("", "(?=.*>test<)"));
+    assertThat(libraries("scripts", "")).isNotEmpty().isEqualTo(needed);
+  }
+
+  /** Returns the dependencies in the pom of a directory whose line fits the look-ahead. */
+  private static Set<String> libraries(String directory, String lookAhead) throws IOException {
+    return Pattern.compile("<dependency>" + lookAhead + "\\s*<groupId>.*\\s*<artifactId>(.*?)<")
+        .matcher(Files.readString(ROOT.resolve(directory).resolve("pom.xml"))).results().map(found -> found.group(1))
+        .collect(Collectors.toSet());
   }
 }

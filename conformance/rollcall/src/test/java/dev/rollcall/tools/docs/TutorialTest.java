@@ -74,6 +74,7 @@ class TutorialTest {
         new ProcessBuilder("bash", "-c", commands).directory(clone.toFile()).redirectErrorStream(true);
     // Each command is over before better code would pay.
     builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
+    builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.start();
     try (Writer writer = process.outputWriter()) {
       writer.write(input);
