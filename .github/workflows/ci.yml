@@ -16,25 +16,35 @@ concurrency:
 
 jobs:
   verify:
-    name: Build, model check, replay
+    name: Build, model check, replay on JDK ${{ matrix.jdk }}
     if: github.event_name == 'push' || github.event_name == 'pull_request'
     runs-on: ubuntu-latest
     timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        jdk: ["17", "21", "25"]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "17"
+          java-version: ${{ matrix.jdk }}
           cache: maven
-      - run: mvn -B verify
+      # First, as in a fresh clone. The standard set includes the quick one.
       - id: verify
-        run: scripts/verify
+        run: scripts/verify ${{ matrix.jdk != '17' && '--quick' || '' }}
+      - if: ${{ !cancelled() }}
+        run: mvn -B verify
+      - name: One test class from the root, and none that does not exist
+        run: |
+          mvn -B test -Dtest=VocabularyTest
+          if mvn -B test -Dtest=NoSuchTest; then exit 1; fi
       # A verdict that says no is the one most worth keeping.
       - if: always() && steps.verify.outcome != 'skipped'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
-          name: verdict
+          name: verdict-jdk-${{ matrix.jdk }}
           path: |
             target/rollcall/verdict.json
             target/rollcall/report.html
@@ -50,8 +60,8 @@ jobs:
       FDB_CLUSTER_FILE: ${{ github.workspace }}/fdb.cluster
       FDB_SERVER: /tmp/foundationdb/usr/sbin/fdbserver
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"
@@ -79,8 +89,8 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"
@@ -88,7 +98,7 @@ jobs:
       - id: verify
         run: scripts/verify --full
       - if: always() && steps.verify.outcome != 'skipped'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: verdict-full
           path: |
@@ -107,8 +117,8 @@ jobs:
         # The latest stable one, and the one that is built from each change of TLC.
         release: [v1.7.4, v1.8.0]
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"

@@ -1,5 +1,5 @@
-# Before you apply this, put in your image and your cluster file. The image needs Java 17, FoundationDB's client library
-# (the package foundationdb-clients), and in /opt/orders/lib the files that "mvn package" puts into target/lib.
+# Before you apply this, put in your image and your cluster file. The image needs Java 17 or later, FoundationDB's client
+# library (the package foundationdb-clients), and in /opt/orders/lib the files that "mvn package" puts into target/lib.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -14,6 +14,7 @@ metadata:
   name: orders
 spec:
   clusterIP: None # Gives each pod a name of its own, such as orders-0.orders.
+  publishNotReadyAddresses: true # That name must also resolve while the member joins or drains, when it is not ready.
   selector:
     app: orders
   ports:
@@ -47,7 +48,8 @@ spec:
       containers:
         - name: orders
           image: registry.example.com/orders:1
-          command: [java, -cp, /opt/orders/lib/*, example.Service] # No shell, so Java itself gets the SIGTERM.
+          # No shell, so Java itself gets the SIGTERM. fdb-java loads a native library.
+          command: [java, --enable-native-access=ALL-UNNAMED, -cp, /opt/orders/lib/*, example.Service]
           env:
             - name: NODE
               valueFrom:

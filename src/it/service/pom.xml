@@ -49,7 +49,12 @@
     <plugins>
       <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
-      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.6.1</version>
+        <!-- fdb-java loads a native library; Java 24 and later warn unless that is enabled. -->
+        <configuration><argLine>--enable-native-access=ALL-UNNAMED</argLine></configuration>
+      </plugin>
       <plugin>
         <!-- All that the service needs goes to target/lib. -->
         <artifactId>maven-jar-plugin</artifactId>

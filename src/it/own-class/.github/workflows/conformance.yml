@@ -13,16 +13,20 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"
-      # Until rollcall-conformance is on a public repository. Name a commit instead of main to keep its version.
+      # Until rollcall-conformance is on a public repository. This step runs the code that it clones.
       - name: Install rollcall-conformance
+        env:
+          ROLLCALL_REPOSITORY: "" # Fill in: the URL of a copy of Rollcall that you trust.
+          ROLLCALL_COMMIT: "" # Fill in: the full hash of the commit to build.
         run: |
-          git clone https://github.com/rollcall/rollcall "$RUNNER_TEMP/rollcall"
-          git -C "$RUNNER_TEMP/rollcall" checkout main
+          : "${ROLLCALL_REPOSITORY:?fill it in, in this workflow}" "${ROLLCALL_COMMIT:?fill it in, in this workflow}"
+          git clone "$ROLLCALL_REPOSITORY" "$RUNNER_TEMP/rollcall"
+          git -C "$RUNNER_TEMP/rollcall" checkout --detach "$ROLLCALL_COMMIT"
           cd "$RUNNER_TEMP/rollcall"
           mvn -B -ntp install -DskipTests -pl conformance/engine -am
       # If your check is a JUnit test, run "mvn -B -ntp verify" here.
@@ -34,7 +38,7 @@ jobs:
           mvn -B -ntp compile exec:exec | tee target/conformance.txt
       # The report of a failed check is the one most worth keeping.
       - if: always() && steps.check.outcome != 'skipped'
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: conformance
           path: |

@@ -61,10 +61,18 @@ class LinksTest {
   }
 
   static List<Path> pages(Path root) throws IOException {
-    try (Stream<Path> files = Files.walk(root)) {
-      return files.filter(file -> file.toString().endsWith(".md"))
-          .filter(file -> !root.relativize(file).toString().matches("(.*/)?(target|\\.git)/.*")).sorted().toList();
+    return sources(root).stream().filter(file -> file.toString().endsWith(".md")).toList();
+  }
+
+  /** Does not enter {@code target}, where files come and go while other modules are built. */
+  static List<Path> sources(Path directory) throws IOException {
+    List<Path> sources = new ArrayList<>();
+    try (Stream<Path> entries = Files.list(directory)) {
+      for (Path entry : entries.filter(path -> !path.endsWith("target") && !path.endsWith(".git")).sorted().toList()) {
+        sources.addAll(Files.isDirectory(entry) ? sources(entry) : List.of(entry));
+      }
     }
+    return sources;
   }
 
   /** Each link that leads nowhere, behind the page it stands on. */

@@ -11,12 +11,13 @@ import dev.rollcall.store.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What README.md says under "Use it" is so. */
+/** What README.md says is so. */
 class ReadmeTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Pattern VERSION = Pattern.compile("<version>([^<$]+)</version>");
@@ -46,6 +47,14 @@ class ReadmeTest {
   }
 
   @Test
+  void itsFirstScreenHasTheMainJobAndTheTestsAsCiCallsThem() throws IOException {
+    List<String> commands = read("README.md").lines().limit(24).filter(line -> line.startsWith("$ "))
+        .map(line -> line.substring(2)).toList();
+    assertThat(commands).containsExactly("scripts/verify --quick", "mvn verify");
+    assertThat(read(".ci/run").lines()).containsAll(commands);
+  }
+
+  @Test
   void itIsShort() throws IOException {
     assertThat(read("README.md").lines()).hasSizeLessThanOrEqualTo(150);
   }
@@ -56,6 +65,7 @@ class ReadmeTest {
     assertThat(built.find()).isTrue();
     String version = built.group(1);
     assertThat(block("xml")).contains("<version>" + version + "</version>");
+    assertThat(read("scripts/pom.xml")).contains("<version>" + version + "</version>");
     try (Stream<Path> projects = Files.list(ROOT.resolve("src/it"))) {
       assertThat(projects.filter(Files::isDirectory)).isNotEmpty()
           .allSatisfy(project -> assertThat(project.resolve("pom.xml")).content()

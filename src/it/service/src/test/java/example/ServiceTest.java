@@ -106,8 +106,8 @@ class ServiceTest {
 
   private static Process start(Map<String, String> environment) throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    ProcessBuilder builder =
-        new ProcessBuilder(java, "-cp", System.getProperty("java.class.path"), "example.Service").inheritIO();
+    ProcessBuilder builder = new ProcessBuilder(java, "--enable-native-access=ALL-UNNAMED", "-cp",
+        System.getProperty("java.class.path"), "example.Service").inheritIO();
     builder.environment().putAll(environment);
     return builder.start();
   }
