@@ -1,5 +1,6 @@
 package dev.rollcall.tools.simulate;
 
+import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.simulate.Schedule.Entry;
@@ -17,6 +18,9 @@ import java.util.TreeSet;
  * starts for another reason runs what its node has installed at the time. A seed decides everything. Not thread-safe.
  */
 final class UpgradeStorm {
+  /** Among the {@link #steps}: a process leads an election whose last leader ran the other build. */
+  static final String SUCCEEDS_OTHER_BUILD = "succeeds a leader of the other build";
+
   private static final int NODES = 5;
   private static final int PAUSES = 6;
   private static final Duration SLOW = Duration.ofMillis(100);
@@ -102,9 +106,23 @@ final class UpgradeStorm {
         wakeFormerPrimary(simulation.fleet(), member);
       }
     });
+    recordSuccessions(simulation.fleet(), runsEarlier);
     SimulationResult result = simulation.run();
     store = new MemoryStore(simulation.contents(), () -> 0);
     return result;
+  }
+
+  private void recordSuccessions(Fleet fleet, Map<NodeId, Boolean> runsEarlier) {
+    Map<ActorId, Boolean> ledByEarlier = new HashMap<>();
+    fleet.afterEachRun(() -> fleet.members().stream().filter(FleetMember::isRunning).forEach(member -> {
+      Boolean build = runsEarlier.get(member.node());
+      for (ActorId election : fleet.elections().fences(member).keySet()) {
+        Boolean before = ledByEarlier.put(election, build);
+        if (before != null && !before.equals(build)) {
+          steps.get(build).add(SUCCEEDS_OTHER_BUILD);
+        }
+      }
+    }));
   }
 
   /**

@@ -87,12 +87,12 @@ class UpgradeTest {
     assertThat(mix(FIRST, SEEDS, ScheduleGenerator.RATES)).as("views that follow a gap").isPositive();
   }
 
-  /** With elections: by TakeDueActor, a candidate succeeds a leader that is gone. */
+  /** That release has elections, and writes the change log. */
   @Test
   void when_nodes_change_between_5cb8cbb0_and_this_build_under_faults_then_all_promises_hold() {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 10.0);
-    assertThat(mix(new EarlierBuild("5cb8cbb0"), SEEDS / 2, rates, "TakeDueActor"))
+    assertThat(mix(new EarlierBuild("5cb8cbb0"), SEEDS / 2, rates, UpgradeStorm.SUCCEEDS_OTHER_BUILD))
         .as("views that follow a gap").isZero();
   }
 
