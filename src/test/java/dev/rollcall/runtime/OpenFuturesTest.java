@@ -47,6 +47,6 @@ class OpenFuturesTest {
 
   private static void wasCancelled(CompletableFuture<?> future) {
     assertThatThrownBy(() -> future.getNow(null)).isInstanceOf(CancellationException.class)
-        .hasMessage("n1 was closed");
+        .hasStackTraceContaining("CancellationException: n1 was closed");
   }
 }

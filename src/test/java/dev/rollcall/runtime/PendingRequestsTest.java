@@ -44,7 +44,7 @@ class PendingRequestsTest {
     CompletableFuture<Void> left = n1.driver().leave();
     assertThat(left).isCompleted();
     assertThatThrownBy(() -> joined.getNow(null)).isInstanceOf(CancellationException.class)
-        .hasMessage("n1 was asked to leave before it had joined");
+        .hasStackTraceContaining("CancellationException: n1 was asked to leave before it had joined");
     way.heal();
     n1.pass(POLL);
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
@@ -259,7 +259,8 @@ class PendingRequestsTest {
     CompletableFuture<MembershipView> joined = n1.driver().join();
     n1.pass(POLL);
     n1.driver().close();
-    assertThatThrownBy(() -> joined.getNow(null)).isInstanceOf(CancellationException.class).hasMessage("n1 was closed");
+    assertThatThrownBy(() -> joined.getNow(null)).isInstanceOf(CancellationException.class)
+        .hasStackTraceContaining("CancellationException: n1 was closed");
     ManualMember n2 = new ManualMember("n2", way);
     way.heal();
     n2.driver().join();
@@ -267,6 +268,7 @@ class PendingRequestsTest {
     way.cut();
     CompletableFuture<Void> left = n2.driver().leave();
     n2.driver().close();
-    assertThatThrownBy(() -> left.getNow(null)).isInstanceOf(CancellationException.class).hasMessage("n2 was closed");
+    assertThatThrownBy(() -> left.getNow(null)).isInstanceOf(CancellationException.class)
+        .hasStackTraceContaining("CancellationException: n2 was closed");
   }
 }

@@ -157,7 +157,7 @@ class ResignationTest {
     n1.pass(GRAIN);
     n1.driver().close();
     assertThatThrownBy(() -> resigned.getNow(null)).isInstanceOf(CancellationException.class)
-        .hasMessage("n1 was closed");
+        .hasStackTraceContaining("CancellationException: n1 was closed");
   }
 
   static Stream<Fault> unknownOutcomes() {

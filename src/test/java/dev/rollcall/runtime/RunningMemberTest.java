@@ -92,7 +92,8 @@ class RunningMemberTest {
     assertThat(n1.health().complaints()).isEmpty();
     assertThat(probes.isClosed()).isTrue();
     for (CompletableFuture<?> late : new CompletableFuture<?>[] {n1.join(), n1.leave(), n1.resign()}) {
-      assertThatThrownBy(late::join).isInstanceOf(CancellationException.class).hasMessage("n1 was closed");
+      assertThatThrownBy(late::join).isInstanceOf(CancellationException.class)
+          .hasStackTraceContaining("CancellationException: n1 was closed");
     }
   }
 
