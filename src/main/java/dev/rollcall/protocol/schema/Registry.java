@@ -79,6 +79,7 @@ public class Registry {
     this(reads, snapshot, keys, Damage::raise, damaged -> {});
   }
 
+  @SuppressWarnings("this-escape") // Suspicions only reads the keys, which are set by then.
   private Registry(
       ReadView reads, ReadView snapshot, Keys keys, Consumer<DamagedValueException> damage,
       Consumer<DamagedValueException> dispensable) {

@@ -133,7 +133,7 @@ class WorkerProcessesTest {
 
   private static void signal(String name, ProcessHandle process) {
     try {
-      assertThat(new ProcessBuilder("kill", "-" + name, String.valueOf(process.pid())).start().waitFor()).isZero();
+      assertThat(new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid()).start().waitFor()).isZero();
     } catch (IOException e) {
       throw new AssertionError(e);
     } catch (InterruptedException e) {

@@ -50,6 +50,7 @@ public class MembershipSystem extends SpecAdapter implements StoreEffects {
   private String lastAction;
   private MemorySnapshot beforeLastStep;
 
+  @SuppressWarnings("this-escape") // The callbacks that it registers run only after construction.
   protected MembershipSystem(ProcessDriver driver, Protocol protocol) {
     this.driver = driver;
     this.cluster = driver.cluster();

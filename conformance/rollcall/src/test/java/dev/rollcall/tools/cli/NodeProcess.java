@@ -29,7 +29,7 @@ final class NodeProcess implements AutoCloseable {
     this.node = node;
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx128m",
-        "-cp", System.getProperty("java.class.path")));
+        "--enable-native-access=ALL-UNNAMED", "-cp", System.getProperty("java.class.path")));
     command.addAll(main);
     command.addAll(List.of("node", "--id", node, "--address", "host-of-" + node + ":1"));
     command.addAll(options);
@@ -83,7 +83,7 @@ final class NodeProcess implements AutoCloseable {
   }
 
   private void signal(String name) throws IOException, InterruptedException {
-    assertThat(new ProcessBuilder("kill", name, Long.toString(process.pid())).start().waitFor()).isZero();
+    assertThat(new ProcessBuilder("sh", "-c", "kill " + name + " " + process.pid()).start().waitFor()).isZero();
   }
 
   /** As {@code kill}: SIGTERM. The process's own method would also close what it prints to. */
