@@ -4,8 +4,9 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
-import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Goal.Kind;
+import dev.rollcall.conformance.prove.Scope.Put;
+import dev.rollcall.conformance.prove.Steps.Assertion;
 import dev.rollcall.conformance.prove.Steps.Step;
 import dev.rollcall.conformance.prove.Term.Container;
 import dev.rollcall.conformance.tlc.Expression;
@@ -26,14 +27,13 @@ import java.util.stream.Stream;
 
 /** A spec as Z3 sees it: any state that satisfies the invariants, all steps from it, and what is to hold after them. */
 final class Encoding implements AutoCloseable {
-  private static final int TIMEOUT_MILLIS = 1_000;
-
   final Context z3 = new Context();
   final Logic logic;
   final Translator translator;
   final List<Goal> goals = new ArrayList<>();
   final List<Step> initial;
   final List<Step> steps;
+  final List<Assertion> assertions = new ArrayList<>();
   /** Any state that satisfies the invariants. */
   final Map<Symbol, Term> before;
   private final Theory theory;
@@ -78,16 +78,23 @@ final class Encoding implements AutoCloseable {
     if (spec.behavior() != null) {
       requireNoOtherSteps(spec);
     }
-    this.initial = new Steps(translator, null).of(behavior(spec, Kind.INIT, spec.init()), spec.variables());
-    this.steps = new Steps(translator, before).of(behavior(spec, Kind.STEP, spec.next()), spec.variables());
+    this.initial = steps(null, behavior(spec, Kind.INIT, spec.init()), spec);
+    this.steps = steps(before, behavior(spec, Kind.STEP, spec.next()), spec);
     translator.takeUnknown();
+  }
+
+  private List<Step> steps(Map<Symbol, Term> former, List<Put> formulas, Spec spec) {
+    Steps ways = new Steps(translator, former);
+    List<Step> all = ways.of(formulas, spec.variables());
+    assertions.addAll(ways.assertions());
+    return all;
   }
 
   /** In {@code [][Next]_v}, v has to be all variables: others might change at any time. */
   private void requireNoOtherSteps(Spec spec) {
     Goal.ofBehavior(spec.behavior()).stream().filter(goal -> goal.kind() == Kind.STEP).forEach(goal -> {
-      List<Step> still = new Steps(translator, before).of(new Apply("UNCHANGED", List.of(goal.unchanged()), List.of(),
-          goal.formula().at()), Set.of());
+      Expression unchanged = new Apply("UNCHANGED", List.of(goal.unchanged()), List.of(), goal.formula().at());
+      List<Step> still = new Steps(translator, before).of(List.of(new Put(unchanged, goal.scope())), Set.of());
       spec.variables().stream().filter(variable -> !still.get(0).values().containsKey(variable)).findFirst()
           .ifPresent(variable -> {
             throw new Untranslatable("lets " + variable + " change at any time: it is missing in the v of [][Next]_v")
@@ -96,13 +103,17 @@ final class Encoding implements AutoCloseable {
     });
   }
 
-  private static Expression behavior(Spec spec, Kind kind, Symbol named) {
+  /** Other parts of a specification, such as fairness, only exclude behaviors: what is proved without them holds with them. */
+  private static List<Put> behavior(Spec spec, Kind kind, Symbol named) {
     if (named != null) {
-      return named.body();
+      return List.of(new Put(named.body(), null));
     }
-    List<Expression> parts = Goal.ofBehavior(spec.behavior()).stream().filter(goal -> goal.kind() == kind)
-        .map(Goal::formula).toList();
-    return new Apply("\\land", parts, List.of(), spec.behavior().body().at());
+    List<Put> parts = spec.behavior() == null ? List.of() : Goal.ofBehavior(spec.behavior()).stream()
+        .filter(goal -> goal.kind() == kind).map(goal -> new Put(goal.formula(), goal.scope())).toList();
+    if (parts.isEmpty()) {
+      throw new Untranslatable("needs INIT and NEXT, or a SPECIFICATION of the form Init /\\ [][Next]_vars");
+    }
+    return parts;
   }
 
   /** Returns whether a part of an invariant is taken for granted before each step. */
@@ -126,13 +137,6 @@ final class Encoding implements AutoCloseable {
     params.add(limit, most);
     solver.setParameters(params);
     return solver;
-  }
-
-  /** Returns false if the ASSUMEs and the initial condition contradict one another: anything would follow from them. */
-  boolean canBegin() {
-    Solver solver = solver("timeout", TIMEOUT_MILLIS);
-    return initial.stream()
-        .anyMatch(step -> solver.check(known(step).toArray(BoolExpr[]::new)) != Status.UNSATISFIABLE);
   }
 
   /** Returns all that is to hold after a step. */
@@ -215,11 +219,16 @@ final class Encoding implements AutoCloseable {
 
   /** Returns what is known before and of a step. To be asked after all questions about it: they bring up words. */
   List<BoolExpr> known(Step step) {
+    return known(isInitial(step), step.conditions());
+  }
+
+  /** Returns what is known of the constants and, unless it is about an initial state, of the state before. */
+  List<BoolExpr> known(boolean isInitial, List<BoolExpr> conditions) {
     List<BoolExpr> all = new ArrayList<>(theory.facts());
-    if (!isInitial(step)) {
+    if (!isInitial) {
       all.addAll(hypotheses);
     }
-    all.addAll(step.conditions());
+    all.addAll(conditions);
     return all;
   }
 

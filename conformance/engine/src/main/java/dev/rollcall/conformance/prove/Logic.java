@@ -37,6 +37,8 @@ import java.util.stream.Stream;
 final class Logic extends Connectives {
   /** The sort of strings that are in no constant set. */
   static final String STRINGS = "STRING";
+  /** The value of a field that a record lacks. */
+  private static final String NOTHING = "#nothing";
 
   /** Constant sets that have elements in common share a sort. */
   private final Map<String, String> sorts;
@@ -67,6 +69,9 @@ final class Logic extends Connectives {
 
   /** Says that a formula is true of every value of a type. */
   BoolExpr all(Type type, Function<Term, BoolExpr> formula) {
+    if (type == Basic.ANY) {
+      return yes;
+    }
     List<Expr<?>> outer = ranging;
     List<Expr<?>> mine = new ArrayList<>();
     ranging = mine;
@@ -94,7 +99,7 @@ final class Logic extends Connectives {
   /** Of a record that is ranged over, what is missing has one value: so Z3 sees its parts as they are. */
   private BoolExpr missingAreNothing(List<Expr<?>> variables) {
     return and(variables.stream().filter(rangingFields::containsKey).map(rangingFields::get)
-        .map(field -> or(field.present(), equal(field.value(), named("nothing", typeOf(field.value()), List.of())))));
+        .map(field -> or(field.present(), equal(field.value(), named(NOTHING, typeOf(field.value()), List.of())))));
   }
 
   /** Says a formula about each value if there are few: without quantifiers, Z3 finds a counterexample. */
@@ -134,6 +139,14 @@ final class Logic extends Connectives {
    */
   Term any(String name, Type type) {
     return named(name + "#" + names.merge(name, 1, Integer::sum), type, List.copyOf(bound));
+  }
+
+  /**
+   * Returns a term to which a function is applied to learn the type of its result. Each is new: {@code p = q} must not
+   * simplify to TRUE for the samples of two nested binders, or a branch and its type would be lost.
+   */
+  Term sample(Type type) {
+    return any("sample", type);
   }
 
   /** Returns the term of this name, which is the same for the same arguments. */
@@ -247,7 +260,7 @@ final class Logic extends Connectives {
     } else if (term instanceof Fields record && type instanceof Type.Fields types) {
       types.types().forEach((name, of) -> {
         Field field = record.fields().get(name);
-        Term nothing = types.optional().contains(name) ? named("nothing", of, List.of()) : null;
+        Term nothing = types.optional().contains(name) ? named(NOTHING, of, List.of()) : null;
         if (nothing != null) {
           parts.add(field == null ? no : field.present());
         }
@@ -318,7 +331,7 @@ final class Logic extends Connectives {
     } else if (term instanceof Mapping function) {
       Type from = function.domain().element();
       return new Type.Function(from, from == Basic.ANY ? Basic.ANY
-          : typeOf(function.at().apply(named("sample", from, List.of()))), function.domain());
+          : typeOf(function.at().apply(sample(from))), function.domain());
     }
     return Basic.WORD;
   }

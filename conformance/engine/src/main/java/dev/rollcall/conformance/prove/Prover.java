@@ -8,8 +8,10 @@ import dev.rollcall.conformance.prove.Encoding.Question;
 import dev.rollcall.conformance.prove.Moment.NoValueYet;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Property;
+import dev.rollcall.conformance.prove.Steps.Assertion;
 import dev.rollcall.conformance.prove.Steps.Step;
 import dev.rollcall.conformance.prove.Untranslatable.SortsMeet;
+import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
@@ -17,6 +19,8 @@ import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -43,6 +47,14 @@ import java.util.stream.Stream;
 public final class Prover {
   /** The work that Z3 may do for one formula, in its own unit: some seconds, however busy the machine is. */
   private static final int MOST_WORK = 20_000_000;
+  /** Keywords of a configuration that are translated. */
+  private static final Set<String> TRANSLATED = Set.of("CONSTANT", "CONSTANTS", "SPECIFICATION", "INIT", "NEXT");
+  /** Keywords that only shrink TLC's search or change its output: what is proved without them holds with them. */
+  private static final Set<String> IGNORED = Set.of(
+      "CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS", "SYMMETRY", "VIEW", "ALIAS");
+  /** Keywords that ask for a check which only TLC does. */
+  private static final Set<String> LEFT_TO_TLC =
+      Set.of("CHECK_DEADLOCK", "POSTCONDITION", "POSTCONDITIONS", "_POSSIBLE");
 
   private final Spec spec;
   private final int workers;
@@ -71,7 +83,7 @@ public final class Prover {
 
   /**
    * Proves what the run's configuration names under INVARIANTS and PROPERTIES. Its CONSTANTS only say what kind of values these
-   * are, and its bounds are ignored.
+   * are, its overrides of definitions apply, and its constraints are ignored.
    *
    * @param workers how many threads take part
    * @param progress gets the number of steps that are done, and of all
@@ -79,10 +91,28 @@ public final class Prover {
    * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if it cannot be loaded
    */
   public static Proof prove(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
-    return new Prover(Tlc.read(run), workers, progress).prove();
+    return new Prover(Tlc.read(run), workers, progress).prove(otherChecks(run));
   }
 
-  private Proof prove() {
+  /** Returns what the configuration checks besides its properties. Refuses a keyword of which the effect is not known. */
+  private static List<Property> otherChecks(TlcRun run) {
+    List<Property> checks = new ArrayList<>();
+    try {
+      for (String keyword : ConfigFile.read(run.configFile()).keywords()) {
+        if (LEFT_TO_TLC.contains(keyword)) {
+          checks.add(new Property(keyword, Proof.Status.LEFT, "is no invariant or action property"));
+        } else if (!TRANSLATED.contains(keyword) && !IGNORED.contains(keyword)) {
+          throw new UnprovableException(
+              "uses " + keyword + " (" + run.configFile().getFileName() + "): remove it from the configuration");
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + run.configFile(), e);
+    }
+    return checks;
+  }
+
+  private Proof prove(List<Property> otherChecks) {
     long start = System.nanoTime();
     return translating(sorts, () -> {
       List<Result> results = results();
@@ -90,7 +120,7 @@ public final class Prover {
       while (results.stream().noneMatch(Result::isOpenInvariant) && unproved.addAll(grantedAndLeft)) {
         results = results();
       }
-      return proof(results, start);
+      return proof(results, otherChecks, start);
     });
   }
 
@@ -123,15 +153,18 @@ public final class Prover {
   private List<Result> results() {
     AtomicInteger next = new AtomicInteger();
     AtomicInteger done = new AtomicInteger();
+    // Other workers may still run when one has found that two sorts meet.
+    Map<String, String> known = Map.copyOf(sorts);
     return IntStream.range(0, workers).parallel().boxed().flatMap(worker -> {
-      try (Encoding encoding = new Encoding(spec, sorts, Map.of(), unproved)) {
-        if (worker == 0 && !encoding.canBegin()) {
-          throw new Untranslatable("no state satisfies what is ASSUMEd and the initial condition");
+      try (Encoding encoding = new Encoding(spec, known, Map.of(), unproved)) {
+        if (worker == 0) {
+          Vacuity.refuse(spec, known, encoding);
+          encoding.assertions.forEach(assertion -> requireProved(encoding, assertion));
         }
         List<Step> steps = encoding.initialAndSteps();
         List<Result> results = new ArrayList<>();
         for (int i = next.getAndIncrement(); i < steps.size(); i = next.getAndIncrement()) {
-          results.addAll(prove(encoding, steps.get(i), i));
+          results.addAll(prove(encoding, known, steps.get(i), i));
           progress.accept(done.incrementAndGet(), steps.size());
         }
         return results.stream();
@@ -139,7 +172,15 @@ public final class Prover {
     }).sorted(Comparator.comparingInt(Result::step)).toList();
   }
 
-  private List<Result> prove(Encoding encoding, Step step, int index) {
+  private static void requireProved(Encoding encoding, Assertion assertion) {
+    if (!isProved(encoding, solver(encoding, encoding.known(assertion.isInitial(), assertion.reached())),
+        assertion.condition())) {
+      throw new Untranslatable("has an Assert that does not follow from the invariants: correct it, or add an invariant "
+          + "that implies it").at(assertion.at());
+    }
+  }
+
+  private List<Result> prove(Encoding encoding, Map<String, String> known, Step step, int index) {
     String action = encoding.isInitial(step) ? TraceState.INIT : step.name();
     List<Question> questions = encoding.questions(step);
     Solver solver = solver(encoding, step);
@@ -159,7 +200,7 @@ public final class Prover {
         results.add(new Result(index, action, goal, Proof.Status.PROVED, "", List.of()));
       } else {
         results.add(new Result(index, action, goal, Proof.Status.OPEN, "",
-            new SmallCase(spec, sorts, encoding.logic.words()).find(action, goal)));
+            new SmallCase(spec, known, encoding.logic.words()).find(action, goal)));
       }
     }
     return results;
@@ -167,8 +208,12 @@ public final class Prover {
 
   /** Returns a solver that knows the step. To be asked after all questions about it. */
   static Solver solver(Encoding encoding, Step step) {
+    return solver(encoding, encoding.known(step));
+  }
+
+  private static Solver solver(Encoding encoding, List<BoolExpr> known) {
     Solver solver = encoding.solver("rlimit", MOST_WORK);
-    solver.add(encoding.known(step).toArray(BoolExpr[]::new));
+    solver.add(known.toArray(BoolExpr[]::new));
     return solver;
   }
 
@@ -189,7 +234,7 @@ public final class Prover {
     }
   }
 
-  private Proof proof(List<Result> results, long start) {
+  private Proof proof(List<Result> results, List<Property> otherChecks, long start) {
     Map<String, Property> properties = new TreeMap<>();
     List<Gap> gaps = new ArrayList<>();
     for (Result result : results) {
@@ -216,9 +261,10 @@ public final class Prover {
         .map(Theory::fixed).filter(Objects::nonNull).collect(Collectors.toSet());
     // A model value that stands for itself is only a name.
     List<String> constants = spec.constantsInUse().stream().filter(constant -> !fixed.contains(constant))
-        .filter(constant -> !Value.of(constant.name()).equals(spec.constants().get(constant))).map(Symbol::name)
-        .toList();
-    return new Proof(constants, inOrder, gaps, proved, (System.nanoTime() - start) / 1e9);
+        .filter(constant -> !Value.of(constant.name().replaceFirst(".*!", "")).equals(spec.constants().get(constant)))
+        .map(Symbol::name).toList();
+    return new Proof(constants, Stream.concat(inOrder.stream(), otherChecks.stream()).toList(), gaps, proved,
+        (System.nanoTime() - start) / 1e9);
   }
 
   /** Returns whether any part of a property is one of liveness: then the proof of the other parts is not enough. */

@@ -7,9 +7,6 @@ import java.util.Map;
 
 /** The meanings of names where an expression is evaluated, innermost first. Immutable; null is the outermost. */
 record Scope(Symbol symbol, Meaning meaning, Scope outer) {
-  /** Stands for {@code @}. */
-  static final Symbol FORMER = new Symbol("@", Symbol.Kind.BOUND);
-
   sealed interface Meaning {}
 
   record Known(Term value) implements Meaning {}

@@ -61,7 +61,7 @@ final class Sets {
   /** {value(x) : x \in set}. */
   Container all(Container set, UnaryOperator<Term> value) {
     Type type = set.element() == Basic.ANY ? Basic.ANY
-        : general(logic.typeOf(value.apply(logic.named("sample", set.element(), List.of()))));
+        : general(logic.typeOf(value.apply(logic.sample(set.element()))));
     return new Container(type,
         element -> logic.not(set.each().apply(x -> logic.not(logic.equal(value.apply(x), element)))),
         formula -> set.each().apply(x -> formula.apply(value.apply(x))), name -> {

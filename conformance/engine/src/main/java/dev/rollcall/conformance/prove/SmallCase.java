@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Looks for a step that breaks a property, where constant sets have few elements: a counterexample that can be read. */
 final class SmallCase {
-  private static final int MOST = 3;
+  static final int MOST = 3;
   /** Numbers up to here are tried first. */
   private static final int GREATEST = 4;
   private static final int TIMEOUT_MILLIS = 10_000;
@@ -61,7 +61,7 @@ final class SmallCase {
   }
 
   /** The words of each sort, and so many elements, named like those of the configuration. */
-  private Map<String, List<String>> universe(int size) {
+  Map<String, List<String>> universe(int size) {
     Map<String, List<String>> universe = new LinkedHashMap<>();
     words.forEach((sort, all) -> universe.put(sort, new ArrayList<>(all)));
     spec.constants().forEach((constant, value) -> {

@@ -10,6 +10,7 @@ import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
 import dev.rollcall.conformance.tlc.Expression.Bound;
 import dev.rollcall.conformance.tlc.Expression.Instance;
+import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Expression.Symbol.Kind;
 import dev.rollcall.conformance.tlc.Expression.Use;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /**
  * Takes a next-state relation apart into the ways to make a step, as TLC does: each conjunct is a condition, or gives a
@@ -31,13 +33,24 @@ final class Steps {
   private final Logic logic;
   /** The variables before the step; null for initial states. */
   private final Map<Symbol, Term> former;
-  private final Map<Symbol, Boolean> speaking = new HashMap<>();
+  private final Search next;
+  private final Search asserts = new Search(Steps::isAssert);
+  private final List<Assertion> assertions = new ArrayList<>();
 
   Steps(Translator translator, Map<Symbol, Term> former) {
     this.translator = translator;
     this.logic = translator.logic;
     this.former = former;
+    this.next = new Search(part -> former == null ? part instanceof Use use && use.symbol().kind() == Kind.VARIABLE
+        : part instanceof Apply apply && (apply.operator().equals("'") || apply.operator().equals("UNCHANGED")));
   }
+
+  /**
+   * The condition of an Assert.
+   *
+   * @param reached the conditions under which TLC gets to it
+   */
+  record Assertion(BoolExpr condition, List<BoolExpr> reached, boolean isInitial, Place at) {}
 
   /**
    * A way to make a step.
@@ -94,9 +107,9 @@ final class Steps {
     }
   }
 
-  /** All ways to make the formula true. */
-  List<Step> of(Expression formula, Set<Symbol> variables) {
-    List<Step> steps = steps(formula, null, Step.NONE).stream().flatMap(step -> finished(step).stream()).toList();
+  /** All ways to make all these formulas true. */
+  List<Step> of(List<Put> formulas, Set<Symbol> variables) {
+    List<Step> steps = conjoined(formulas, Step.NONE).stream().flatMap(step -> finished(step).stream()).toList();
     for (Step step : steps) {
       variables.stream().filter(variable -> !step.values.containsKey(variable)).findFirst().ifPresent(variable -> {
         throw new Untranslatable(
@@ -106,19 +119,26 @@ final class Steps {
     return steps;
   }
 
+  /** Returns those that {@link #of} has met. Its steps are right only if none of them can fail. */
+  List<Assertion> assertions() {
+    return List.copyOf(assertions);
+  }
+
   /** Comes back to what needed a value that a later conjunct has given. */
   private List<Step> finished(Step step) {
     if (step.waiting.isEmpty()) {
       return List.of(step);
     }
-    List<Step> steps = conjoined(
-        step.waiting, step.waitingFor(List.of()), (formula, at) -> steps(formula.expression(), formula.scope(), at));
-    return steps.stream().flatMap(at -> {
+    return conjoined(step.waiting, step.waitingFor(List.of())).stream().flatMap(at -> {
       if (at.waiting.size() >= step.waiting.size()) {
         throw new Untranslatable("gives no value to a variable that it uses").at(at.waiting.get(0).expression().at());
       }
       return finished(at).stream();
     }).toList();
+  }
+
+  private List<Step> conjoined(List<Put> formulas, Step step) {
+    return conjoined(formulas, step, (formula, at) -> steps(formula.expression(), formula.scope(), at));
   }
 
   /** Returns the ways to go on from a step so that all conjuncts are true, given the ways for one. */
@@ -137,9 +157,10 @@ final class Steps {
 
   private List<Step> steps(Expression formula, Scope scope, Step step) {
     try {
-      if (!speaksOfNext(formula, scope)) {
+      if (!next.in(formula, scope) && !asserts.in(formula, scope)) {
         return when(translator.truth(formula, scope, moment(step)), step);
       } else if (formula instanceof Instance instance) {
+        instance.substitutes().values().forEach(substitute -> withoutAssert(substitute, scope));
         return steps(instance.body(), Scope.with(scope, instance.substitutes()), step);
       } else if (formula instanceof Use use) {
         return steps(use, scope, step);
@@ -158,17 +179,54 @@ final class Steps {
 
   private List<Step> steps(Use use, Scope scope, Step step) {
     Symbol symbol = use.symbol();
-    if (Scope.find(scope, symbol) instanceof Put put && use.args().isEmpty()) {
-      return steps(put.expression(), put.scope(), step);
-    } else if (symbol.kind() != Kind.DEFINITION) {
-      return when(translator.truth(use, scope, moment(step)), step);
+    use.args().forEach(arg -> withoutAssert(arg, scope));
+    Scope home = scope;
+    while (Scope.find(home, symbol) instanceof Put put) {
+      if (use.args().isEmpty()) {
+        return steps(put.expression(), put.scope(), step);
+      }
+      // An operator that was given as an argument is applied to arguments of here.
+      symbol = ((Use) put.expression()).symbol();
+      home = put.scope();
+    }
+    if (symbol.kind() != Kind.DEFINITION) {
+      return when(truth(use, scope, step), step);
     }
     Step named = step;
     if (step.action == null && !isChoice(symbol.body())) {
-      named = step.named(symbol, use.args().stream().map(arg -> translator.value(arg, scope, moment(step))).toList());
+      named = step.named(symbol, use.args().stream().map(arg -> shown(arg, scope, step)).toList());
     }
-    return steps(symbol.body(), Scope.with(scope, symbol.params(), use.args(), scope),
+    return steps(symbol.body(), Scope.with(home, symbol.params(), use.args(), scope),
         scope == null && use.args().isEmpty() ? named.taking(symbol) : named);
+  }
+
+  /** Returns an argument of an action for a counterexample. An operator or an action has no value to show. */
+  private Term shown(Expression arg, Scope scope, Step step) {
+    try {
+      return translator.value(arg, scope, moment(step));
+    } catch (Untranslatable | NoValueYet e) {
+      return new Term.Word(arg instanceof Use use ? use.symbol().name() : "...");
+    }
+  }
+
+  private BoolExpr truth(Expression formula, Scope scope, Step step) {
+    return translator.truth(withoutAssert(formula, scope), scope, moment(step));
+  }
+
+  private Term value(Expression expression, Scope scope, Step step) {
+    return translator.value(withoutAssert(expression, scope), scope, moment(step));
+  }
+
+  /** Within an expression it is not known when TLC evaluates an Assert. */
+  private Expression withoutAssert(Expression expression, Scope scope) {
+    if (asserts.in(expression, scope)) {
+      throw new Untranslatable("uses Assert within an expression: make it a conjunct of the action, or an invariant");
+    }
+    return expression;
+  }
+
+  private static boolean isAssert(Expression formula) {
+    return formula instanceof Apply apply && apply.operator().equals("Assert");
   }
 
   /** Returns whether a definition only chooses between others: then these are the actions. */
@@ -195,7 +253,7 @@ final class Steps {
         return exists(formula, scope, step);
       }
       case "$IfThenElse" -> {
-        BoolExpr condition = translator.truth(args.get(0), scope, moment(step));
+        BoolExpr condition = truth(args.get(0), scope, step);
         List<Step> steps = new ArrayList<>();
         when(condition, step).forEach(at -> steps.addAll(steps(args.get(1), scope, at)));
         when(logic.not(condition), step).forEach(at -> steps.addAll(steps(args.get(2), scope, at)));
@@ -210,20 +268,24 @@ final class Steps {
       case "=" -> {
         Symbol variable = assigned(args.get(0), scope, step);
         if (variable != null) {
-          return List.of(step.setting(variable, translator.value(args.get(1), scope, moment(step))));
+          return List.of(step.setting(variable, value(args.get(1), scope, step)));
         }
       }
       case "\\in" -> {
         Symbol variable = assigned(args.get(0), scope, step);
         if (variable != null) {
-          Container set = Sets.container(translator.value(args.get(1), scope, moment(step)));
+          Container set = Sets.container(value(args.get(1), scope, step));
           Element element = set.some().apply(variable.name() + "'");
           return List.of(step.when(element.condition()).setting(variable, element.value()));
         }
       }
+      case "Assert" -> {
+        assertions.add(new Assertion(truth(args.get(0), scope, step), step.conditions, former == null, formula.at()));
+        return List.of(step);
+      }
       default -> {}
     }
-    return when(translator.truth(formula, scope, moment(step)), step);
+    return when(truth(formula, scope, step), step);
   }
 
   private List<Step> cases(List<Expression> pairs, Scope scope, Step step) {
@@ -231,7 +293,7 @@ final class Steps {
     Step others = step;
     for (Expression pair : pairs) {
       List<Expression> parts = ((Apply) pair).args();
-      BoolExpr condition = parts.size() == 1 ? logic.yes : translator.truth(parts.get(0), scope, moment(step));
+      BoolExpr condition = parts.size() == 1 ? logic.yes : truth(parts.get(0), scope, step);
       when(condition, others).forEach(at -> steps.addAll(steps(parts.get(parts.size() - 1), scope, at)));
       if (condition.equals(logic.yes)) {
         break;
@@ -248,7 +310,7 @@ final class Steps {
       if (bound.set() == null) {
         throw new Untranslatable("ranges over everything");
       }
-      Container set = Sets.container(translator.value(bound.set(), scope, moment(step)));
+      Container set = Sets.container(value(bound.set(), scope, step));
       if (set.element() == Type.Basic.ANY) {
         return List.of();
       }
@@ -272,10 +334,12 @@ final class Steps {
     } else if (state instanceof Use use && use.symbol().kind() == Kind.DEFINITION && use.args().isEmpty()
         && Scope.find(scope, use.symbol()) == null) {
       return unchanged(use.symbol().body(), scope, step);
+    } else if (state instanceof Use use && use.args().isEmpty() && Scope.find(scope, use.symbol()) instanceof Put put) {
+      return unchanged(put.expression(), put.scope(), step);
+    } else if (state instanceof Instance instance) {
+      return unchanged(instance.body(), Scope.with(scope, instance.substitutes()), step);
     }
-    Moment moment = moment(step);
-    return when(logic.equal(translator.value(state, scope, moment), translator.value(state, scope, moment.primed())),
-        step);
+    return when(logic.equal(value(state, scope, step), translator.value(state, scope, moment(step).primed())), step);
   }
 
   /** Returns the variable to which a conjunct gives its value here; null if it gives none. */
@@ -296,30 +360,31 @@ final class Steps {
         : meaning == null && use.symbol().kind() == Kind.VARIABLE ? use.symbol() : null;
   }
 
-  /** Returns whether a formula is about the state that is being made. */
-  private boolean speaksOfNext(Expression formula, Scope scope) {
-    if (formula instanceof Instance instance) {
-      return speaksOfNext(instance.body(), Scope.with(scope, instance.substitutes()));
-    }
-    return former != null && formula instanceof Apply apply
-        && (apply.operator().equals("'") || apply.operator().equals("UNCHANGED"))
-        || formula instanceof Use use && speaksOfNext(use.symbol(), scope)
-        || formula.parts().anyMatch(part -> speaksOfNext(part, scope));
-  }
+  /** Looks for a kind of expression in a formula, and in all that its names stand for. */
+  private static final class Search {
+    private final Predicate<Expression> wanted;
+    private final Map<Symbol, Boolean> definitions = new HashMap<>();
 
-  private boolean speaksOfNext(Symbol symbol, Scope scope) {
-    Meaning meaning = Scope.find(scope, symbol);
-    if (meaning != null) {
-      return meaning instanceof Put put && speaksOfNext(put.expression(), put.scope());
-    } else if (symbol.kind() != Kind.DEFINITION) {
-      return former == null && symbol.kind() == Kind.VARIABLE;
+    Search(Predicate<Expression> wanted) {
+      this.wanted = wanted;
     }
-    Boolean known = speaking.get(symbol);
-    if (known == null) {
-      speaking.put(symbol, false);
-      known = speaksOfNext(symbol.body(), null);
-      speaking.put(symbol, known);
+
+    boolean in(Expression formula, Scope scope) {
+      if (formula instanceof Use use && Scope.find(scope, use.symbol()) instanceof Put put
+          && in(put.expression(), put.scope())) {
+        return true;
+      }
+      return wanted.test(formula) || formula instanceof Use use && in(use.symbol())
+          || formula.parts().anyMatch(part -> in(part, scope));
     }
-    return known;
+
+    private boolean in(Symbol symbol) {
+      Boolean known = definitions.get(symbol);
+      if (known == null) {
+        known = symbol.body() != null && in(symbol.body(), null);
+        definitions.put(symbol, known);
+      }
+      return known;
+    }
   }
 }

@@ -126,13 +126,15 @@ final class Translator {
       return new Truth(logic.yes);
     } else if (symbol.kind() != Symbol.Kind.DEFINITION) {
       throw new Untranslatable("depends on " + symbol);
+    } else if (args.size() != symbol.params().size()) {
+      throw new Untranslatable("uses the operator " + symbol + " as a value");
     }
     return value(symbol.body(), Scope.with(scope, symbol.params(), args, callers), moment);
   }
 
   private Term constant(Symbol symbol, List<Term> args) {
     Term constant = constants.get(symbol);
-    if (constant == null) {
+    if (constant == null || !args.isEmpty() && !(constant instanceof Mapping)) {
       throw new Untranslatable("needs " + symbol + ", of which too little is known");
     }
     return args.isEmpty() ? constant
@@ -194,10 +196,8 @@ final class Translator {
             logic.not(all(0, scope, inner -> logic.not(Translator.this.truth(apply.args().get(0), inner, moment)))));
         case "$IfThenElse" -> logic.either(truth(0), arg(1), arg(2));
         case "$Case" -> choice(0);
-        case "'" -> Translator.this.value(apply.args().get(0), scope, moment.primed());
-        case "UNCHANGED" -> new Truth(logic.equal(arg(0),
-            Translator.this.value(apply.args().get(0), scope, moment.primed())));
-        case "@" -> ((Known) Scope.find(scope, Scope.FORMER)).value();
+        case "'" -> primed();
+        case "UNCHANGED" -> new Truth(logic.equal(arg(0), primed()));
         case "$SetEnumerate" -> sets.of(args());
         case "\\union" -> sets.union(set(0), set(1));
         case "\\intersect" -> sets.where(set(0), set(1).contains());
@@ -254,6 +254,13 @@ final class Translator {
         case "\\geq" -> new Truth(logic.z3.mkGe(number(0), number(1)));
         default -> throw new Untranslatable("uses " + apply.operator().replace("$", ""));
       };
+    }
+
+    private Term primed() {
+      if (moment == null) {
+        throw new Untranslatable("depends on the next state");
+      }
+      return Translator.this.value(apply.args().get(0), scope, moment.primed());
     }
 
     private Stream<BoolExpr> truths() {
@@ -346,18 +353,19 @@ final class Translator {
     private Term updated() {
       Term updated = arg(0);
       for (Expression arg : apply.args().subList(1, apply.args().size())) {
-        List<Expression> pair = ((Apply) arg).args();
-        updated = updated(updated, ((Apply) pair.get(0)).args(), pair.get(1));
+        Apply clause = (Apply) arg;
+        updated = updated(updated, ((Apply) clause.args().get(0)).args(), clause);
       }
       return updated;
     }
 
-    private Term updated(Term former, List<Expression> path, Expression value) {
+    private Term updated(Term former, List<Expression> path, Apply clause) {
       if (path.isEmpty()) {
-        return Translator.this.value(value, Scope.with(scope, Scope.FORMER, former), moment);
+        return Translator.this.value(clause.args().get(1),
+            clause.bounds().isEmpty() ? scope : bind(clause.bounds().get(0), former), moment);
       }
       Term key = Translator.this.value(path.get(0), scope, moment);
-      Term changed = updated(sets.apply(former, key), path.subList(1, path.size()), value);
+      Term changed = updated(sets.apply(former, key), path.subList(1, path.size()), clause);
       if (former instanceof Fields record) {
         SortedMap<String, Field> fields = new TreeMap<>(record.fields());
         fields.computeIfPresent(((Word) key).name(), (name, field) -> new Field(changed, field.present()));
@@ -376,9 +384,12 @@ final class Translator {
     if (!bound.isTuple()) {
       return Scope.with(scope, bound.names().get(0), element);
     }
+    if (!(element instanceof Tuple tuple) || tuple.parts().size() != bound.names().size()) {
+      throw new Untranslatable("is no tuple of so many parts");
+    }
     Scope inner = scope;
     for (int i = 0; i < bound.names().size(); i++) {
-      inner = Scope.with(inner, bound.names().get(i), ((Tuple) element).parts().get(i));
+      inner = Scope.with(inner, bound.names().get(i), tuple.parts().get(i));
     }
     return inner;
   }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -63,6 +64,12 @@ public final class ConfigFile {
 
   public boolean isInvariant(String property) {
     return properties.getOrDefault(property, false);
+  }
+
+  /** Its keywords in order, without those that name properties, and without a CHECK_DEADLOCK that is FALSE. */
+  public List<String> keywords() {
+    return rest.toString().lines().filter(line -> !line.equals("CHECK_DEADLOCK FALSE")).map(line -> line.split(" ", 2)[0])
+        .filter(OTHER_SECTIONS::contains).distinct().toList();
   }
 
   /** The name under SPECIFICATION, if it has one. */

@@ -42,7 +42,7 @@ public sealed interface Expression {
    * An operator of TLA+ or of a standard module is applied.
    *
    * @param operator as TLC calls it, such as {@code +} or {@code $BoundedExists}
-   * @param bounds the names that it binds; they may occur in the arguments
+   * @param bounds the names that it binds; they may occur in the arguments. A clause of an EXCEPT binds its {@code @}
    */
   record Apply(String operator, List<Expression> args, List<Bound> bounds, Place at) implements Expression {}
 
@@ -53,7 +53,7 @@ public sealed interface Expression {
    * Names that range over a set.
    *
    * @param isTuple whether they are the parts of one element
-   * @param set null in a quantifier without bounds
+   * @param set null in a quantifier without bounds, and for {@code @}
    */
   record Bound(List<Symbol> names, boolean isTuple, Expression set) {}
 
@@ -76,7 +76,7 @@ public sealed interface Expression {
       this.kind = kind;
     }
 
-    /** Gives a definition its body, once; the body may use the symbol. */
+    /** Gives a definition its body, once. */
     public void define(List<Symbol> parameters, Expression definition) {
       params = List.copyOf(parameters);
       body = definition;
@@ -108,7 +108,8 @@ public sealed interface Expression {
   /**
    * A spec with the names that its configuration gives.
    *
-   * @param constants with their values in the configuration, if they have any
+   * @param constants with their values in the configuration, if they have any. Also the definitions that it gives model
+   *     values. A string that is spelled like a model value has quotes around it, here and in literals
    * @param modelValues the names of all model values
    * @param assumptions what the modules ASSUME
    * @param behavior under SPECIFICATION; null where the configuration has INIT and NEXT

@@ -42,6 +42,7 @@ public final class TranslatedSteps {
   private final Random random;
   private final int samples;
   private final List<State> states;
+  private final List<String> actions = new ArrayList<>();
   private final Result result =
       new Result(new TreeSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>(), new TreeSet<>(),
           new TreeSet<>(), new TreeSet<>());
@@ -72,6 +73,7 @@ public final class TranslatedSteps {
     this.operators = new HashMap<>();
     this.states = Tlc.evaluate(run.withSets(operators.values()), tlc -> {
       operators.forEach((name, function) -> this.operators.put(name, tlc.spec().constants().get(function)));
+      tlc.spec().actions().forEach(action -> actions.add(action.name()));
       return walk(tlc);
     });
   }
@@ -142,9 +144,14 @@ public final class TranslatedSteps {
     }
   }
 
+  /** TLC does not split the next-state relation of an instance: there it has one action. */
+  private String action(Step step) {
+    return actions.size() == 1 ? actions.get(0) : step.name();
+  }
+
   /** Looks for steps of TLC in the encoding, until each branch was taken or there were enough. */
   private void findEach(Encoding encoding, Comparison comparison, Solver solver, String action, List<Sample> all) {
-    List<Step> untaken = new ArrayList<>(encoding.steps.stream().filter(step -> step.name().equals(action)).toList());
+    List<Step> untaken = new ArrayList<>(encoding.steps.stream().filter(step -> action(step).equals(action)).toList());
     List<Step> taken = new ArrayList<>();
     for (int i = 0; i < all.size() && i < (untaken.isEmpty() ? SAMPLES : samples); i++) {
       Sample sample = all.get(i);
@@ -184,7 +191,7 @@ public final class TranslatedSteps {
     Comparison.add(solver, are(comparison, encoding.before, state.values));
     for (Step step : encoding.steps) {
       solver.push();
-      List<BoolExpr> others = state.steps.stream().filter(next -> next.action.equals(step.name()))
+      List<BoolExpr> others = state.steps.stream().filter(next -> next.action.equals(action(step)))
           .map(next -> encoding.logic.not(are(comparison, step.values(), next.values))).toList();
       others.forEach(formula -> Comparison.add(solver, formula));
       step.conditions().forEach(formula -> Comparison.add(solver, formula));

@@ -9,27 +9,34 @@ import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Expression.Use;
+import dev.rollcall.conformance.tlc.engine.Overrides.ByName;
+import dev.rollcall.conformance.tlc.engine.Overrides.ByValue;
+import dev.rollcall.conformance.tlc.engine.Overrides.Replacement;
+import dev.rollcall.conformance.tlc.engine.Overrides.Unsupported;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tla2sany.semantic.APSubstInNode;
 import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.AssumeProveNode;
 import tla2sany.semantic.AtNode;
+import tla2sany.semantic.DecimalNode;
 import tla2sany.semantic.ExprNode;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
-import tla2sany.semantic.LevelConstants;
 import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.NumeralNode;
 import tla2sany.semantic.OpApplNode;
@@ -40,39 +47,40 @@ import tla2sany.semantic.StringNode;
 import tla2sany.semantic.Subst;
 import tla2sany.semantic.SubstInNode;
 import tla2sany.semantic.SymbolNode;
+import tla2sany.semantic.ThmOrAssumpDefNode;
 import tla2sany.st.Location;
+import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
 import tlc2.tool.impl.ModelConfig;
-import tlc2.util.Vect;
+import tlc2.util.Context;
+import tlc2.value.IValue;
+import tlc2.value.impl.Enumerable;
 import tlc2.value.impl.ModelValue;
+import tlc2.value.impl.StringValue;
 
-/** Turns TLC's syntax tree into expressions. Not thread-safe. */
+/**
+ * Turns TLC's syntax tree into expressions, with the configuration's overrides applied. What has no expression becomes the
+ * application of an operator that names it, and that no translation knows. Not thread-safe.
+ */
 final class TreeReader {
   /** TLC has a second name for what stands in a list with bullets. */
   private static final Map<String, String> SAME = Map.of("$ConjList", "\\land", "$DisjList", "\\lor");
 
   private final FastTool tool;
   private final ModuleNode root;
-  private final Map<String, String> overrides;
+  private final Overrides overrides;
   private final Set<String> standardModules;
   private final Set<String> modelValues;
-  /** Definitions, mostly with CHOOSE, for which the configuration has a model value. */
-  private final Map<String, Value> replaced = new HashMap<>();
+  private final Map<Symbol, Value> constants = new LinkedHashMap<>();
   private final IdentityHashMap<SymbolNode, Symbol> symbols = new IdentityHashMap<>();
+  /** What {@code @} stands for, by the clause of an EXCEPT to which it belongs. */
+  private final IdentityHashMap<OpApplNode, Symbol> formerValues = new IdentityHashMap<>();
 
   TreeReader(FastTool tool) {
     this.tool = tool;
     this.root = tool.getSpecProcessor().getRootModule();
-    this.overrides = Map.copyOf(tool.getModelConfig().getOverrides());
+    this.overrides = new Overrides(tool);
     this.modelValues = Arrays.stream(ModelValue.mvs).map(ModelValue::toString).collect(Collectors.toSet());
-    // A line is a name and its value, and may have arguments in between.
-    Vect<?> lines = tool.getModelConfig().getConstants();
-    for (int i = 0; i < lines.size(); i++) {
-      Vect<?> line = (Vect<?>) lines.elementAt(i);
-      if (line.lastElement() instanceof ModelValue value) {
-        replaced.put(String.valueOf(line.elementAt(0)), ValueConverter.convert(value));
-      }
-    }
     this.standardModules = Arrays.stream(tool.getSpecProcessor().getModuleTbl().getModuleNodes())
         .filter(ModuleNode::isStandard).map(module -> module.getName().toString()).collect(Collectors.toSet());
   }
@@ -80,23 +88,66 @@ final class TreeReader {
   /** @param values those of the constants in the configuration */
   Spec read(List<String> invariants, List<String> properties, Map<String, Value> values) {
     ModelConfig config = tool.getModelConfig();
-    Map<Symbol, Value> constants = new LinkedHashMap<>();
     for (SymbolNode constant : root.getConstantDecls()) {
-      constants.put(symbol(constant), values.get(constant.getName().toString()));
+      if (overrides.of(constant).isEmpty()) {
+        constants.put(symbol(constant), values.containsKey(constant.getName().toString()) ? valueOf(constant) : null);
+      }
     }
     Set<Symbol> variables = new LinkedHashSet<>();
     for (SymbolNode variable : root.getVariableDecls()) {
       variables.add(symbol(variable));
     }
-    List<Expression> assumptions = Arrays.stream(tool.getSpecProcessor().getAssumptions()).map(this::read).toList();
+    refuseFalseAxioms();
+    List<Expression> assumptions = Arrays.stream(tool.getAssumptions()).map(this::read).toList();
     return new Spec(Collections.unmodifiableMap(constants), modelValues, variables, assumptions,
         named(config.getSpec()), named(config.getInit()),
         named(config.getNext()), invariants.stream().map(this::named).toList(),
         properties.stream().map(this::named).toList());
   }
 
-  private Symbol named(String definition) {
-    return definition == null || definition.isEmpty() ? null : symbol(root.getOpDef(definition));
+  /** TLC checks an ASSUME, but no AXIOM: a proof from a false one would say nothing about this configuration. */
+  private void refuseFalseAxioms() {
+    ExprNode[] assumptions = tool.getAssumptions();
+    for (int i = 0; i < assumptions.length; i++) {
+      if (tool.getAssumptionIsAxiom()[i] && isFalse(assumptions[i])) {
+        throw new IllegalArgumentException("an AXIOM is false for the constants of the configuration ("
+            + place(assumptions[i]) + "): correct the one or the other");
+      }
+    }
+  }
+
+  private boolean isFalse(ExprNode formula) {
+    try {
+      return !tool.isValid(formula);
+    } catch (RuntimeException e) {
+      // What TLC cannot evaluate is the usual reason for an AXIOM.
+      return false;
+    }
+  }
+
+  private Value valueOf(SymbolNode constant) {
+    Object meaning = tool.lookup(constant);
+    return value(meaning instanceof OpDefNode definition
+        ? tool.eval(definition.getBody(), Context.Empty, TLCState.Empty) : (IValue) meaning);
+  }
+
+  private Value value(IValue value) {
+    if (value instanceof StringValue string) {
+      return string(string.val.toString());
+    }
+    return value instanceof Enumerable set ? Value.setOf(set.elements().all().stream().map(this::value).toList())
+        : ValueConverter.convert(value);
+  }
+
+  /** A value does not say whether it is a model value, but None is not equal to "None": so this one keeps its quotes. */
+  private Value string(String text) {
+    return Value.of(modelValues.contains(text) || text.startsWith("\"") ? '"' + text + '"' : text);
+  }
+
+  private Symbol named(String name) {
+    return name == null || name.isEmpty() ? null
+        : overrides.named(name).map(this::symbol).filter(symbol -> symbol.body() != null)
+            .orElseThrow(() -> new IllegalArgumentException(name + ", which the configuration names, is no definition"));
   }
 
   private Symbol symbol(SymbolNode node) {
@@ -104,39 +155,87 @@ final class TreeReader {
     if (known != null) {
       return known;
     }
+    Optional<Replacement> replacement = overrides.of(node);
     Symbol symbol = new Symbol(node.getName().toString(), switch (node.getKind()) {
-      case ASTConstants.ConstantDeclKind -> Symbol.Kind.CONSTANT;
+      case ASTConstants.ConstantDeclKind -> replacement.isEmpty() ? Symbol.Kind.CONSTANT : Symbol.Kind.DEFINITION;
       case ASTConstants.VariableDeclKind -> Symbol.Kind.VARIABLE;
       case ASTConstants.FormalParamKind -> Symbol.Kind.BOUND;
       default -> Symbol.Kind.DEFINITION;
     });
     symbols.put(node, symbol);
-    if (node instanceof OpDefNode definition) {
-      OpDefNode meant = meant(definition);
-      Expression body = read(meant.getBody());
-      Value modelValue = replaced.get(node.getName().toString());
-      symbol.define(symbols(meant.getParams()), modelValue == null ? body : new Literal(modelValue, body.at()));
+    if (replacement.isPresent()) {
+      define(symbol, node, replacement.get());
+    } else if (overrides.isInJava(node)) {
+      define(symbol, node, new Unsupported(symbol + ", which a Java class overrides"));
+    } else if (node instanceof OpDefNode definition) {
+      symbol.define(symbols(definition.getParams()), read(definition.getBody()));
+    } else if (node instanceof ThmOrAssumpDefNode fact) {
+      symbol.define(fact.getParams() == null ? List.of() : symbols(fact.getParams()), read(fact.getBody()));
+    } else if (symbol.kind() == Symbol.Kind.DEFINITION) {
+      define(symbol, node, new Unsupported(symbol.name()));
     }
     return symbol;
   }
 
-  /**
-   * Returns the definition that the configuration puts in the place of this one, unless both are constants: then it is a
-   * bound for TLC, such as {@code Ballot <- SomeBallots}.
-   */
-  private OpDefNode meant(OpDefNode definition) {
-    String other = overrides.get(definition.getName().toString());
-    boolean isBound = definition.getParams().length == 0 && definition.getLevel() == LevelConstants.ConstantLevel;
-    return other == null || isBound ? definition : root.getOpDef(other);
+  private void define(Symbol symbol, SymbolNode node, Replacement replacement) {
+    List<Symbol> params = newParams(node);
+    Place at = place(node);
+    if (replacement instanceof ByName name) {
+      Expression body = applied(name.other(), uses(params, at), at);
+      if (body instanceof Use use && use.symbol().kind() == Symbol.Kind.DEFINITION) {
+        symbol.define(use.symbol().params(), use.symbol().body());
+      } else {
+        symbol.define(params, body);
+      }
+    } else if (replacement instanceof ByValue given) {
+      symbol.define(params, expression(given.name(), value(given.value()), at));
+    } else {
+      symbol.define(params, opaque(((Unsupported) replacement).what(), at));
+    }
+  }
+
+  /** A definition that is given model values becomes a constant: as for any other, its value says in which sets it is. */
+  private Expression expression(String name, Value value, Place at) {
+    if (!hasModelValues(value)) {
+      return value instanceof Value.Set set ? new Apply("$SetEnumerate",
+          set.elements().stream().map(element -> expression(name, element, at)).toList(), List.of(), at)
+          : new Literal(value, at);
+    }
+    Symbol constant = constants.keySet().stream().filter(known -> known.name().equals(name)).findFirst()
+        .orElseGet(() -> new Symbol(name, Symbol.Kind.CONSTANT));
+    constants.put(constant, value);
+    return new Use(constant, List.of(), at);
+  }
+
+  private boolean hasModelValues(Value value) {
+    return value instanceof Value.Set set ? set.elements().stream().anyMatch(this::hasModelValues)
+        : value instanceof Value.Str name && modelValues.contains(name.value());
   }
 
   private List<Symbol> symbols(FormalParamNode[] params) {
     return Arrays.stream(params).map(this::symbol).toList();
   }
 
-  private Expression read(SemanticNode node) {
+  private static List<Symbol> newParams(SymbolNode operator) {
+    return IntStream.rangeClosed(1, operator.getArity()).mapToObj(i -> new Symbol("arg" + i, Symbol.Kind.BOUND))
+        .toList();
+  }
+
+  private static List<Expression> uses(List<Symbol> names, Place at) {
+    return names.stream().<Expression>map(name -> new Use(name, List.of(), at)).toList();
+  }
+
+  private static Place place(SemanticNode node) {
     Location location = node.getLocation();
-    Place at = new Place(location.source(), location.beginLine());
+    return new Place(location.source(), location.beginLine());
+  }
+
+  private static Expression opaque(String what, Place at) {
+    return new Apply(what, List.of(), List.of(), at);
+  }
+
+  private Expression read(SemanticNode node) {
+    Place at = place(node);
     if (node instanceof OpApplNode use) {
       return read(use, at);
     } else if (node instanceof LetInNode let) {
@@ -146,13 +245,12 @@ final class TreeReader {
     } else if (node instanceof NumeralNode number) {
       return new Literal(number.bigVal() == null ? Value.of(number.val()) : Value.of(number.bigVal()), at);
     } else if (node instanceof StringNode string) {
-      String text = string.getRep().toString();
-      // A value does not say whether it is a model value: None is not equal to "None".
-      return new Literal(Value.of(modelValues.contains(text) ? '"' + text + '"' : text), at);
-    } else if (node instanceof AtNode) {
-      return new Apply("@", List.of(), List.of(), at);
+      return new Literal(string(string.getRep().toString()), at);
+    } else if (node instanceof AtNode former) {
+      return new Use(formerValues.computeIfAbsent(former.getExceptComponentRef(),
+          clause -> new Symbol("@", Symbol.Kind.BOUND)), List.of(), at);
     } else if (node instanceof OpArgNode operator) {
-      return new Use(symbol(operator.getOp()), List.of(), at);
+      return argument(operator.getOp(), at);
     } else if (node instanceof SubstInNode instance) {
       Map<Symbol, Expression> substitutes = new LinkedHashMap<>();
       for (Subst substitute : instance.getSubsts()) {
@@ -160,18 +258,26 @@ final class TreeReader {
       }
       return new Instance(substitutes, read(instance.getBody()), at);
     }
-    return new Apply(node.getClass().getSimpleName(), List.of(), List.of(), at);
+    return opaque(node instanceof DecimalNode ? "the decimal number " + node
+        : node instanceof AssumeProveNode ? "ASSUME ... PROVE"
+            : node instanceof APSubstInNode ? "a theorem of an instance" : node.getClass().getSimpleName(),
+        at);
+  }
+
+  /** Returns an operator that is passed on. The bodies in the standard modules are placeholders: there a < b is a = b. */
+  private Expression argument(SymbolNode operator, Place at) {
+    List<Symbol> params = newParams(operator);
+    Expression body = applied(operator, uses(params, at), at);
+    if (body instanceof Use use) {
+      return new Use(use.symbol(), List.of(), at);
+    }
+    Symbol lambda = new Symbol(operator.getName().toString(), Symbol.Kind.DEFINITION);
+    lambda.define(params, body);
+    return new Use(lambda, List.of(), at);
   }
 
   private Expression read(OpApplNode use, Place at) {
-    SymbolNode operator = use.getOperator();
-    if (operator instanceof OpDefNode definition && definition.getInRecursive()) {
-      return new Apply("RECURSIVE", List.of(), List.of(), at);
-    }
     List<Expression> args = Stream.of(use.getArgs()).filter(Objects::nonNull).map(this::read).toList();
-    if (!isBuiltIn(operator)) {
-      return new Use(symbol(operator), args, at);
-    }
     List<Bound> bounds = new ArrayList<>();
     ExprNode[] sets = use.getBdedQuantBounds();
     for (int i = 0; sets != null && i < sets.length; i++) {
@@ -180,12 +286,31 @@ final class TreeReader {
     if (use.getUnbdedQuantSymbols() != null) {
       bounds.add(new Bound(symbols(use.getUnbdedQuantSymbols()), false, null));
     }
-    String name = operator.getName().toString();
-    return new Apply(SAME.getOrDefault(name, name), args, bounds, at);
+    if (formerValues.containsKey(use)) {
+      bounds.add(new Bound(List.of(formerValues.get(use)), false, null));
+    }
+    return bounds.isEmpty() ? applied(use.getOperator(), args, at)
+        : new Apply(use.getOperator().getName().toString(), args, bounds, at);
   }
 
-  private boolean isBuiltIn(SymbolNode operator) {
-    return operator instanceof OpDefNode definition && (definition.getKind() == ASTConstants.BuiltInKind
-        || standardModules.contains(definition.getSource().getLocation().source()));
+  /** The result never leads back to a definition that is being read, so expressions have no cycles. */
+  private Expression applied(SymbolNode operator, List<Expression> args, Place at) {
+    OpDefNode original = operator instanceof OpDefNode definition && overrides.of(operator).isEmpty() ? definition : null;
+    if (original != null && isBuiltIn(original)) {
+      String name = original.getSource().getName().toString();
+      return new Apply(SAME.getOrDefault(name, name), args, List.of(), at);
+    }
+    Symbol symbol = symbol(operator);
+    if (symbol.kind() == Symbol.Kind.DEFINITION && symbol.body() == null) {
+      return new Apply("RECURSIVE " + symbol, args, List.of(), at);
+    }
+    Use use = new Use(symbol, args, at);
+    return original != null && original.getInRecursive()
+        ? new Apply("RECURSIVE " + symbol, List.of(use), List.of(), at) : use;
+  }
+
+  private boolean isBuiltIn(OpDefNode definition) {
+    return definition.getKind() == ASTConstants.BuiltInKind
+        || standardModules.contains(definition.getSource().getLocation().source());
   }
 }

@@ -1,0 +1,154 @@
+package dev.rollcall.conformance.tlc.engine;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import tla2sany.semantic.ASTConstants;
+import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.ModuleNode;
+import tla2sany.semantic.NumeralNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.StringNode;
+import tla2sany.semantic.SubstInNode;
+import tla2sany.semantic.SymbolNode;
+import tlc2.tool.impl.FastTool;
+import tlc2.tool.impl.ModelConfig;
+import tlc2.util.Vect;
+import tlc2.value.IValue;
+import tlc2.value.impl.IntValue;
+import tlc2.value.impl.StringValue;
+
+/**
+ * What TLC evaluates in place of a definition. The rules are TLC's: {@code Op <- Other} and {@code Op = value} apply to the
+ * one definition that the root module knows by that name, never to a namesake. With {@code [M]} they apply to the body of M's
+ * definition, and so to all instances of M. Immutable.
+ */
+final class Overrides {
+  private final FastTool tool;
+  private final ModuleNode root;
+  /** By constant or definition of the root module, and by the body of a definition that is overridden in its module. */
+  private final IdentityHashMap<SemanticNode, Replacement> replacements = new IdentityHashMap<>();
+
+  sealed interface Replacement {}
+
+  record ByName(SymbolNode other) implements Replacement {}
+
+  /** @param name of the definition, unique in the spec */
+  record ByValue(String name, IValue value) implements Replacement {}
+
+  /** @param what names the override in a message */
+  record Unsupported(String what) implements Replacement {}
+
+  Overrides(FastTool tool) {
+    this.tool = tool;
+    this.root = tool.getSpecProcessor().getRootModule();
+    ModelConfig config = tool.getModelConfig();
+    for (ModuleNode module : tool.getSpecProcessor().getModuleTbl().getModuleNodes()) {
+      String name = module.getName().toString();
+      for (OpDefNode definition : module.getOpDefs()) {
+        find(definition, name + "!", (Map<?, ?>) config.getModOverrides().get(name),
+            (Vect<?>) config.getModConstants().get(name))
+            .ifPresent(replacement -> replacements.put(definition.getBody(), replacement));
+      }
+    }
+    for (OpDefNode definition : root.getOpDefs()) {
+      find(definition, "", config.getOverrides(), config.getConstants())
+          .ifPresent(replacement -> replacements.put(definition, replacement));
+    }
+    for (SymbolNode constant : root.getConstantDecls()) {
+      find(constant, "", config.getOverrides(), null).ifPresent(replacement -> replacements.put(constant, replacement));
+    }
+  }
+
+  /** @param lines of the configuration: each is a name and its value, and may have arguments in between */
+  private Optional<Replacement> find(SymbolNode node, String prefix, Map<?, ?> names, Vect<?> lines) {
+    String name = node.getName().toString();
+    if (names != null && names.get(name) instanceof String other) {
+      return Optional.of(named(other).<Replacement>map(ByName::new)
+          .orElseGet(() -> new Unsupported("the override " + name + " <- " + other)));
+    }
+    for (int i = 0; lines != null && i < lines.size(); i++) {
+      Vect<?> line = (Vect<?>) lines.elementAt(i);
+      if (name.equals(line.elementAt(0))) {
+        return Optional.of(line.size() == 2 ? new ByValue(prefix + name, (IValue) line.lastElement())
+            : new Unsupported("the override " + name + "(...) = ..., which lists values by argument"));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the definition or constant that the root module knows by this name. */
+  Optional<SymbolNode> named(String name) {
+    return Optional.<SymbolNode>ofNullable(root.getOpDef(name)).or(() -> Arrays.stream(root.getConstantDecls())
+        .filter(constant -> constant.getName().toString().equals(name)).findFirst());
+  }
+
+  /**
+   * Returns what stands in the place of a name. A constant is replaced only by what depends on the state: any other value is
+   * one of those that a proof for any value of the constant covers.
+   */
+  Optional<Replacement> of(SymbolNode node) {
+    Replacement replacement = configured(node);
+    if (node.getKind() == ASTConstants.ConstantDeclKind
+        && !dependsOnState(node, Collections.newSetFromMap(new IdentityHashMap<>()))) {
+      return Optional.empty();
+    } else if (replacement instanceof ByName name) {
+      String override = "the override " + node.getName() + " <- " + name.other().getName();
+      if (name.other().getArity() != node.getArity()) {
+        return Optional.of(new Unsupported(override + ", which has another number of parameters"));
+      } else if (ofBody(name.other()) != null) {
+        // TLC evaluates the other one's own body then, but not everywhere.
+        return Optional.of(new Unsupported(override + ", which is overridden itself"));
+      }
+    }
+    return Optional.ofNullable(replacement);
+  }
+
+  private Replacement configured(SymbolNode node) {
+    return replacements.containsKey(node) ? replacements.get(node) : ofBody(node);
+  }
+
+  private Replacement ofBody(SymbolNode node) {
+    return bodies(node).map(replacements::get).filter(found -> found != null).findFirst().orElse(null);
+  }
+
+  /** Returns whether TLC runs a Java method for a definition, whose body may then be a mere placeholder. */
+  boolean isInJava(SymbolNode node) {
+    return bodies(node).anyMatch(body -> {
+      Object attached = body.getToolObject(tool.getId());
+      return attached != null
+          && !(body instanceof NumeralNode number && attached instanceof IntValue value && value.val == number.val())
+          && !(body instanceof StringNode text && attached instanceof StringValue string
+              && string.val.equals(text.getRep()));
+    });
+  }
+
+  /** Returns the body of a definition and, if it comes from an instance, the bodies within it. */
+  private static Stream<ExprNode> bodies(SymbolNode node) {
+    return Stream.iterate(node instanceof OpDefNode definition ? definition.getBody() : null, body -> body != null,
+        body -> body instanceof SubstInNode instance ? instance.getBody() : null);
+  }
+
+  /** The parser's levels are not enough: it knows nothing of overrides. */
+  private boolean dependsOnState(SemanticNode node, Set<SemanticNode> seen) {
+    if (node == null || !seen.add(node)) {
+      return false;
+    } else if (node instanceof SymbolNode symbol && configured(symbol) != null) {
+      return configured(symbol) instanceof ByName name && dependsOnState(name.other(), seen);
+    } else if (node instanceof OpDefNode definition) {
+      return definition.getLevel() > LevelConstants.ConstantLevel || dependsOnState(definition.getBody(), seen);
+    }
+    SemanticNode operator = node instanceof OpApplNode use ? use.getOperator()
+        : node instanceof OpArgNode argument ? argument.getOp() : null;
+    return dependsOnState(operator, seen)
+        || Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream).anyMatch(part -> dependsOnState(part, seen));
+  }
+}

@@ -1,0 +1,247 @@
+package dev.rollcall.conformance.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.rollcall.conformance.prove.Proof.Property;
+import dev.rollcall.conformance.prove.Proof.Status;
+import dev.rollcall.conformance.prove.Prover.UnprovableException;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The translation means what TLC means by a module and its configuration, or refuses them. There is no cross-check here. An
+ * action named Bad… can be taken and breaks the invariant; one named Good… keeps it.
+ */
+class FalseProofsTest {
+  /** For modules with one variable, which is to stay 0. */
+  private static final String ZERO = """
+      TypeOK == x \\in Int
+      Safe == x = 0
+      Spec == x = 0 /\\ [][Next]_x
+      """;
+
+  @TempDir
+  Path directory;
+
+  private Path module(String name, String text) throws IOException {
+    return Files.writeString(directory.resolve(name + ".tla"), "---- MODULE " + name + " ----\n" + text + "====\n");
+  }
+
+  private TlcRun run(String text, String config) throws IOException {
+    return TlcRun.of(module("Root", text), Files.writeString(directory.resolve("Root.cfg"),
+        "SPECIFICATION Spec\nINVARIANTS TypeOK Safe\n" + config + "\n"));
+  }
+
+  private Proof prove(String text, String config) throws IOException {
+    return Prover.prove(run(text, config), 1, (done, all) -> {});
+  }
+
+  /** Asserts of guards that are true for TLC that they enable a step, and of their negations that they do not. */
+  private void assertTrue(String definitions, String config, String... guards) throws IOException {
+    StringBuilder text = new StringBuilder(definitions);
+    StringBuilder next = new StringBuilder("Next == FALSE");
+    for (int i = 0; i < guards.length; i++) {
+      text.append("Bad" + i + " == (" + guards[i] + ") /\\ x' = 1\nGood" + i + " == ~(" + guards[i] + ") /\\ x' = 1\n");
+      next.append(" \\/ Bad" + i + " \\/ Good" + i);
+    }
+    List<String> broken = actions(prove(text + next.toString() + "\n" + ZERO, config));
+    for (int i = 0; i < guards.length; i++) {
+      assertThat(broken).as(guards[i]).contains("Bad" + i).doesNotContain("Good" + i);
+    }
+  }
+
+  private static List<String> actions(Proof proof) {
+    return proof.gaps().stream().map(gap -> gap.action().replaceFirst("\\(.*", "")).distinct().toList();
+  }
+
+  private AbstractThrowableAssert<?, ?> assertRefused(String text, String config) {
+    return assertThatThrownBy(() -> prove(text, config)).isInstanceOf(UnprovableException.class);
+  }
+
+  @Test
+  void when_a_standard_operator_is_passed_on_then_it_keeps_its_meaning() throws IOException {
+    module("Order", "CONSTANT Less(_, _)\nOrdered(a, b) == Less(a, b)\n");
+
+    assertTrue("""
+        EXTENDS Integers, Sequences
+        CONSTANT Size(_)
+        VARIABLE x
+        Holds(R(_, _), a, b) == R(a, b)
+        Of(F(_), a) == F(a)
+        Up == INSTANCE Order WITH Less <- <
+        N == INSTANCE Naturals
+        Count(s) == 0
+        """, "CONSTANTS Count <- Len Size <- Len", "Holds(<, x, 3)", "Holds(+, x, 3) = 3", "Holds(\\in, x, {0})",
+        "Of(Len, <<7>>) = 1", "Up!Ordered(x, 3)", "Holds(N!>, 3, x)", "Count(<<7>>) = 1");
+  }
+
+  @Test
+  void when_binders_are_nested_or_share_a_name_with_the_translation_then_no_element_is_lost() throws IOException {
+    assertThat(actions(prove("""
+        EXTENDS Integers
+        CONSTANTS Nodes, sample
+        VARIABLE x
+        Others(p, q) == IF p = q THEN {} ELSE {q}
+        BadUnion == TRUE /\\ \\E n \\in UNION {UNION {Others(p, q) : q \\in Nodes} : p \\in Nodes} : x' = 1
+        Tables == {[q \\in Nodes |-> Others(p, q)] : p \\in Nodes}
+        BadFunction == TRUE /\\ \\E n \\in UNION {UNION {t[q] : q \\in Nodes} : t \\in Tables} : x' = 1
+        BadName == TRUE /\\ \\E n \\in UNION {Others(sample, q) : q \\in Nodes} : x' = 1
+        Good == TRUE /\\ \\E n \\in UNION {Others(q, q) : q \\in Nodes} : x' = 1
+        Next == BadUnion \\/ BadFunction \\/ BadName \\/ Good
+        """ + ZERO, "CONSTANTS Nodes = {n1, n2} sample = n1")))
+        .containsExactlyInAnyOrder("BadUnion", "BadFunction", "BadName");
+  }
+
+  @Test
+  void when_a_definition_is_overridden_then_it_changes_and_its_namesakes_do_not() throws IOException {
+    module("Lib", "CONSTANT C\nKept(i) == i\nNone == 1\nOp(i) == 0\nTop == 0\nUses == <<Kept(1), None, Op(1), Top>>\n");
+
+    assertTrue("""
+        EXTENDS Integers
+        CONSTANT Now(_)
+        ASSUME \\A i \\in {0} : Now(i) \\in Int
+        VARIABLE x
+        I == INSTANCE Lib WITH C <- 1
+        Kept(i) == i
+        Plus(i) == i + 5
+        Clock(i) == x + i
+        None == CHOOSE v : v \\notin Int
+        Limit == 1
+        Low == 1
+        High == 9
+        Few == 0 .. 3
+        Flag == FALSE
+        Numbers == {}
+        Word == "a"
+        """, """
+        CONSTANTS Kept <- Plus  None = None  Limit = 2  Low <- High  Flag = TRUE  Numbers = {1, 2}  Word = "b"
+          Op <- [Lib] Plus  Top = [Lib] 4  Nat <- Few  Now <- Clock""",
+        "Kept(1) = 6", "Limit = 2", "Low = 9", "Flag", "Numbers = {1, 2}", "Word = \"b\"", "I!Uses = <<1, 1, 6, 4>>",
+        "I!Op(1) = 6", "I!Top = 4", "4 \\notin Nat", "Now(0) = 0", "LET Local == 1 IN Local = 1");
+  }
+
+  @Test
+  void when_a_constant_definition_is_overridden_by_an_action_then_its_steps_count() throws IOException {
+    assertThat(prove("""
+        EXTENDS Integers
+        VARIABLE x
+        Fault == FALSE
+        Crash == x' = 1
+        Next == x' = 0 \\/ Fault
+        """ + ZERO, "CONSTANT Fault <- Crash").gaps()).extracting(Proof.Gap::property).containsExactly("Safe");
+  }
+
+  @Test
+  void when_model_values_are_configured_then_they_are_in_their_sets_and_differ_from_strings() throws IOException {
+    assertThat(actions(prove("""
+        EXTENDS Integers
+        CONSTANTS Nodes, A, Mode, Modes
+        VARIABLE x
+        First == CHOOSE n \\in Nodes : TRUE
+        Some == {}
+        Nobody == CHOOSE n : n \\notin Nodes
+        BadFirst == First \\in Nodes /\\ x' = 1
+        BadSome == Some \\cap Nodes # {} /\\ x' = 1
+        BadString == Mode = "a" /\\ Mode # A /\\ x' = 1
+        BadStrings == "b" \\in Modes /\\ x' = 1
+        GoodFirst == First \\notin Nodes /\\ x' = 1
+        GoodNobody == Nobody \\in Nodes /\\ x' = 1
+        Next == BadFirst \\/ BadSome \\/ BadString \\/ BadStrings \\/ GoodFirst \\/ GoodNobody
+        """ + ZERO, "CONSTANTS Nodes = {n1, b} First = n1 Some = {n1} Nobody = Nobody A = a Mode = \"a\" Modes = {\"b\"}")))
+        .containsExactlyInAnyOrder("BadFirst", "BadSome", "BadString", "BadStrings");
+  }
+
+  @Test
+  void when_the_specification_is_that_of_an_instance_then_its_substitutions_apply() throws IOException {
+    module("Counter", """
+        EXTENDS Integers
+        CONSTANT Limit
+        VARIABLE x
+        Step == x < Limit /\\ x' = x + 1
+        Counting == x = Limit /\\ [][Step]_x
+        """);
+
+    assertThat(actions(prove("""
+        EXTENDS Counter
+        Wider == INSTANCE Counter WITH Limit <- Limit + 1
+        Spec == Wider!Counting
+        TypeOK == x \\in Nat
+        Safe == x <= Limit
+        """, "CONSTANT Limit = 2"))).containsExactlyInAnyOrder("Init", "Step");
+  }
+
+  @Test
+  void when_a_let_names_the_old_value_then_an_inner_except_does_not_capture_it() throws IOException {
+    assertTrue("""
+        EXTENDS Integers
+        ASSUME Positive == 1 > 0
+        VARIABLE x
+        F(v) == [i \\in {1} |-> v]
+        """, "", "[F(5) EXCEPT ![1] = LET old == @ IN [F(0) EXCEPT ![1] = old + @][1]][1] = 5",
+        "[F(1) EXCEPT ![1] = [F(7) EXCEPT ![@] = @ + 1][1]][1] = 8", "Positive");
+  }
+
+  @Test
+  void when_an_assert_may_fail_then_the_spec_is_refused() throws IOException {
+    String module = "EXTENDS Integers, TLC\nVARIABLE x\nNext == %s\nTypeOK == x \\in Nat\nSafe == x <= 3\n"
+        + "Spec == x = 0 /\\ [][Next]_x\n";
+
+    assertRefused(module.formatted("x < 3 /\\ Assert(x < 2, \"too high\") /\\ x' = x + 1"), "")
+        .hasMessageContainingAll("has an Assert that does not follow from the invariants", "(Root.tla, line 4)");
+    assertRefused(module.formatted("x' = x /\\ ~Assert(x < 0, \"too high\")"), "")
+        .hasMessageContainingAll("uses Assert within an expression", "(Root.tla, line 4)");
+    assertThat(prove(module.formatted("x < 3 /\\ Assert(x < 3, \"too high\") /\\ x' = x + 1"), "").properties())
+        .extracting(Property::status).containsExactly(Status.PROVED, Status.PROVED);
+  }
+
+  @Test
+  void when_a_proof_would_be_vacuous_then_the_spec_is_refused() {
+    String module = "EXTENDS Integers\nCONSTANTS Values, A, B, C\n%s\nVARIABLE x\nNext == \\E v \\in Values : x' = 1\n" + ZERO;
+    String constants = "CONSTANTS Values = {v1, v2} A = 1 B = 1 C = 1";
+
+    assertRefused(module.formatted("ASSUME Values \\subseteq Nat"), constants)
+        .hasMessageContaining("forces Values to be empty");
+    assertRefused(module.formatted("ASSUME A > 0 /\\ B > 0 /\\ A * A * A + B * B * B = C * C * C"), constants)
+        .hasMessageContaining("cannot decide");
+    assertThatThrownBy(() -> prove(module.formatted("AXIOM Values = {} \\/ A > 1"), constants))
+        .isInstanceOf(SpecErrorException.class).hasMessageContaining("an AXIOM is false");
+  }
+
+  @Test
+  void when_the_configuration_has_what_is_not_translated_then_that_is_named() throws IOException {
+    String module = "EXTENDS Integers\nVARIABLE x\nOp(i) == 0\nNext == x' = Op(1)\n" + ZERO;
+
+    assertRefused(module, "CONSTANT Op(1) = 2").hasMessageContaining("uses the override Op(...) = ...");
+    assertRefused(module, "TYPE TypeOK").hasMessageContaining("uses TYPE (Root.cfg)");
+    assertThat(prove(module, "CHECK_DEADLOCK TRUE").properties()).extracting(Property::name, Property::status)
+        .containsExactly(tuple("TypeOK", Status.PROVED), tuple("Safe", Status.PROVED),
+            tuple("CHECK_DEADLOCK", Status.LEFT));
+  }
+
+  @Test
+  void when_a_java_class_overrides_a_definition_then_its_placeholder_is_not_translated() throws IOException {
+    Path library = Files.createDirectory(directory.resolve("library"));
+    Files.writeString(library.resolve("Native.tla"), "---- MODULE Native ----\nOne(i) == 0\n====\n");
+    Path source = Files.writeString(library.resolve("Native.java"), """
+        import tlc2.value.impl.*;
+        public class Native {
+          public static Value One(Value i) { return IntValue.gen(1); }
+        }
+        """);
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString())).isZero();
+    TlcRun run = run("EXTENDS Integers, Native\nVARIABLE x\nNext == x' = One(x)\n" + ZERO, "").withLibrary(library);
+
+    assertThatThrownBy(() -> Prover.prove(run, 1, (done, all) -> {})).isInstanceOf(UnprovableException.class)
+        .hasMessageContaining("uses One, which a Java class overrides");
+  }
+}
