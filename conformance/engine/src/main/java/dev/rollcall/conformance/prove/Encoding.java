@@ -103,7 +103,10 @@ final class Encoding implements AutoCloseable {
     });
   }
 
-  /** Other parts of a specification, such as fairness, only exclude behaviors: what is proved without them holds with them. */
+  /**
+   * Other parts of a specification, such as fairness, only exclude behaviors: what is proved without them holds with
+   * them.
+   */
   private static List<Put> behavior(Spec spec, Kind kind, Symbol named) {
     if (named != null) {
       return List.of(new Put(named.body(), null));

@@ -94,7 +94,9 @@ public final class Prover {
     return new Prover(Tlc.read(run), workers, progress).prove(otherChecks(run));
   }
 
-  /** Returns what the configuration checks besides its properties. Refuses a keyword of which the effect is not known. */
+  /**
+   * Returns what the configuration checks besides its properties. Refuses a keyword of which the effect is not known.
+   */
   private static List<Property> otherChecks(TlcRun run) {
     List<Property> checks = new ArrayList<>();
     try {
@@ -175,8 +177,10 @@ public final class Prover {
   private static void requireProved(Encoding encoding, Assertion assertion) {
     if (!isProved(encoding, solver(encoding, encoding.known(assertion.isInitial(), assertion.reached())),
         assertion.condition())) {
-      throw new Untranslatable("has an Assert that does not follow from the invariants: correct it, or add an invariant "
-          + "that implies it").at(assertion.at());
+      throw new Untranslatable(
+          "has an Assert that does not follow from the invariants: correct it, or add an invariant "
+              + "that implies it")
+          .at(assertion.at());
     }
   }
 

@@ -106,7 +106,10 @@ final class Sets {
         value -> logic.not(sets.each().apply(set -> logic.not(container(set).contains().apply(value)))),
         formula -> sets.each().apply(set -> container(set).each().apply(formula)), name -> {
           Element set = sets.some().apply(name);
-          Element element = container(set.value()).some().apply(name);
+          Container inner = container(set.value());
+          // The type comes from a sample, for which a set may have elements that this one lacks.
+          Element element =
+              inner.element() == Basic.ANY ? new Element(logic.any(name, type), logic.no) : inner.some().apply(name);
           return new Element(element.value(), logic.and(set.condition(), element.condition()));
         });
   }

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Checks that a proof is about something: there are constants that satisfy the assumptions, with elements in each set that has
- * some in the configuration, and an initial state for them. Otherwise any property would follow. Not thread-safe.
+ * Checks that a proof is about something: there are constants that satisfy the assumptions, with elements in each set
+ * that has some in the configuration, and an initial state for them. Otherwise any property would follow. Not
+ * thread-safe.
  */
 final class Vacuity {
   /** The work that Z3 may do for one check, in its own unit: about a second, however busy the machine is. */
@@ -53,9 +54,10 @@ final class Vacuity {
     SmallCase small = new SmallCase(spec, sorts, encoding.logic.words());
     for (int size = 1; status != Status.SATISFIABLE; size++) {
       if (size > SmallCase.MOST) {
-        throw new Untranslatable("Z3 cannot decide within its limit whether any state satisfies what is ASSUMEd and the "
-            + "initial condition, so a proof might be vacuous: simplify them, or give a constant its number, as in "
-            + "ASSUME N = 3");
+        throw new Untranslatable(
+            "Z3 cannot decide within its limit whether any state satisfies what is ASSUMEd and the "
+                + "initial condition, so a proof might be vacuous: simplify them, or give a constant its number, as in "
+                + "ASSUME N = 3");
       }
       try (Encoding few = new Encoding(spec, sorts, small.universe(size))) {
         status = new Vacuity(spec, few).canBegin();
@@ -76,7 +78,8 @@ final class Vacuity {
     }
     for (Map.Entry<Symbol, BoolExpr> set : hasElements.entrySet()) {
       if (check(List.of(set.getValue())) == Status.UNSATISFIABLE) {
-        return "what is ASSUMEd forces " + set.getKey() + " to be empty, as no element of the kind that the configuration "
+        return "what is ASSUMEd forces " + set.getKey()
+            + " to be empty, as no element of the kind that the configuration "
             + "gives it satisfies that: correct the ASSUME, or the value of " + set.getKey();
       }
     }

@@ -68,7 +68,8 @@ public final class ConfigFile {
 
   /** Its keywords in order, without those that name properties, and without a CHECK_DEADLOCK that is FALSE. */
   public List<String> keywords() {
-    return rest.toString().lines().filter(line -> !line.equals("CHECK_DEADLOCK FALSE")).map(line -> line.split(" ", 2)[0])
+    return rest.toString().lines().filter(line -> !line.equals("CHECK_DEADLOCK FALSE"))
+        .map(line -> line.split(" ", 2)[0])
         .filter(OTHER_SECTIONS::contains).distinct().toList();
   }
 

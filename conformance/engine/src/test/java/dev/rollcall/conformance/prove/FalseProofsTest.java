@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The translation means what TLC means by a module and its configuration, or refuses them. There is no cross-check here. An
- * action named Bad… can be taken and breaks the invariant; one named Good… keeps it.
+ * The translation means what TLC means by a module and its configuration, or refuses them. There is no cross-check
+ * here. An action named Bad… can be taken and breaks the invariant; one named Good… keeps it.
  */
 class FalseProofsTest {
   /** For modules with one variable, which is to stay 0. */
@@ -97,7 +97,8 @@ class FalseProofsTest {
         BadFunction == TRUE /\\ \\E n \\in UNION {UNION {t[q] : q \\in Nodes} : t \\in Tables} : x' = 1
         BadName == TRUE /\\ \\E n \\in UNION {Others(sample, q) : q \\in Nodes} : x' = 1
         Good == TRUE /\\ \\E n \\in UNION {Others(q, q) : q \\in Nodes} : x' = 1
-        Next == BadUnion \\/ BadFunction \\/ BadName \\/ Good
+        GoodSame == TRUE /\\ \\E n \\in UNION {UNION {Others(p, q) : q \\in {p : r \\in Nodes}} : p \\in Nodes} : x' = 1
+        Next == BadUnion \\/ BadFunction \\/ BadName \\/ Good \\/ GoodSame
         """ + ZERO, "CONSTANTS Nodes = {n1, n2} sample = n1")))
         .containsExactlyInAnyOrder("BadUnion", "BadFunction", "BadName");
   }
@@ -157,7 +158,8 @@ class FalseProofsTest {
         GoodFirst == First \\notin Nodes /\\ x' = 1
         GoodNobody == Nobody \\in Nodes /\\ x' = 1
         Next == BadFirst \\/ BadSome \\/ BadString \\/ BadStrings \\/ GoodFirst \\/ GoodNobody
-        """ + ZERO, "CONSTANTS Nodes = {n1, b} First = n1 Some = {n1} Nobody = Nobody A = a Mode = \"a\" Modes = {\"b\"}")))
+        """ + ZERO,
+        "CONSTANTS Nodes = {n1, b} First = n1 Some = {n1} Nobody = Nobody A = a Mode = \"a\" Modes = {\"b\"}")))
         .containsExactlyInAnyOrder("BadFirst", "BadSome", "BadString", "BadStrings");
   }
 
@@ -206,7 +208,8 @@ class FalseProofsTest {
 
   @Test
   void when_a_proof_would_be_vacuous_then_the_spec_is_refused() {
-    String module = "EXTENDS Integers\nCONSTANTS Values, A, B, C\n%s\nVARIABLE x\nNext == \\E v \\in Values : x' = 1\n" + ZERO;
+    String module =
+        "EXTENDS Integers\nCONSTANTS Values, A, B, C\n%s\nVARIABLE x\nNext == \\E v \\in Values : x' = 1\n" + ZERO;
     String constants = "CONSTANTS Values = {v1, v2} A = 1 B = 1 C = 1";
 
     assertRefused(module.formatted("ASSUME Values \\subseteq Nat"), constants)

@@ -12,11 +12,11 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Writes a specification with nested binders, higher-order operators, LET, INSTANCE and overrides. It uses only what the prover
- * translates exactly, and TLC can evaluate it in every state.
+ * Writes a specification with nested binders, higher-order operators, LET, INSTANCE and overrides. It uses only what
+ * the prover translates exactly, and TLC can evaluate it in every state.
  *
- * <p>{@code Root} extends {@code Body}, which has the actions and instantiates {@code Lib}. The definitions of these two have
- * the same names, so an override can hit the wrong one.
+ * <p>{@code Root} extends {@code Body}, which has the actions and instantiates {@code Lib}. The definitions of these
+ * two have the same names, so an override can hit the wrong one.
  */
 final class RandomSpec {
   private static final int ACTIONS = 16;

@@ -41,8 +41,9 @@ class RandomSpecsTest {
 
     Result result;
     try {
-      result = TranslatedSteps.compare(TlcRun.of(directory.resolve("Root.tla"), directory.resolve("Root.cfg")), Map.of(),
-          seed, SAMPLES);
+      result =
+          TranslatedSteps.compare(TlcRun.of(directory.resolve("Root.tla"), directory.resolve("Root.cfg")), Map.of(),
+              seed, SAMPLES);
     } catch (RuntimeException e) {
       throw new AssertionError(e + " " + spec, e);
     }

@@ -27,9 +27,9 @@ import tlc2.value.impl.IntValue;
 import tlc2.value.impl.StringValue;
 
 /**
- * What TLC evaluates in place of a definition. The rules are TLC's: {@code Op <- Other} and {@code Op = value} apply to the
- * one definition that the root module knows by that name, never to a namesake. With {@code [M]} they apply to the body of M's
- * definition, and so to all instances of M. Immutable.
+ * What TLC evaluates in place of a definition. The rules are TLC's: {@code Op <- Other} and {@code Op = value} apply to
+ * the one definition that the root module knows by that name, never to a namesake. With {@code [M]} they apply to the
+ * body of M's definition, and so to all instances of M. Immutable.
  */
 final class Overrides {
   private final FastTool tool;
@@ -92,8 +92,8 @@ final class Overrides {
   }
 
   /**
-   * Returns what stands in the place of a name. A constant is replaced only by what depends on the state: any other value is
-   * one of those that a proof for any value of the constant covers.
+   * Returns what stands in the place of a name. A constant is replaced only by what depends on the state: any other
+   * value is one of those that a proof for any value of the constant covers.
    */
   Optional<Replacement> of(SymbolNode node) {
     Replacement replacement = configured(node);

@@ -59,8 +59,8 @@ import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.StringValue;
 
 /**
- * Turns TLC's syntax tree into expressions, with the configuration's overrides applied. What has no expression becomes the
- * application of an operator that names it, and that no translation knows. Not thread-safe.
+ * Turns TLC's syntax tree into expressions, with the configuration's overrides applied. What has no expression becomes
+ * the application of an operator that names it, and that no translation knows. Not thread-safe.
  */
 final class TreeReader {
   /** TLC has a second name for what stands in a list with bullets. */
@@ -139,7 +139,9 @@ final class TreeReader {
         : ValueConverter.convert(value);
   }
 
-  /** A value does not say whether it is a model value, but None is not equal to "None": so this one keeps its quotes. */
+  /**
+   * A value does not say whether it is a model value, but None is not equal to "None": so this one keeps its quotes.
+   */
   private Value string(String text) {
     return Value.of(modelValues.contains(text) || text.startsWith("\"") ? '"' + text + '"' : text);
   }
@@ -147,7 +149,8 @@ final class TreeReader {
   private Symbol named(String name) {
     return name == null || name.isEmpty() ? null
         : overrides.named(name).map(this::symbol).filter(symbol -> symbol.body() != null)
-            .orElseThrow(() -> new IllegalArgumentException(name + ", which the configuration names, is no definition"));
+            .orElseThrow(
+                () -> new IllegalArgumentException(name + ", which the configuration names, is no definition"));
   }
 
   private Symbol symbol(SymbolNode node) {
@@ -194,7 +197,9 @@ final class TreeReader {
     }
   }
 
-  /** A definition that is given model values becomes a constant: as for any other, its value says in which sets it is. */
+  /**
+   * A definition that is given model values becomes a constant: as for any other, its value says in which sets it is.
+   */
   private Expression expression(String name, Value value, Place at) {
     if (!hasModelValues(value)) {
       return value instanceof Value.Set set ? new Apply("$SetEnumerate",
@@ -264,7 +269,9 @@ final class TreeReader {
         at);
   }
 
-  /** Returns an operator that is passed on. The bodies in the standard modules are placeholders: there a < b is a = b. */
+  /**
+   * Returns an operator that is passed on. The bodies in the standard modules are placeholders: there a < b is a = b.
+   */
   private Expression argument(SymbolNode operator, Place at) {
     List<Symbol> params = newParams(operator);
     Expression body = applied(operator, uses(params, at), at);
@@ -295,7 +302,8 @@ final class TreeReader {
 
   /** The result never leads back to a definition that is being read, so expressions have no cycles. */
   private Expression applied(SymbolNode operator, List<Expression> args, Place at) {
-    OpDefNode original = operator instanceof OpDefNode definition && overrides.of(operator).isEmpty() ? definition : null;
+    OpDefNode original =
+        operator instanceof OpDefNode definition && overrides.of(operator).isEmpty() ? definition : null;
     if (original != null && isBuiltIn(original)) {
       String name = original.getSource().getName().toString();
       return new Apply(SAME.getOrDefault(name, name), args, List.of(), at);
