@@ -47,7 +47,7 @@ class ArchitectureTest {
       .that().resideOutsideOfPackage("..runtime..")
       // These hand on executors that others made; one sleeps on its caller's thread; and the JVM wants one as a thread.
       .and().haveNameNotMatching("dev\\.rollcall\\.(ClusterMember\\$Builder|store\\.fdb\\.(FdbStore|OpenWatches)"
-          + "|store\\.Retries|store\\.fdb\\.ShutdownHook)")
+          + "|store\\.fdb\\.(Connection|FdbClient)|store\\.Retries|store\\.fdb\\.ShutdownHook)")
       .should().dependOnClassesThat(startsThreads())
       .orShould().callMethodWhere(com.tngtech.archunit.core.domain.JavaCall.Predicates.target(
           com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching(".*Async")))

@@ -97,7 +97,7 @@ class StoppingTest {
     Duration leave = Duration.ofSeconds(number("leaveOnClose\\(Duration\\.ofSeconds\\((\\d+)\\)\\)"));
     Duration grace = Duration.ofSeconds(number("terminationGracePeriodSeconds: (\\d+)"));
     assertThat(drain).isLessThan(leave);
-    assertThat(grace).isGreaterThan(leave.plus(MembershipConfig.DEFAULT.stepTimeout().multipliedBy(2)));
+    assertThat(grace).isGreaterThan(leave.plus(MembershipConfig.DEFAULT.leaseDuration()));
   }
 
   @Test

@@ -16,6 +16,11 @@ public final class ClientMissingException extends IllegalStateException {
   static ClientMissingException from(LinkageError error, boolean modular) {
     String reason = String.valueOf(error.getMessage());
     boolean bindingMissing = error instanceof NoClassDefFoundError && !reason.startsWith("Could not initialize");
+    if (!bindingMissing && System.getProperty("os.name", "").startsWith("Windows")) {
+      return new ClientMissingException("FoundationDB's native client cannot be loaded (" + reason
+          + "): fdb-java has no library for Windows. Run this on Linux or macOS, for example in WSL or a container",
+          error);
+    }
     if (!bindingMissing) {
       return new ClientMissingException("FoundationDB's native client cannot be loaded (" + reason
           + "): install the package foundationdb-clients of the servers' major and minor version, such as 7.3, or put "

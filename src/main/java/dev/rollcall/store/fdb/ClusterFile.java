@@ -1,5 +1,7 @@
 package dev.rollcall.store.fdb;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -35,6 +37,16 @@ final class ClusterFile {
     return variable != null
         ? Optional.of(Path.of(variable))
         : Stream.of(workingDirectory.resolve(NAME), installed).filter(Files::exists).findFirst();
+  }
+
+  /** Returns whether the file lists a coordinator with {@code :tls}. */
+  static boolean usesTls(Path file) {
+    try {
+      return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+          .anyMatch(line -> line.replaceFirst("#.*", "").replaceFirst("^[^@]*@", "").contains(":tls"));
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cluster file " + file + " cannot be read", e);
+    }
   }
 
   /** Without this check every transaction would fail, with an error that does not name the file. */

@@ -3,12 +3,9 @@ package dev.rollcall.store.fdb;
 import com.apple.foundationdb.Database;
 import com.apple.foundationdb.FDB;
 import com.apple.foundationdb.FDBException;
-import com.apple.foundationdb.NetworkOptions;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,18 +15,22 @@ import org.slf4j.LoggerFactory;
  * FoundationDB's client in this process: one network thread, and one connection to each cluster. The stores of a
  * cluster share its connection, which closes with the last of them. The network runs until the process ends, because it
  * cannot be restarted. Thread-safe.
+ *
+ * <p>The client belongs to whoever started it, which begins with selecting the API version. Rollcall stops only a
+ * client of its own: it cannot see when an application has finished with one.
  */
 final class FdbClient {
   private static final Logger LOG = LoggerFactory.getLogger(FdbStore.class);
   private static final int LOADED_TWICE = 2201;
 
   /**
-   * The connections by cluster file, or by the application's own database. Only the end of the process reads them without
-   * a lock.
+   * The connections by cluster file, or by the application's own database. Only the end of the process reads them
+   * without a lock.
    */
   private static final Map<Object, Connection> CONNECTIONS = new ConcurrentHashMap<>();
 
   private static @Nullable FdbNetwork started;
+  /** Null unless Rollcall has started the client. */
   private static @Nullable ShutdownHook shutdownHook;
 
   private FdbClient() {}
@@ -45,11 +46,11 @@ final class FdbClient {
     Optional<Path> clusterFile = ClusterFile.find(options.clusterFile());
     String shown = clusterFile.map(file -> "cluster file " + file).orElse("the default cluster file");
     try {
-      FDB fdb = start(options.network());
+      FDB fdb = start(options.network(), clusterFile);
       Connection connection = CONNECTIONS.get(clusterFile);
       if (connection == null) {
         Database database = fdb.open(clusterFile.map(Path::toString).orElse(null));
-        connection = new Connection(database, database::close);
+        connection = Connection.owned(database, FDB.DEFAULT_EXECUTOR);
         CONNECTIONS.put(clusterFile, connection);
         LOG.info("connecting to FoundationDB with {}", shown);
       }
@@ -64,8 +65,9 @@ final class FdbClient {
   static synchronized Connection connect(Database database) {
     FDB fdb = FDB.instance();
     FdbNetwork.requireApiVersion(fdb.getAPIVersion());
-    stopAtShutdown(fdb);
-    Connection connection = CONNECTIONS.computeIfAbsent(database, its -> new Connection(database, () -> {}));
+    keepRunningAtShutdown(fdb);
+    Connection connection =
+        CONNECTIONS.computeIfAbsent(database, its -> Connection.borrowed(database, FDB.DEFAULT_EXECUTOR));
     connection.acquire();
     return connection;
   }
@@ -80,7 +82,7 @@ final class FdbClient {
     }
   }
 
-  private static FDB start(FdbNetwork network) {
+  private static FDB start(FdbNetwork network, Optional<Path> clusterFile) {
     if (started != null) {
       if (!started.equals(network)) {
         throw new IllegalStateException("FoundationDB's client has one setup for the whole process, " + started
@@ -88,16 +90,17 @@ final class FdbClient {
       }
       return FDB.instance();
     }
-    if (FDB.isAPIVersionSelected()) {
+    boolean selected = FDB.isAPIVersionSelected();
+    if (selected) {
       requireVersion(network.apiVersion(), FDB.instance().getAPIVersion());
     }
-    if (network.tls().isPresent() && network.tls().get().refusesAllPeers(System.getenv())) {
-      LOG.warn("the TLS settings name no authorities, and FoundationDB's client trusts none by itself, not even the "
-          + "system's: with coordinators that are listed with :tls, every transaction will fail (1031). Set ca");
-    }
     FDB fdb = FDB.selectAPIVersion(network.apiVersion());
-    apply(network, fdb.options());
-    stopAtShutdown(fdb);
+    keepRunningAtShutdown(fdb);
+    if (!selected) {
+      shutdownHook = ShutdownHook.register(CONNECTIONS.values(), fdb::stopNetwork);
+    }
+    NetworkSetup setup = new NetworkSetup(fdb.options(), shutdownHook != null, System.getenv(), LOG::warn);
+    setup.apply(network, clusterFile.filter(ClusterFile::usesTls).isPresent());
     started = network;
     return fdb;
   }
@@ -110,12 +113,9 @@ final class FdbClient {
     }
   }
 
-  /** Takes the place of the client's own shutdown hook, also if the application has started the client. */
-  private static void stopAtShutdown(FDB fdb) {
-    if (shutdownHook == null) {
-      shutdownHook = ShutdownHook.register(CONNECTIONS.values(), fdb::stopNetwork);
-      fdb.disableShutdownHook();
-    }
+  /** The client's own shutdown hook would stop it at once, while members still leave in other hooks. */
+  private static void keepRunningAtShutdown(FDB fdb) {
+    fdb.disableShutdownHook();
   }
 
   /** Returns the exception for an error of the client before it has sent anything. */
@@ -127,23 +127,5 @@ final class FdbClient {
     }
     return new IllegalArgumentException("FoundationDB's client refuses " + settings + ": " + error.getMessage() + " ("
         + error.getCode() + ")", error);
-  }
-
-  static void apply(FdbNetwork network, NetworkOptions options) {
-    network.tls().ifPresent(tls -> {
-      options.setTLSCertPath(tls.certificate().toString());
-      options.setTLSKeyPath(tls.key().toString());
-      tls.ca().ifPresent(ca -> options.setTLSCaPath(ca.toString()));
-      tls.verifyPeers().ifPresent(rules -> options.setTLSVerifyPeers(rules.getBytes(StandardCharsets.UTF_8)));
-      tls.password().ifPresent(options::setTLSPassword);
-    });
-    network.traceDirectory().ifPresent(directory -> options.setTraceEnable(directory.toString()));
-    network.externalClients().ifPresent(directory -> options.setExternalClientDirectory(directory.toString()));
-    Map<String, String> knobs = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    // A server reports a change before its commit is complete. The client then waits this long until it asks again, and
-    // only then fires the watch. Its own 10 ms would be a quarter of a hand-over.
-    knobs.put("future_version_retry_delay", "0.002");
-    knobs.putAll(network.knobs());
-    knobs.forEach((name, value) -> options.setKnob(name + "=" + value));
   }
 }

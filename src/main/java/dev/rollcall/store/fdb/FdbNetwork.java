@@ -12,15 +12,19 @@ import java.util.TreeMap;
 /**
  * The settings of FoundationDB's client for the whole process. The client has one network thread, which starts with the
  * first store and cannot be restarted. The client also reads each of its network options from the environment: {@code
- * FDB_NETWORK_OPTION_} and the name of the option in capitals. Immutable.
+ * FDB_NETWORK_OPTION_} and the name of the option in capitals; a setting here takes precedence. Immutable.
+ *
+ * <p>The client reads its TLS settings only when the network starts. If the application has opened a database before
+ * the first store, the store logs a warning that {@code tls} is ignored, and refuses {@code externalClients}.
  *
  * @param apiVersion the version of the client's API; at most the version of the installed client
  * @param tls certificates, for a cluster whose coordinators are listed with {@code :tls}
  * @param traceDirectory where the client writes its own trace files; empty for no trace files
  * @param externalClients a directory with more client libraries. With them one process can use clusters of other
  *     versions, and keeps running during an upgrade
- * @param knobs internal settings of the client by name, for experts. {@code future_version_retry_delay} is 0.002
- *     unless it is set here, so that watches fire sooner
+ * @param knobs internal settings of the client by name, for experts. If Rollcall starts the client, it lowers {@code
+ *     future_version_retry_delay} to 0.002 so that watches fire sooner, unless that is set here or in {@code
+ *     FDB_NETWORK_OPTION_KNOB}
  */
 public record FdbNetwork(
     int apiVersion, Optional<Tls> tls, Optional<Path> traceDirectory, Optional<Path> externalClients,
@@ -52,11 +56,18 @@ public record FdbNetwork(
     /** The variables that name authorities to the client. */
     private static final Set<String> AUTHORITIES =
         Set.of("FDB_TLS_CA_FILE", "FDB_NETWORK_OPTION_TLS_CA_PATH", "FDB_NETWORK_OPTION_TLS_CA_BYTES");
+    private static final Set<String> PEER_RULES = Set.of("FDB_TLS_VERIFY_PEERS", "FDB_NETWORK_OPTION_TLS_VERIFY_PEERS");
 
     /** Returns whether the client refuses every peer with these settings. */
     boolean refusesAllPeers(Map<String, String> environment) {
       return ca.isEmpty() && verifyPeers.filter(rules -> rules.contains("Check.Valid=0")).isEmpty()
           && Collections.disjoint(environment.keySet(), AUTHORITIES);
+    }
+
+    /** Returns whether the environment names neither authorities nor rules for peers. */
+    static boolean leavesTrustUnset(Map<String, String> environment) {
+      return Collections.disjoint(environment.keySet(), AUTHORITIES)
+          && Collections.disjoint(environment.keySet(), PEER_RULES);
     }
 
     /** Leaves out the password. */

@@ -6,7 +6,6 @@ import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -20,16 +19,11 @@ import org.jspecify.annotations.Nullable;
  * retries within a call. After a commit with unknown outcome, nothing of it is applied once another transaction of this
  * store has begun; see {@link PendingCommits}.
  *
- * <p>Shutdown hooks can use a store, for example so that members leave. FoundationDB's client stops when the last store is
- * closed, or if no store is used in the first 200 ms after the process began to end.
+ * <p>Shutdown hooks can use a store, for example so that members leave. If Rollcall has started FoundationDB's
+ * client, it stops the client when the last store is closed, or if no store is used in the first 200 ms after the
+ * process began to end. It never stops a client that the application has started.
  */
 public final class FdbStore implements Store {
-  /**
-   * Completes the futures of the store's own transactions, on which nothing but a waiting thread depends. With the
-   * client's executor, another thread would have to wake up first for each answer.
-   */
-  private static final Executor ON_NETWORK_THREAD = Runnable::run;
-
   private final Connection connection;
   private final KeyPrefix prefix;
   private final Duration timeout;
@@ -42,7 +36,7 @@ public final class FdbStore implements Store {
     this.prefix = prefix;
     this.timeout = timeout;
     this.pending = new PendingCommits(connection, prefix);
-    this.watches = new OpenWatches(connection.database().getExecutor());
+    this.watches = new OpenWatches(connection.callbacks());
   }
 
   /**
@@ -64,8 +58,12 @@ public final class FdbStore implements Store {
    * Opens a store on the connection of your application, which stays yours: closing the store does not close it. The
    * options give the location and the timeout. Otherwise as {@link #open(FdbOptions)}.
    *
-   * <p>Rollcall then also stops FoundationDB's client when the process ends, instead of the client's own shutdown hook. It
-   * does so when the last store is closed, so close it after your own last work.
+   * <p>If your application has started FoundationDB's client, Rollcall never stops it. It disables the client's
+   * shutdown hook, so that members can leave while the process ends: call {@code FDB.stopNetwork()} after your last
+   * work. If an earlier store has started the client, it stops when the last store is closed, so close this one after
+   * your last work.
+   *
+   * <p>The store does not use the database's executor, and sets the timeout and size limit of its transactions itself.
    *
    * @param database open, and of API version 610 or newer
    * @throws IllegalArgumentException if the options name a cluster file or network settings, which come too late here
@@ -109,10 +107,7 @@ public final class FdbStore implements Store {
   public Transaction begin(Duration within) {
     FdbOptions.requireTimeout(within);
     checkOpen();
-    Duration left = pending.settle(within);
-    com.apple.foundationdb.Transaction transaction = connection.database().createTransaction(ON_NETWORK_THREAD);
-    transaction.options().setTimeout(left.toMillis());
-    return new FdbTransaction(this, transaction, prefix);
+    return new FdbTransaction(this, connection.begin(pending.settle(within)), prefix);
   }
 
   /**
@@ -129,18 +124,19 @@ public final class FdbStore implements Store {
   }
 
   /**
-   * Checks a fence and does your work in one FoundationDB transaction, which commits only if the fence holds until then:
+   * Checks a fence and does your work in one FoundationDB transaction, which commits only if the fence holds until
+   * then:
    *
    * <pre>{@code
    * long number = store.callFenced(fence::check, transaction -> append(transaction, "paid"));
    * }</pre>
    *
-   * <p>Runs both again after an error that allows it, as {@code Database.run} does. So the work may run several times, and
-   * after a commit of unknown outcome it may be applied twice. All tries together have the store's timeout; after that
-   * (1031) the last one may have been applied, or may still be.
+   * <p>Runs both again after an error that allows it, as {@code Database.run} does. So the work may run several times,
+   * and after a commit of unknown outcome it may be applied twice. All tries together have the store's timeout; after
+   * that (1031) the last one may have been applied, or may still be.
    *
-   * <p>Unlike {@code Database.run}, throws exceptions of the fence and of the work as they are, and FoundationDB's own as
-   * {@code FDBException}.
+   * <p>Unlike {@code Database.run}, throws exceptions of the fence and of the work as they are, and FoundationDB's own
+   * as {@code FDBException}.
    *
    * @param fence reads this store, such as {@code fence::check}
    * @param work must neither commit nor close the transaction

@@ -9,12 +9,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that a transaction has read and not written since. The client keeps them too, but each question to it costs
- * two changes of threads. Not thread-safe.
+ * The values that a transaction has read and not written since. The client keeps them too, but each question to it
+ * costs two changes of threads. Not thread-safe.
  */
 final class KnownValues {
   private final Map<Bytes, @Nullable Bytes> values = new HashMap<>();
   private final Set<Bytes> guarded = new HashSet<>();
+  private boolean hasWrites;
 
   boolean has(Bytes key) {
     return values.containsKey(key);
@@ -27,6 +28,10 @@ final class KnownValues {
 
   /** @param isSnapshot whether the read causes no conflict if another transaction changes the value */
   void read(Bytes key, @Nullable Bytes value, boolean isSnapshot) {
+    if (isSnapshot && hasWrites) {
+      // It may lack those writes: the client counts snapshot_ryw_disable, and a store can undo it only once.
+      return;
+    }
     values.put(key, value);
     if (!isSnapshot) {
       guarded.add(key);
@@ -39,10 +44,12 @@ final class KnownValues {
   }
 
   void written(Bytes key) {
+    hasWrites = true;
     values.remove(key);
   }
 
   void written(KeyRange range) {
+    hasWrites = true;
     values.keySet().removeIf(range::contains);
   }
 }

@@ -67,8 +67,7 @@ final class PendingCommits {
     }
     long began = System.nanoTime();
     List<byte[]> marksToSettle = List.copyOf(pending);
-    try (Transaction barrier = connection.database().createTransaction()) {
-      barrier.options().setTimeout(timeout.toMillis());
+    try (Transaction barrier = connection.begin(timeout)) {
       marksToSettle.forEach(barrier::addWriteConflictKey);
       connection.await(barrier.commit()).join();
     } catch (CompletionException e) {

@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * Stops FoundationDB's client when the process ends, as the client requires. All shutdown hooks run at the same time, and
- * others may still need the client, for example to leave a cluster. The client's own hook does not wait for them.
+ * Stops a client that Rollcall has started when the process ends, as FoundationDB requires. All shutdown hooks run at
+ * the same time, and others may still need the client, for example to leave a cluster. The client's own hook does not
+ * wait for them.
  *
  * <p>So the client stops when the last store is closed, or soon if no store is used. This hook does not wait for a
  * store that is used: it may belong to a member that no code will close. Such a process ends with its client running.

@@ -16,6 +16,8 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 
 /** A database that writes down what its transactions do, and ends their commits as it is told. */
 final class FakeDatabase {
@@ -28,6 +30,7 @@ final class FakeDatabase {
     final List<Bytes> writeConflicts = new ArrayList<>();
     final List<String> calls = new ArrayList<>();
     private final List<Range> cleared = new ArrayList<>();
+    final List<Integer> options = new ArrayList<>();
     long timeoutMillis;
 
     /** As the client does, leaves out what the transaction cleared before. */
@@ -41,8 +44,17 @@ final class FakeDatabase {
 
   final List<Recorded> transactions = new ArrayList<>();
   private final Deque<Integer> commits = new ArrayDeque<>();
-  final Connection connection = new Connection(database(), () -> {});
+  final Connection connection;
   private boolean stopsInCommit;
+
+  FakeDatabase() {
+    this(Connection::owned);
+  }
+
+  /** @param connect {@link Connection#owned} or {@link Connection#borrowed} */
+  FakeDatabase(BiFunction<Database, Executor, Connection> connect) {
+    connection = connect.apply(database(), Runnable::run);
+  }
 
   /** The next commits end with these errors, one each; those after them succeed. */
   void failsCommitsWith(int... codes) {
@@ -60,14 +72,21 @@ final class FakeDatabase {
     stopsInCommit = true;
   }
 
+  /** Its own executor may be saturated, so nothing may ask for it, or create a transaction that uses it. */
   private Database database() {
-    return proxy(Database.class, (method, args) -> method.getName().equals("createTransaction") ? begin() : null);
+    return proxy(Database.class, (method, args) -> {
+      if (method.getName().equals("createTransaction") && args != null) {
+        return begin();
+      }
+      throw new AssertionError("unexpected call: " + method);
+    });
   }
 
   private Transaction begin() {
     Recorded recorded = new Recorded();
     transactions.add(recorded);
     OptionConsumer options = (code, parameter) -> {
+      recorded.options.add(code);
       if (code == TIMEOUT_OPTION) {
         recorded.timeoutMillis = Bytes.of(parameter).littleEndianLong();
       }

@@ -64,6 +64,15 @@ class FdbClientMissingTest {
             .contains("foundationdb-clients", "libfdb_c.so", "LD_LIBRARY_PATH")));
   }
 
+  /** The binding chooses its library by this property. */
+  @Test
+  void when_the_system_is_windows_then_the_message_says_that_there_is_no_library() throws Exception {
+    try (ChildJvm child = ChildJvm.start(Main.class, Map.of("JAVA_TOOL_OPTIONS", "-Dos.name=Windows"))) {
+      assertThat(child.finish()).filteredOn(line -> line.startsWith("missing: ")).hasSize(2)
+          .allSatisfy(line -> assertThat(line).contains("no library for Windows").doesNotContain("libfdb_c.so"));
+    }
+  }
+
   @Test
   void anUnsatisfiedLinkIsTheNativeClients() {
     UnsatisfiedLinkError error = new UnsatisfiedLinkError("libfdb_c.so: cannot open shared object file");

@@ -12,8 +12,11 @@ import dev.rollcall.store.StoreFixture;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Applications that use FoundationDB themselves, each in a process of its own. */
@@ -48,9 +51,34 @@ class FdbOwnDatabaseTest {
   void when_the_application_starts_the_client_then_stores_share_it() throws Exception {
     try (ChildJvm child = ChildJvm.start(First.class, FdbCluster.freshPrefix().toUtf8())) {
       assertThat(child.finish()).containsExactly("after the store: one",
-          "refused: the application has started FoundationDB's client with API version 710, and this store asks for 730: "
-              + "use FdbNetwork.withApiVersion(710)",
+          "refused: the application has started FoundationDB's client with API version 710, and this store asks for "
+              + "730: use FdbNetwork.withApiVersion(710)",
           "beside it: one");
+    }
+  }
+
+  /** Sets TLS options before and after the network has started. */
+  static final class Late {
+    private Late() {}
+
+    public static void main(String[] args) {
+      FDB fdb = FDB.selectAPIVersion(730);
+      NetworkSetup setup = new NetworkSetup(fdb.options(), false, Map.of(), System.out::println);
+      Path missing = Path.of("missing.pem");
+      FdbNetwork tls = FdbNetwork.DEFAULT
+          .withTls(new FdbNetwork.Tls(missing, missing, Optional.of(missing), Optional.empty(), Optional.empty()));
+      setup.apply(tls, false);
+      System.out.println("starting");
+      fdb.startNetwork();
+      setup.apply(tls, false);
+    }
+  }
+
+  @Test
+  void when_tls_is_set_after_the_network_has_started_then_there_is_a_warning_and_not_before() throws Exception {
+    try (ChildJvm child = ChildJvm.start(Late.class)) {
+      assertThat(child.finish()).hasSize(2).startsWith("starting").last().asString()
+          .contains("TLS configuration is ignored");
     }
   }
 

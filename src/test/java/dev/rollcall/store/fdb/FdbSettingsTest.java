@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatNullPointerException;
 
-import com.apple.foundationdb.NetworkOptions;
 import dev.rollcall.store.Bytes;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,19 +18,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Which settings there are, and which are refused and how. */
 class FdbSettingsTest {
   private static final Path SOME = Path.of("some");
-
-  private static List<String> told(FdbNetwork network) {
-    List<String> told = new ArrayList<>();
-    FdbClient.apply(network, new NetworkOptions((code, parameter) -> told.add(Bytes.of(parameter).toUtf8())));
-    return told;
-  }
-
-  @Test
-  void when_the_client_starts_then_its_watches_fire_soon_unless_the_application_sets_that_knob() {
-    assertThat(told(FdbNetwork.DEFAULT)).containsExactly("future_version_retry_delay=0.002");
-    assertThat(told(FdbNetwork.DEFAULT.withKnob("FUTURE_VERSION_RETRY_DELAY", "0.01")))
-        .containsExactly("future_version_retry_delay=0.01");
-  }
 
   @Test
   void theDefaultIsADirectoryOfTheDefaultCluster() {

@@ -4,15 +4,20 @@ import static dev.rollcall.store.StoreFixture.A;
 import static dev.rollcall.store.StoreFixture.ONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.apple.foundationdb.Database;
+import com.apple.foundationdb.FDB;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreFixture;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process that ends does its last work in the store before FoundationDB's client stops, and then does end. */
 @FdbCluster.Needed
@@ -53,6 +58,48 @@ class FdbShutdownTest {
       child.await(READY);
       child.terminate();
       assertThat(other.details(NodeId.of("n2"))).isEmpty();
+    }
+  }
+
+  /** An application that has a database of its own, and still reads from it while the process ends. */
+  static final class Working {
+    private Working() {}
+
+    /** @param args the prefix, and what the application does with its store */
+    public static void main(String[] args) {
+      Bytes prefix = Bytes.utf8(args[0]);
+      String use = args[1];
+      if (use.equals("starts the client")) {
+        FdbStore.open(FdbCluster.at(prefix)).close();
+      }
+      FDB fdb = FDB.selectAPIVersion(730);
+      Database database = fdb.open(FdbCluster.file().toString());
+      Store store = use.equals("has its own connection")
+          ? FdbStore.open(FdbCluster.at(prefix)) : FdbStore.open(database, FdbOptions.DEFAULT.withPrefix(prefix));
+      if (use.equals("is closed early")) {
+        store.close();
+      }
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+        if (use.equals("is closed in the hook")) {
+          store.close();
+        }
+        // Longer than an idle store keeps the client running.
+        new CompletableFuture<>().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
+        database.readAsync(t -> t.get(prefix.toByteArray())).orTimeout(10, TimeUnit.SECONDS).join();
+        System.out.println("answered");
+        store.close();
+        database.close();
+        fdb.stopNetwork();
+      }));
+    }
+  }
+
+  @ParameterizedTest(name = "a store {0}")
+  @ValueSource(
+      strings = {"is idle", "is closed early", "is closed in the hook", "has its own connection", "starts the client"})
+  void when_the_application_works_in_its_shutdown_hook_then_the_client_still_runs(String use) throws Exception {
+    try (ChildJvm child = ChildJvm.start(Working.class, FdbCluster.freshPrefix().toUtf8(), use)) {
+      assertThat(child.finish()).containsExactly("answered");
     }
   }
 

@@ -20,11 +20,12 @@ class FdbTlsRulesTest {
     public static void main(String[] args) {
       FdbNetwork.Tls tls = new FdbNetwork.Tls(
           Path.of("cert"), Path.of("key"), Optional.empty(), Optional.of(RULES), Optional.empty());
-      FdbClient.apply(FdbNetwork.DEFAULT.withTls(tls), new NetworkOptions((code, parameter) -> {
+      NetworkOptions options = new NetworkOptions((code, parameter) -> {
         if (code == VERIFY_PEERS_OPTION) {
           System.out.println("rules are as written: " + Bytes.of(parameter).equals(Bytes.utf8(RULES)));
         }
-      }));
+      });
+      new NetworkSetup(options, true, Map.of(), warning -> {}).apply(FdbNetwork.DEFAULT.withTls(tls), true);
     }
   }
 

@@ -39,6 +39,22 @@ class KnownValuesTest {
   }
 
   @Test
+  void when_a_snapshot_read_follows_a_write_then_it_does_not_answer_a_later_read() {
+    transaction.set(A, ONE);
+    transaction.snapshot().get(A);
+    transaction.get(A);
+    assertThat(reads()).containsExactly("get from snapshot", "get");
+  }
+
+  @Test
+  void when_the_database_is_borrowed_then_snapshot_reads_are_told_to_see_own_writes() {
+    int snapshotRywEnable = 600;
+    FakeDatabase borrowed = new FakeDatabase(Connection::borrowed);
+    borrowed.store().begin().close();
+    assertThat(borrowed.transactions.get(0).options).contains(snapshotRywEnable);
+  }
+
+  @Test
   void when_a_key_was_written_then_the_client_is_asked_again() {
     transaction.get(A);
     transaction.set(A, ONE);

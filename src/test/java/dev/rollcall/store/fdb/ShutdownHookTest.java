@@ -73,6 +73,17 @@ class ShutdownHookTest {
   }
 
   @Test
+  void when_a_store_on_a_borrowed_database_is_idle_then_the_client_runs_until_it_is_closed() {
+    Connection borrowed = new FakeDatabase(Connection::borrowed).connection;
+    open.set(0, borrowed);
+    hook.run();
+    assertThat(stops).isEmpty();
+    open.clear();
+    hook.closed(borrowed);
+    assertThat(stops).hasSize(1);
+  }
+
+  @Test
   void when_the_client_stops_during_a_commit_then_its_outcome_is_unknown_and_no_wait_begins() {
     database.stopsDuringTheNextCommit();
     try (Transaction transaction = store.begin(); Transaction other = store.begin()) {

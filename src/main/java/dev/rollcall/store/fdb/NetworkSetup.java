@@ -1,0 +1,100 @@
+package dev.rollcall.store.fdb;
+
+import com.apple.foundationdb.FDBException;
+import com.apple.foundationdb.NetworkOptions;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/**
+ * Passes {@link FdbNetwork} settings to FoundationDB's client, and reports those that cannot work. The client reads
+ * most network options once, when its network starts. Later it accepts them and ignores them.
+ *
+ * @param owned whether Rollcall has started the client. If the application has, it may have set any option, and the
+ *     client does not reveal which
+ * @param environment the variables of the process, from which the client takes options too
+ */
+record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> environment, Consumer<String> warnings) {
+  private static final int INVALID_OPTION_VALUE = 2006;
+  private static final int INVALID_OPTION = 2007;
+  private static final String RETRY_DELAY = "future_version_retry_delay";
+  private static final Pattern SETS_RETRY_DELAY = Pattern.compile("(^|:)" + RETRY_DELAY + "=");
+
+  /**
+   * @param clusterUsesTls whether the coordinators of the first store are listed with {@code :tls}
+   * @throws IllegalArgumentException if external clients come too late
+   */
+  void apply(FdbNetwork network, boolean clusterUsesTls) {
+    if (networkRuns()) {
+      reportLate(network);
+    } else {
+      reportUntrusted(network, clusterUsesTls);
+    }
+    network.tls().ifPresent(tls -> {
+      options.setTLSCertPath(tls.certificate().toString());
+      options.setTLSKeyPath(tls.key().toString());
+      tls.ca().ifPresent(ca -> options.setTLSCaPath(ca.toString()));
+      tls.verifyPeers().ifPresent(rules -> options.setTLSVerifyPeers(rules.getBytes(StandardCharsets.UTF_8)));
+      tls.password().ifPresent(options::setTLSPassword);
+    });
+    network.traceDirectory().ifPresent(directory -> options.setTraceEnable(directory.toString()));
+    network.externalClients().ifPresent(directory -> options.setExternalClientDirectory(directory.toString()));
+    knobs(network).forEach((name, value) -> options.setKnob(name + "=" + value));
+  }
+
+  /**
+   * The binding has no query for this. But the client rejects the number of its threads as an option once the network
+   * has started, and rejects zero as a value before that. Neither changes anything.
+   */
+  private boolean networkRuns() {
+    try {
+      options.setClientThreadsPerVersion(0);
+      return false;
+    } catch (FDBException e) {
+      if (e.getCode() != INVALID_OPTION && e.getCode() != INVALID_OPTION_VALUE) {
+        throw e;
+      }
+      return e.getCode() == INVALID_OPTION;
+    }
+  }
+
+  /** Ignored settings are no error, because the application may have set the same ones in time. */
+  private void reportLate(FdbNetwork network) {
+    String late = "the application has already started FoundationDB's network, so ";
+    String advice = ". Set that with FDB.options() before the first FDB.open(), or open the store first";
+    if (network.externalClients().isPresent()) {
+      throw new IllegalArgumentException(late + "the store cannot add external clients" + advice);
+    }
+    if (network.tls().isPresent()) {
+      warnings.accept(late + "the store's TLS configuration is ignored, including its rules for peers" + advice);
+    }
+    if (network.traceDirectory().isPresent()) {
+      warnings.accept(late + "the store's trace directory is ignored if the client already writes traces" + advice);
+    }
+  }
+
+  private void reportUntrusted(FdbNetwork network, boolean clusterUsesTls) {
+    if (network.tls().filter(tls -> tls.refusesAllPeers(environment)).isPresent()) {
+      warnings.accept("the TLS settings name no authorities, and FoundationDB's client trusts none by itself, not even "
+          + "the system's: with coordinators that are listed with :tls, every transaction will fail (1031). Set ca");
+    }
+    if (owned && network.tls().isEmpty() && clusterUsesTls && FdbNetwork.Tls.leavesTrustUnset(environment)) {
+      warnings.accept("the coordinators are listed with :tls, but this store starts FoundationDB's network without a "
+          + "TLS configuration, and the client ignores one that is set later: every transaction will fail (1031). Use "
+          + "FdbNetwork.withTls, or set the TLS options of FDB.options() before you open the store");
+    }
+  }
+
+  private Map<String, String> knobs(FdbNetwork network) {
+    Map<String, String> knobs = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    if (owned && !SETS_RETRY_DELAY.matcher(environment.getOrDefault("FDB_NETWORK_OPTION_KNOB", "")).find()) {
+      // A server reports a change before its commit is complete. The client then waits this long until it asks again,
+      // and only then fires the watch. Its own 10 ms would be a quarter of a hand-over.
+      knobs.put(RETRY_DELAY, "0.002");
+    }
+    knobs.putAll(network.knobs());
+    return knobs;
+  }
+}
