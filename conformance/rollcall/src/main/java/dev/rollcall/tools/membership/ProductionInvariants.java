@@ -1,10 +1,13 @@
 package dev.rollcall.tools.membership;
 
+import dev.rollcall.Fence;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.StaleFenceException;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
+import dev.rollcall.protocol.PrimaryFence;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.NodeRecord;
@@ -19,7 +22,7 @@ import java.util.stream.IntStream;
 
 /**
  * The invariants of MembershipProperties, asked of the production objects through what they show to their
- * users, independently of any projection; and one of the store's, which the specification does not speak of.
+ * users, independently of any projection; and two that the specification does not speak of.
  */
 final class ProductionInvariants {
   /** The names of the properties that are evaluated here. */
@@ -29,6 +32,9 @@ final class ProductionInvariants {
 
   /** The log of changes leads from the view of each process to the current one. */
   static final String CHANGES = "ChangesLeadToView";
+
+  /** The fence of a primary carries its term, and passes exactly while the store names it in that term. */
+  static final String FENCE = "FenceFollowsPrimary";
 
   /** False until both clones have tried a heartbeat. ClonedMachines says what holds instead. */
   private static final Set<String> NOT_WITH_CLONES =
@@ -162,6 +168,31 @@ final class ProductionInvariants {
     check("LiveLeaseNotSuspected", !live || registry.voters(node).isEmpty() && silentTo(node).isEmpty(),
         () -> name + " has a live lease, but " + registry.voters(node) + " suspect it and it is silent to "
             + silentTo(node));
+    if (process.believesPrimary()) {
+      fenceFollowsPrimary(index);
+    }
+  }
+
+  private void fenceFollowsPrimary(int index) {
+    ProcessState process = cluster.process(index);
+    NodeId node = cluster.nodeOf(index);
+    PrimaryRecord primary = registry.primary();
+    boolean isCurrent = primary.term() == process.primaryTerm() && primary.holder()
+        .filter(holder -> holder.node().equals(node) && holder.incarnation() == process.incarnation()).isPresent();
+    Fence fence = new PrimaryFence(cluster.keys(), node, process.incarnation(), process.primaryTerm());
+    check(FENCE, passes(fence) == isCurrent && fence.token() == process.primaryTerm(),
+        () -> "the fence of " + cluster.processNames().get(index) + " in term " + process.primaryTerm()
+            + " has the token " + fence.token() + " and " + (passes(fence) ? "passes" : "fails") + ", the store has "
+            + primary);
+  }
+
+  private boolean passes(Fence fence) {
+    try {
+      fence.check(cluster.stored());
+      return true;
+    } catch (StaleFenceException e) {
+      return false;
+    }
   }
 
   private List<String> silentTo(NodeId node) {

@@ -1,5 +1,7 @@
 package dev.rollcall.tools.membership;
 
+import dev.rollcall.MembershipChange;
+import dev.rollcall.NodeState;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.Keys;
@@ -91,6 +93,9 @@ final class StoreRules {
           "suspicions of the former heartbeat must be deleted");
       case VIEW_NUMBER -> require(cluster.stored().get(cluster.keys().change(registry.viewNumber())) != null, entry,
           "each view has an entry in the log of changes");
+      case CHANGE -> requireKindOfChange(entry);
+      case RECEIPT -> require(isWritten(Kind.NODE, any -> true) || isWritten(Kind.PRIMARY, any -> true), entry,
+          "only a step that changes a record or the primary needs a receipt");
       case ARRIVAL -> require(
           entry.change() != Change.INSERT || isWritten(Kind.ARRIVED, counter -> counter.node().equals(key.node())),
           entry, "the node's counter of arrivals must change, or its watch does not fire");
@@ -99,6 +104,25 @@ final class StoreRules {
         // Nothing goes with it.
       }
     }
+  }
+
+  /** A view is the same whether a node left or failed, but applications are told which. */
+  private void requireKindOfChange(Entry entry) {
+    long view = entry.stored().viewNumber();
+    if (view == registry.viewNumber()) {
+      for (MembershipChange change : registry.changesSince(view - 1)) {
+        NodeState state = registry.state(change.node());
+        require(change.kind() == kindOfChangeTo(state), entry,
+            "it says " + change.kind() + " of " + change.node() + ", which is " + state.specName());
+      }
+    }
+  }
+
+  private static MembershipChange.Kind kindOfChangeTo(NodeState state) {
+    if (state.isMember()) {
+      return MembershipChange.Kind.JOINED;
+    }
+    return state == NodeState.FAILED ? MembershipChange.Kind.FAILED : MembershipChange.Kind.LEFT;
   }
 
   /** The heartbeat itself is the receipt of SendHeartbeat, which FindSilent takes too. */

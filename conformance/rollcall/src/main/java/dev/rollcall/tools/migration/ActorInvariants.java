@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /**
  * The invariants of ActorProperties, asked of the production objects through what they show to their users,
- * independently of any projection; and two of the store's, which the specification does not speak of.
+ * independently of any projection; and some that the specification does not speak of.
  */
 final class ActorInvariants {
   /** The names of the properties that are evaluated here. */
@@ -30,6 +30,10 @@ final class ActorInvariants {
   static final String INDEX = "IndexFollowsPlacements";
   /** An actor is among the arrivals of its host until the host runs it: the host learns of it in no other way. */
   static final String ARRIVALS = "ArrivalsFollowPlacements";
+  /** A host runs its actors while its lease is valid. The properties of the specification also hold if none runs. */
+  static final String RUNS = "RunsWhileLeaseIsValid";
+  /** A fence carries its epoch, and passes exactly while the actor is placed at its host in that epoch. */
+  static final String FENCE = "FenceFollowsPlacement";
 
   private final SimulatedCluster cluster;
   private final Keys keys;
@@ -73,6 +77,11 @@ final class ActorInvariants {
     }
     List<String> pass = processes(i -> passesFence(actor, hosts.shown(i)));
     check("FencePassesOne", pass.size() <= 1, () -> pass + " all pass the fence of " + actor);
+    for (int i = 0; i < names.size(); i++) {
+      if (hosts.shown(i).epoch(actor) > 0) {
+        ofHost(actor, i, run.contains(names.get(i)), pass.contains(names.get(i)));
+      }
+    }
     List<String> nobody = processes(i -> hosts.shown(i).epoch(actor) > 0 && !cluster.process(i).isRunning());
     check("ActorsNeedIncarnation", nobody.isEmpty(), () -> nobody + " run " + actor + " and have not joined");
     placement.host().ifPresent(host -> check("DueIsNotActive", stored.due().contains(actor) != isActive(host),
@@ -80,6 +89,19 @@ final class ActorInvariants {
             + (stored.due().contains(actor) ? "" : "not ") + "found among the due"));
     check("DueIsNotActive", placement.host().isPresent() || !stored.due().contains(actor),
         () -> actor + " is placed nowhere and found among the due");
+  }
+
+  private void ofHost(ActorId actor, int index, boolean runs, boolean passes) {
+    String name = cluster.processNames().get(index);
+    check(RUNS, runs == cluster.process(index).lease().isLive(cluster.reading(index)),
+        () -> name + (runs ? " runs " + actor + " without" : " does not run " + actor + " despite") + " a valid lease");
+    HostedActors hosted = hosts.shown(index);
+    PlacementRecord placement = stored.placement(actor);
+    long epoch = hosted.epoch(actor);
+    long token = ActorFence.of(keys, hosted, actor).token();
+    check(FENCE, token == epoch && passes == (placement.epoch() == epoch && placement.isAt(hosted.host())),
+        () -> "the fence of " + actor + " at " + name + " in epoch " + epoch + " has the token " + token + " and "
+            + (passes ? "passes" : "fails") + ", the store has " + placement);
   }
 
   private List<String> processes(IntPredicate which) {

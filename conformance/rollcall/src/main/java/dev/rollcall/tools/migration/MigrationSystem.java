@@ -25,7 +25,10 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.membership.MembershipSystem;
 import dev.rollcall.tools.membership.ProcessDriver;
 import dev.rollcall.tools.membership.Recent;
@@ -38,6 +41,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -94,9 +98,9 @@ final class MigrationSystem extends MembershipSystem {
                   ? hosted.activate(activate, context, process, election)
                   : hosted.take(action, context, process, election));
     } else if (declared instanceof DeactivateActor deactivate) {
-      declareHosting(deactivate, constants.actors(), HostedActors::deactivate);
+      declareHosting(deactivate, constants.actors(), givingUp(HostedActors::deactivate));
     } else if (declared instanceof ReleaseActor release) {
-      declareHosting(release, constants.releasable(), HostedActors::release);
+      declareHosting(release, constants.releasable(), givingUp(MigrationSystem::releaseTwice));
     } else if (declared instanceof PlaceActor place) {
       action(place.name(), processes(), Parameter.of("a", "actors", constants.actors(), ActorId::value),
           Parameter.of("t", "nodes", cluster().nodes(), NodeId::value),
@@ -105,12 +109,54 @@ final class MigrationSystem extends MembershipSystem {
     } else if (declared instanceof HandOverActors handOver) {
       action(handOver.name(), processes(), moves, (p, batch) -> constants.releasable().containsAll(batch.keySet()),
           (p, batch) -> hosts.change(p, hosted -> take(handOver, p,
-              (context, process) -> hosted.handOver(handOver, context, process, batch), this::isApplied)));
+              (context, process) -> giveUp(
+                  hosted, batch.keySet(), context, watched -> hosted.handOver(handOver, watched, process, batch)),
+              this::isApplied)));
     } else if (declared instanceof MigrateActors migrate) {
       declareBatch(migrate, moves, MigrateActors::perform);
     } else {
       declareBatch((ForgetActors) declared, new Parameter<>("gone", "sets", constants.forgettableBatches()),
           ForgetActors::perform);
+    }
+  }
+
+  /** A release is repeated after an unknown outcome. The quick models that inject those have no releases. */
+  private static ActorOutcome releaseTwice(
+      HostedActors hosted, ReleaseActor action, NodeContext context, ProcessState process, ActorId actor) {
+    long epoch = hosted.latest(actor);
+    ActorOutcome outcome = hosted.release(action, context, process, actor);
+    return outcome instanceof ActorOutcome.Performed ? action.perform(context, process, actor, epoch) : outcome;
+  }
+
+  private static <A> Hosting<A> givingUp(Hosting<A> step) {
+    return (hosted, action, context, process, actor) -> giveUp(
+        hosted, Set.of(actor), context, watched -> step.take(hosted, action, watched, process, actor));
+  }
+
+  /**
+   * Takes a step that gives up actors. In the specification it is atomic. In production another process may run the
+   * actors as soon as the transaction commits, so they must have stopped before it begins.
+   */
+  private static ActorOutcome giveUp(
+      HostedActors hosted, Set<ActorId> actors, NodeContext context, Function<NodeContext, ActorOutcome> step) {
+    Store watched = new ScriptedStore(context.store(), transaction -> {
+      requireNone(actors, actor -> hosted.epoch(actor) > 0, "still runs when the transaction that gives it up begins");
+      return Fault.NONE;
+    });
+    ActorOutcome outcome = step.apply(new NodeContext(context.self(), context.address(), context.tags(),
+        context.hosting(), context.keys(), watched, context.clock(), context.wallClock(), context.reachability(),
+        context.config(), context.tokens(), context.journal()));
+    if (outcome instanceof ActorOutcome.Performed) {
+      requireNone(actors, hosted::isBeingGivenUp, "was given up, but its former host still waits for that");
+    }
+    return outcome;
+  }
+
+  private static void requireNone(Set<ActorId> actors, Predicate<ActorId> isWrong, String what) {
+    for (ActorId actor : actors) {
+      if (isWrong.test(actor)) {
+        throw new IllegalStateException(actor + " " + what);
+      }
     }
   }
 

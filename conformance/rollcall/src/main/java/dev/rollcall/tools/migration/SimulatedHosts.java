@@ -2,8 +2,12 @@ package dev.rollcall.tools.migration;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
+import dev.rollcall.MembershipView;
 import dev.rollcall.conformance.replay.StepResult;
+import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.migration.HostedActors;
+import dev.rollcall.protocol.Lease;
+import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.tools.membership.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,11 +48,12 @@ final class SimulatedHosts {
 
   /** Lets a process take a step that may change what it runs. */
   <T> T change(int process, Function<HostedActors, T> step) {
-    HostedActors hosted = hosted(process);
-    long lapses = ofElections ? cluster.process(process).lapses() : 0;
+    Shown before = now(process);
+    HostedActors hosted = hosted(before);
     T result = step.apply(hosted);
     Map<ActorId, Long> epochs = hosted.snapshot();
-    put(process, epochs.isEmpty() ? Running.NOTHING : new Running(hosted.host().incarnation(), lapses, epochs));
+    put(process,
+        epochs.isEmpty() ? Running.NOTHING : new Running(hosted.host().incarnation(), before.lapses(), epochs));
     return result;
   }
 
@@ -59,6 +64,9 @@ final class SimulatedHosts {
       StepResult result = step.get();
       if (result instanceof StepResult.Performed) {
         hosted.end();
+        if (!hosted.isEmpty()) {
+          throw new IllegalStateException(hosted.host() + " has begun to leave, but still counts actors as its own");
+        }
       } else {
         hosted.resume();
       }
@@ -69,12 +77,17 @@ final class SimulatedHosts {
   /** Forgets the actors of incarnations that are over, and elections after a time without a lease. */
   void forget() {
     for (int i = 0; i < running.size(); i++) {
-      Running now = running.get(i);
-      if (now != Running.NOTHING && (now.incarnation() != cluster.process(i).incarnation()
-          || ofElections && now.lapses() != cluster.process(i).lapses())) {
+      if (running.get(i) != Running.NOTHING && isOver(i)) {
         put(i, Running.NOTHING);
       }
     }
+  }
+
+  /** Production decides this, as it does for the runtime, so that the decision is checked against the specification. */
+  private boolean isOver(int process) {
+    Running since = running.get(process);
+    Shown then = new Shown(new ActorHost(cluster.nodeOf(process), since.incarnation()), since.lapses(), since.epochs());
+    return !shown.computeIfAbsent(then, this::hosted).isOf(cluster.process(process));
   }
 
   private void put(int process, Running now) {
@@ -91,15 +104,21 @@ final class SimulatedHosts {
 
   /** Returns what the process shows of its actors now; not to be changed. */
   HostedActors shown(int process) {
-    long lapses = ofElections ? cluster.process(process).lapses() : 0;
-    return shown.computeIfAbsent(new Shown(host(process), lapses, running.get(process).epochs()),
-        of -> hosted(process));
+    return shown.computeIfAbsent(now(process), this::hosted);
   }
 
-  private HostedActors hosted(int process) {
-    Map<ActorId, Long> epochs = running.get(process).epochs();
-    return ofElections ? HostedActors.ofElections(cluster.nodeOf(process), cluster.process(process), epochs)
-        : new HostedActors(host(process), epochs);
+  private Shown now(int process) {
+    long lapses = ofElections ? cluster.process(process).lapses() : 0;
+    return new Shown(host(process), lapses, running.get(process).epochs());
+  }
+
+  private HostedActors hosted(Shown of) {
+    if (!ofElections) {
+      return new HostedActors(of.host(), of.epochs());
+    }
+    ProcessState then = new ProcessState(
+        of.host().incarnation(), MembershipView.NONE, false, 0, Lease.NONE, 0, HeartbeatHistory.NONE, of.lapses());
+    return HostedActors.ofElections(of.host().node(), then, of.epochs());
   }
 
   /** Returns the same object until something changes. */

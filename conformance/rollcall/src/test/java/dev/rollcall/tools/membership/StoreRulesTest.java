@@ -1,0 +1,54 @@
+package dev.rollcall.tools.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.MembershipChange;
+import dev.rollcall.MembershipChange.Kind;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.replay.ReplayResult;
+import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.protocol.Attempt;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.SendHeartbeat;
+import dev.rollcall.protocol.schema.ChangeLog;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Receipt;
+import dev.rollcall.store.KeyValue;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+
+/** Writes that lead to the right state of the specification can still be wrong. */
+class StoreRulesTest {
+  private static String divergence(SystemUnderTest.Factory factory, String witness) throws IOException {
+    ReplayResult result = new Replayer(factory)
+        .replay(ItfReader.readAll(Path.of("../traces", witness + ".itf.json")).stream(witness), new ActionCoverage());
+    assertThat(result).isInstanceOf(ReplayResult.Diverged.class);
+    return result.toString();
+  }
+
+  @Test
+  void a_node_that_left_must_not_be_logged_as_failed() throws IOException {
+    SystemUnderTest.Factory factory = ChangeLogMutants.factory((store, transaction, key, value) -> {
+      MembershipChange change = ChangeLog.decode(new Keys("replay"), 1, new KeyValue(key, value));
+      transaction.set(key, change.kind() != Kind.LEFT ? value
+          : ChangeLog.encode(new MembershipChange(1, change.node(), Kind.FAILED, change.incarnation())));
+    });
+    assertThat(divergence(factory, "MemberLeaves")).contains(StoreRules.COMPLETE, "it says FAILED of", "which is Left");
+  }
+
+  @Test
+  void a_heartbeat_must_not_write_a_receipt() throws IOException {
+    SystemUnderTest.Factory factory = new MembershipFactory(Protocol.standard().with(new SendHeartbeat() {
+      @Override
+      protected Receipt leaveReceipt(Attempt attempt) {
+        Receipt receipt = new Receipt(attempt.context().tokens().get());
+        attempt.registry().putReceipt(attempt.self(), receipt);
+        return receipt;
+      }
+    }));
+    assertThat(divergence(factory, "LateHeartbeatVoidsSuspicion")).contains(StoreRules.COMPLETE, "needs a receipt");
+  }
+}
