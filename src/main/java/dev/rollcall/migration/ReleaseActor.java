@@ -40,7 +40,7 @@ public final class ReleaseActor extends ActorAction {
 
   private static boolean isOrWasPlacedHere(ActorAttempt attempt) {
     PlacementRecord placement = attempt.placement();
-    return attempt.epoch() > 0 && placement.epoch() == attempt.epoch()
+    return placement.epoch() == attempt.epoch()
         && (placement.isAt(attempt.host()) || placement.isAt(attempt.host().released()));
   }
 }

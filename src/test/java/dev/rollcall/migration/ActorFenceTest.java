@@ -104,4 +104,13 @@ class ActorFenceTest {
     assertThatThrownBy(() -> fence(n1)).isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("n1 (incarnation 2) does not run a");
   }
+
+  @Test
+  void the_fence_of_a_former_leader_names_the_current_one() {
+    ActorFence former = new ActorFence(cluster.keys().elections(), A, n1.place(), 1);
+    assertThatThrownBy(() -> writes(former, () -> {}))
+        .hasMessage("n1 (incarnation 2) led the election a in term 1, which is over: no member leads");
+    new ActivateActor().perform(n2.process.context.forElections(), n2.process.state, A);
+    assertThatThrownBy(() -> writes(former, () -> {})).hasMessageEndingWith("n2 (incarnation 3) leads in term 1");
+  }
 }

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Refusal;
+import dev.rollcall.protocol.RecordingStore;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.store.memory.Fault;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -96,5 +98,21 @@ class ForgetActorsTest {
     ActorId[] many =
         IntStream.rangeClosed(0, MigrateActors.MOST).mapToObj(i -> ActorId.of("a" + i)).toArray(ActorId[]::new);
     assertThatThrownBy(() -> n1.triesToForget(many)).hasMessageContaining("1 to 250 actors, not 251");
+  }
+
+  @Test
+  void forgetting_that_does_not_raise_the_floor_makes_no_first_activation_fail() {
+    runsAndStops(n1, A, 1);
+    runsAndStops(n1, B, 1);
+    n1.forgets(A);
+    n2.during(() -> n1.forgets(B)).activates(C);
+  }
+
+  @Test
+  void forgetting_what_is_forgotten_writes_nothing() {
+    RecordingStore recording = new RecordingStore(cluster.cluster.store);
+    assertThat(new ForgetActors().perform(n1.process.through(recording), n1.process.state, List.of(A)))
+        .isInstanceOf(ActorOutcome.Performed.class);
+    assertThat(recording.writes).isEmpty();
   }
 }

@@ -81,4 +81,13 @@ class HandOverActorsTest {
     n3.meeting(Fault.UNAVAILABLE).mayNotHandOver(Map.of(A, n1.id), Refusal.STORE_UNAVAILABLE);
     assertThat(n3.runs(A)).isTrue();
   }
+
+  @Test
+  void when_the_outcome_is_unknown_then_the_actor_is_being_given_up_until_the_store_answers() {
+    n3.meeting(Fault.UNKNOWN_COMMITTED).triesToHandOver(Map.of(A, n1.id));
+    n3.meeting(Fault.UNAVAILABLE).mayNotHandOver(Map.of(A, n1.id), Refusal.STORE_UNAVAILABLE);
+    assertThat(n3.hosted.isBeingGivenUp(A)).isTrue();
+    n3.mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
+    assertThat(n3.hosted.isBeingGivenUp(A)).isFalse();
+  }
 }

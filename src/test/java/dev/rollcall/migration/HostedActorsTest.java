@@ -47,6 +47,9 @@ class HostedActorsTest {
     assertThat(n3.runs(A)).isFalse();
     assertThatThrownBy(() -> earlier.activate(new ActivateActor(), n3.process.context, n3.process.state, B))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("n3 (incarnation 4), not of incarnation 5");
+    assertThatThrownBy(
+        () -> earlier.handOver(new HandOverActors(), n3.process.context, n3.process.state, Map.of(A, n1.id)))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 
   @Test
@@ -134,5 +137,49 @@ class HostedActorsTest {
       long placed = cluster.placement(actor).isVacant() ? 0 : cluster.placement(actor).epoch();
       assertThat(n1.hosted.epoch(actor)).isEqualTo(placed);
     }
+  }
+
+  @Test
+  void a_halted_actor_stays_placed_but_does_not_run_again_until_it_is_given_up() {
+    n1.activates(A, B);
+    n1.hosted.halt(A);
+    assertThat(n1.hosted.snapshot()).containsOnlyKeys(B);
+    assertThat(List.of(A, B, ActorCluster.C)).filteredOn(n1.hosted::isHalted).containsExactly(A);
+    assertThat(List.of(A, B, ActorCluster.C)).filteredOn(n1.hosted::isBeingGivenUp).containsExactly(A);
+    n1.mayNotActivate(A, Refusal.CONFLICT);
+    n1.deactivates(B);
+    assertThat(n1.hosted.isEmpty()).isFalse();
+    n1.deactivates(A);
+    assertThat(n1.hosted.isEmpty()).isTrue();
+  }
+
+  @Test
+  void only_what_the_process_does_not_run_is_disowned() {
+    n1.activates(A);
+    assertThat(disown(n1.hosted)).isEqualTo(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE));
+    n1.hosted.end();
+    assertThat(disown(n1.hosted)).isEqualTo(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE));
+    assertThat(disown(new HostedActors(n1.place()))).isInstanceOf(ActorOutcome.Performed.class);
+    assertThat(cluster.placement(A).isVacant()).isTrue();
+  }
+
+  private ActorOutcome disown(HostedActors hosted) {
+    return hosted.disown(new DeactivateActor(), n1.process.context, n1.process.state, A, 1);
+  }
+
+  @Test
+  void other_calls_for_an_actor_wait_until_its_handover_has_ended() throws InterruptedException {
+    Host n2 = cluster.member("n2");
+    n1.activates(A);
+    Thread other = new Thread(() -> n1.hosted.halt(A));
+    n1.during(() -> {
+      other.start();
+      while (other.isAlive() && other.getState() != Thread.State.BLOCKED) {
+        Thread.onSpinWait();
+      }
+      assertThat(other.isAlive()).as("the other call waits").isTrue();
+    });
+    assertThat(n1.triesToHandOver(Map.of(A, n2.id))).isInstanceOf(ActorOutcome.Performed.class);
+    other.join();
   }
 }

@@ -10,6 +10,7 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.Fault;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -187,5 +188,29 @@ class SendHeartbeatTest {
     StoreFixture.commit(cluster.store, transaction -> transaction.set(cluster.keys.primary(), office));
     n1.does(new SendHeartbeat());
     assertThat(cluster.registry().primary().holder()).isEmpty();
+  }
+
+  @Test
+  void a_damaged_primary_record_ends_no_claim() {
+    cluster.damages(cluster.keys.primary());
+    n1.does(new SendHeartbeat());
+    assertThat(n1.isPrimary()).isTrue();
+  }
+
+  @Test
+  void a_stored_heartbeat_of_another_incarnation_is_replaced_and_not_continued() {
+    StoreFixture.commit(cluster.store,
+        transaction -> transaction.set(cluster.keys.heartbeat(n2.id), new Heartbeat(99, 7).encode()));
+    n2.does(new SendHeartbeat());
+    assertThat(cluster.registry().heartbeat(n2.id)).contains(new Heartbeat(n2.state.incarnation(), 1));
+  }
+
+  @Test
+  void what_is_read_along_is_read_before_the_heartbeat_is_written() {
+    Bytes key = cluster.keys.heartbeat(n2.id);
+    Bytes before = cluster.contents().get(key);
+    List<Bytes> read = new ArrayList<>();
+    new SendHeartbeat().perform(n2.context, n2.state, null, (began, snapshot) -> read.add(snapshot.get(key)));
+    assertThat(read).containsExactly(before);
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.Electorate;
+import dev.rollcall.MembershipChange;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.store.Bytes;
@@ -185,6 +186,31 @@ class RegistryTest {
   }
 
   @Test
+  void cleared_suspicions_and_a_new_primary_are_seen_by_the_transaction_that_wrote_them() {
+    suspects(A, new Suspicion(1, new Heartbeat(1, 1)));
+    try (Transaction transaction = store.begin()) {
+      WritableRegistry registry = Registry.writable(transaction, keys);
+      assertThat(registry.voters(A)).containsExactly(A);
+      registry.clearSuspicions(A);
+      assertThat(registry.voters(A)).isEmpty();
+      PrimaryRecord elected = registry.primary().elect(new PrimaryRecord.Holder(A, 1, 0));
+      registry.putPrimary(elected);
+      assertThat(registry.primary()).isEqualTo(elected);
+    }
+  }
+
+  @Test
+  void evictions_and_failures_are_read_as_they_were_written() {
+    try (Transaction transaction = store.begin()) {
+      WritableRegistry registry = Registry.writable(transaction, keys);
+      registry.putEviction(A, 7);
+      registry.countFailure(A, 2, 50);
+      assertThat(registry.evicted(A)).isEqualTo(7);
+      assertThat(registry.failures(A)).contains(new Failures(3, 50));
+    }
+  }
+
+  @Test
   void members_without_a_view_number_are_damage() {
     StoreFixture.commit(store, transaction -> transaction.clear(keys.viewNumber()));
     try (Transaction transaction = store.begin()) {
@@ -231,8 +257,11 @@ class RegistryTest {
       registry.installView();
       assertThat(registry.view().number()).isEqualTo(2);
       assertThat(registry.viewNumber()).isEqualTo(2);
+      assertThat(registry.heartbeat(A)).isPresent();
       registry.putRecord(A, null);
       registry.withdraw(A);
+      registry.installView();
+      assertThat(registry.changesSince(1)).extracting(MembershipChange::node).containsExactly(B, A);
       assertThat(registry.record(A)).isNull();
       assertThat(registry.records()).containsOnlyKeys(B);
       assertThat(registry.heartbeat(A)).isEmpty();
