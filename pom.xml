@@ -40,7 +40,7 @@
     <!-- Z3, fdb-java and JLine load native libraries; Java 24 and later warn unless that is enabled. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED</test.jvm>
     <!--
-      Each run of TLC loads its classes again. Worker processes and scripts/rollcall, which tests start, verify them.
+      Many runs of TLC load its classes again. Worker processes and scripts/rollcall, which tests start, verify them.
       Methods of a short run are rarely worth compiling: a threshold of 5 times the default saves a fifth of the work.
     -->
     <tlc.test.jvm>${test.jvm} -XX:CompileThresholdScaling=5 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</tlc.test.jvm>

@@ -96,9 +96,10 @@ public final class Explorer implements TransitionListener {
   }
 
   Exploration run(TlcRun run) {
-    CheckResult result = Tlc.check(run.withSets(factory.sets()).withTransitions(this));
-    Optional<Outcome> cut = result.passed() ? goOn(run, result.stats().seconds()) : Optional.empty();
-    return exploration(cut.map(result::withOutcome).orElse(result), Optional.empty());
+    return Tlc.check(run.withSets(factory.sets()).withTransitions(this), result -> {
+      Optional<Outcome> cut = result.passed() ? goOn(run, result.stats().seconds()) : Optional.empty();
+      return exploration(cut.map(result::withOutcome).orElse(result), Optional.empty());
+    });
   }
 
   /**

@@ -89,7 +89,7 @@ public final class ModelCheck {
       return compare(model, Tlc.check(run));
     }
     SpecDigest digest = new SpecDigest();
-    CheckResult result = Tlc.check(run.withTransitions(digest));
+    CheckResult result = Tlc.check(run.withTransitions(digest), ended -> ended);
     return compare(model, result, model.workers() == 1,
         result.passed() ? Optional.of(digest.digest()) : Optional.empty());
   }
@@ -101,9 +101,13 @@ public final class ModelCheck {
    * @param config asks the question
    */
   public static CheckResult ask(Path specDir, String module, Path overlay, String config) throws IOException {
+    return Tlc.check(question(specDir, module, overlay, config));
+  }
+
+  /** Returns the run with which {@link #ask} asks. */
+  public static TlcRun question(Path specDir, String module, Path overlay, String config) throws IOException {
     Path file = Files.writeString(overlay.resolve("Question.cfg"), config);
-    TlcRun run = TlcRun.of(specDir, module, file).withOverlay(overlay).withWorkers(1);
-    return Tlc.check(upTo(MOST_OF_QUESTIONS, run));
+    return upTo(MOST_OF_QUESTIONS, TlcRun.of(specDir, module, file).withOverlay(overlay).withWorkers(1));
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.rollcall.conformance.mutate;
 
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Outcome.Counterexample;
 import dev.rollcall.conformance.tlc.StateHandle;
@@ -49,7 +50,8 @@ final class Baseline {
     Depth depth = new Depth();
     Outcome outcome = steps == ALL ? ModelCheck.ask(specDir, mutant.module(), directory, config).outcome()
         : Tlc.check(TlcRun.of(specDir, mutant.module(), Files.writeString(directory.resolve("Baseline.cfg"), config))
-            .withWorkers(1).withTransitions(depth).withCancellation(() -> depth.checked >= steps)).outcome();
+            .withWorkers(1).withTransitions(depth).withCancellation(() -> depth.checked >= steps),
+            CheckResult::outcome);
     if (outcome instanceof Outcome.Passed || depth.checked >= steps) {
       holdsUpTo.merge(key, outcome instanceof Outcome.Passed ? ALL : depth.checked, Math::max);
       return Optional.empty();

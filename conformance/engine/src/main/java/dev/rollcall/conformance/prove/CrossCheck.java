@@ -77,7 +77,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
   static CrossCheck run(TlcRun run, long bound) {
     Budget budget = new Budget(bound);
     CheckResult found = Tlc.check(run.withWorkers(1).withTransitions(budget)
-        .withTimeLimit(run.timeLimit().orElse(TIME_LIMIT)));
+        .withTimeLimit(run.timeLimit().orElse(TIME_LIMIT)), ended -> ended);
     // TLC reports the exception that stops it as an error of the specification.
     boolean isAtBound = found.outcome() instanceof Outcome.SpecError error && error.message().contains(Budget.SPENT);
     if (found.outcome() instanceof Outcome.Cancelled) {

@@ -2,7 +2,6 @@ package dev.rollcall.conformance.tlc;
 
 import dev.rollcall.conformance.tlc.CheckResult.ActionCount;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -26,7 +25,7 @@ public final class Distributed {
    */
   public static CheckResult check(DistributedRun run) {
     try (LocalWorkers local = new LocalWorkers(run)) {
-      return Tlc.inOwnThread(List.of(), (engine, scratch) -> engine.serve(run, scratch, local));
+      return Tlc.inOwnThread((engine, scratch) -> engine.serve(run, scratch, local));
     }
   }
 
@@ -37,7 +36,7 @@ public final class Distributed {
    * @throws ClusterException if the server cannot be reached, is lost, or gives this worker up
    */
   public static long work(WorkerRun run) {
-    return Tlc.inOwnThread(List.of(), (engine, scratch) -> engine.work(run, scratch));
+    return Tlc.inOwnThread((engine, scratch) -> engine.work(run, scratch));
   }
 
   /**

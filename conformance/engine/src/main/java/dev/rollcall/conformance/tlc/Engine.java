@@ -6,10 +6,13 @@ import java.nio.file.Path;
 import java.util.function.Function;
 
 /**
- * The side of this package that sees TLC's classes; not for use from outside. A new copy, with TLC's
- * static state in its initial condition, is loaded for every run.
+ * The side of this package that sees TLC's classes; not for use from outside. Each run finds TLC's
+ * static state in its initial condition.
  */
 public interface Engine {
+  /** The name of threads that wait for tasks, and end by themselves soon after a run. */
+  String POOL_THREAD = "tlc-pool";
+
   /** Explores the model exhaustively. {@code scratch} is an empty directory for TLC's files. */
   CheckResult check(TlcRun run, Path scratch);
 

@@ -14,14 +14,18 @@ import java.security.ProtectionDomain;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
 
 /**
- * Gives one run its own copy of TLC and of the code that uses it. TLC keeps some hundred static
+ * Loads a copy of TLC and of the code that uses it. TLC keeps some hundred static
  * fields, among them the table that numbers strings: the numbers decide the order of sets and thereby
  * which counterexample is found. With a copy per run a result cannot depend on earlier runs, and runs
- * can go on side by side. The price is some class loading and a cold start per run.
+ * can go on side by side. {@link TlcCopy} says when a copy is used again.
  */
 final class IsolatedLoader extends ClassLoader implements Closeable {
   /** Names the jar to use instead of the one on the class path. */
@@ -39,6 +43,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   }
 
   private final URLClassLoader libraries;
+  private final Queue<Class<?>> defined = new ConcurrentLinkedQueue<>();
 
   /**
    * @param libraries directories and jars of a spec, whose classes may override operators
@@ -80,7 +85,18 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     byte[] bytes = classFile(name).or(() -> read(name, libraries)).orElseThrow(() -> new ClassNotFoundException(name));
-    return defineClass(name, bytes, 0, bytes.length, TLC_DOMAIN);
+    Class<?> type = defineClass(name, bytes, 0, bytes.length, TLC_DOMAIN);
+    defined.add(type);
+    return type;
+  }
+
+  /** Returns the classes that were defined since the last call. */
+  List<Class<?>> takeDefined() {
+    return Stream.<Class<?>>generate(defined::poll).takeWhile(Objects::nonNull).toList();
+  }
+
+  static boolean isBundled() {
+    return TLC_SOURCE == IsolatedLoader.class.getClassLoader();
   }
 
   @Override

@@ -31,7 +31,21 @@ public final class Tlc {
 
   /** Explores the model exhaustively, up to the first violation. Errors of the spec are outcomes. */
   public static CheckResult check(TlcRun run) {
-    return inOwnThread(run.libraries(), (engine, scratch) -> engine.check(run, scratch));
+    // A listener may keep states, which need their TLC.
+    try (TlcCopy tlc = run.transitions().isEmpty() ? TlcCopy.borrow(run.libraries())
+        : TlcCopy.exclusive(run.libraries())) {
+      return inOwnThread(tlc, (engine, scratch) -> engine.check(run, scratch), false);
+    }
+  }
+
+  /**
+   * Does the same, and then calls a function with the result. The states that the run's listener has received must not
+   * be used after that, which lets the next run start much faster.
+   */
+  public static <T> T check(TlcRun run, Function<CheckResult, T> then) {
+    try (TlcCopy tlc = TlcCopy.borrow(run.libraries())) {
+      return then.apply(inOwnThread(tlc, (engine, scratch) -> engine.check(run, scratch), false));
+    }
   }
 
   /**
@@ -39,7 +53,7 @@ public final class Tlc {
    * run's workers and its transition listener.
    */
   public static WalkResult walk(TlcRun run, WalkOptions options) {
-    return inOwnThread(run.libraries(), (engine, scratch) -> engine.walk(run, options, scratch));
+    return borrowing(run, (engine, scratch) -> engine.walk(run, options, scratch), false);
   }
 
   /**
@@ -51,7 +65,7 @@ public final class Tlc {
    * @throws RuntimeException what the body throws
    */
   public static <T> T evaluate(TlcRun run, Function<Evaluator, T> body) {
-    Supplier<T> result = inOwnThread(run.libraries(),
+    Supplier<T> result = borrowing(run,
         (engine, scratch) -> engine.evaluate(run.withoutProperties(), spec -> result(body, spec), scratch), true);
     return result.get();
   }
@@ -62,7 +76,7 @@ public final class Tlc {
    * @throws SpecErrorException if the spec cannot be loaded
    */
   public static Expression.Spec read(TlcRun run) {
-    return inOwnThread(run.libraries(), (engine, scratch) -> engine.read(run, scratch));
+    return borrowing(run, (engine, scratch) -> engine.read(run, scratch), false);
   }
 
   /**
@@ -72,7 +86,7 @@ public final class Tlc {
    * @return what the body returns
    */
   public static <T> T reading(Function<Function<TlcRun, Expression.Spec>, T> body) {
-    return inOwnThread(List.of(), (engine, scratch) -> body.apply(run -> engine.read(run, scratch)));
+    return inOwnThread((engine, scratch) -> body.apply(run -> engine.read(run, scratch)));
   }
 
   /** Returns what gives the caller's thread the result of the body, or throws what the body threw. */
@@ -87,18 +101,22 @@ public final class Tlc {
     }
   }
 
-  /**
-   * Runs with an engine and a scratch directory of its own, both of them gone afterwards.
-   *
-   * @param libraries with Java classes that override operators
-   */
-  static <T> T inOwnThread(List<Path> libraries, BiFunction<Engine, Path, T> work) {
-    return inOwnThread(libraries, work, false);
+  /** Runs with an engine and a scratch directory of its own, both of them gone afterwards. */
+  static <T> T inOwnThread(BiFunction<Engine, Path, T> work) {
+    try (TlcCopy tlc = TlcCopy.exclusive(List.of())) {
+      return inOwnThread(tlc, work, false);
+    }
   }
 
-  private static <T> T inOwnThread(List<Path> libraries, BiFunction<Engine, Path, T> work, boolean endsIfInterrupted) {
+  private static <T> T borrowing(TlcRun run, BiFunction<Engine, Path, T> work, boolean endsIfInterrupted) {
+    try (TlcCopy tlc = TlcCopy.borrow(run.libraries())) {
+      return inOwnThread(tlc, work, endsIfInterrupted);
+    }
+  }
+
+  private static <T> T inOwnThread(TlcCopy tlc, BiFunction<Engine, Path, T> work, boolean endsIfInterrupted) {
     IsolatedLoader.requireUsableJar();
-    FutureTask<T> result = new FutureTask<>(() -> inScratch(libraries, work));
+    FutureTask<T> result = new FutureTask<>(() -> inScratch(tlc, work));
     ThreadGroup group = new ThreadGroup("tlc-" + RUNS.incrementAndGet());
     Thread thread = new Thread(group, result, group.getName(), STACK_BYTES);
     // Threads that TLC starts inherit this, so none of them can keep the JVM alive.
@@ -125,11 +143,11 @@ public final class Tlc {
     }
   }
 
-  private static <T> T inScratch(List<Path> libraries, BiFunction<Engine, Path, T> work) {
+  private static <T> T inScratch(TlcCopy tlc, BiFunction<Engine, Path, T> work) {
     try {
       Path scratch = Files.createTempDirectory("rollcall-tlc");
-      try (IsolatedLoader loader = new IsolatedLoader(libraries)) {
-        return work.apply(loader.newEngine(), scratch);
+      try {
+        return work.apply(tlc.start(), scratch);
       } finally {
         delete(scratch);
       }

@@ -199,7 +199,7 @@ public final class RunPage {
   private JsonNode graph(Manifest.Configured model) throws IOException {
     GraphRecorder found = new GraphRecorder();
     TlcRun run = model.runIn(specDir).withoutProperties().withWorkers(1);
-    CheckResult result = Tlc.check(run.withTransitions(found).withCancellation(found::isLarge));
+    CheckResult result = Tlc.check(run.withTransitions(found).withCancellation(found::isLarge), ended -> ended);
     return result.passed() && !found.isLarge()
         ? ReportPage.graph(run.model(), new Trace(model.header(result.spec()), found.states),
             found.before::get, found.edges)

@@ -2,11 +2,18 @@ package dev.rollcall.conformance.tlc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RepeatedRunsTest {
   private static final List<TlcRun> RUNS =
@@ -25,10 +32,63 @@ class RepeatedRunsTest {
         + result.coverage();
   }
 
+  /** Tells which copy of TLC a run has used. With a listener that may keep states, a run has a fresh one. */
+  private static final class Copy implements TransitionListener {
+    volatile ClassLoader loader;
+
+    @Override
+    public void onInitial(StateHandle state) {
+      loader = state.getClass().getClassLoader();
+    }
+
+    @Override
+    public void onExpanded(StateHandle state, List<Transition> steps) {}
+  }
+
+  private static ClassLoader copyUsedBy(TlcRun run) {
+    Copy copy = new Copy();
+    return Tlc.check(run.withTransitions(copy), result -> copy.loader);
+  }
+
+  @Test
+  void when_runs_follow_each_other_then_they_share_a_copy_of_tlc() {
+    // A copy may be discarded by chance, if a thread of its run is slow to end.
+    Set<ClassLoader> copies = new HashSet<>();
+    for (int i = 0; i < 4; i++) {
+      Stream.of("Symmetric", "InvariantViolated", "OnlyTemporalViolated")
+          .forEach(config -> copies.add(copyUsedBy(Specs.lock(config))));
+    }
+    assertThat(copies).hasSizeLessThan(4);
+  }
+
+  @Test
+  void when_states_outlive_their_run_then_its_copy_of_tlc_is_not_used_again() {
+    Copy kept = new Copy();
+    Tlc.check(Specs.lock("Passes").withTransitions(kept));
+    assertThat(copyUsedBy(Specs.lock("Passes"))).isNotSameAs(kept.loader);
+  }
+
+  @Test
+  void when_an_earlier_run_had_the_same_strings_then_a_choice_among_them_is_as_in_a_fresh_copy(@TempDir Path directory)
+      throws IOException {
+    Path config = Files.writeString(directory.resolve("Choice.cfg"), "INIT Init NEXT Next INVARIANT Never");
+    TlcRun run = TlcRun.of(directory, "Choice", config);
+    for (String strings : List.of("\"left\", \"right\"", "\"right\", \"left\"")) {
+      Files.writeString(directory.resolve("Choice.tla"), """
+          ---- MODULE Choice ----
+          VARIABLE x
+          Init == x = CHOOSE s \\in {%s} : TRUE
+          Next == UNCHANGED x
+          Never == x # x
+          ====""".formatted(strings));
+      assertThat(essence(Tlc.check(run))).isEqualTo(essence(Tlc.check(run.withTransitions(new Copy()))));
+    }
+  }
+
   @Test
   void when_runs_are_repeated_side_by_side_then_each_gives_what_it_gave_alone() {
     Map<TlcRun, String> alone = new LinkedHashMap<>();
-    RUNS.forEach(run -> alone.put(run, essence(Tlc.check(run))));
+    RUNS.forEach(run -> alone.put(run, essence(Tlc.check(run.withTransitions(new Copy())))));
     Map<TlcRun, CompletableFuture<String>> again = new LinkedHashMap<>();
     RUNS.forEach(run -> again.put(run, CompletableFuture.supplyAsync(() -> essence(Tlc.check(run)))));
     alone.forEach((run, essence) -> assertThat(again.get(run).join()).as("%s", run.configFile()).isEqualTo(essence));

@@ -18,7 +18,7 @@ import java.rmi.NotBoundException;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** One run of TLC. A new copy is loaded for each, so that it may rely on TLC's static state being fresh. */
+/** One run of TLC. It may rely on TLC's static state being that of a fresh copy. */
 public final class TlcEngine implements Engine {
   @Override
   public CheckResult check(TlcRun run, Path scratch) {

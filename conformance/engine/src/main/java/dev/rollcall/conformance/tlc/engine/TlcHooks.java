@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.tlc.Engine;
 import java.rmi.Remote;
 import java.util.Arrays;
 import java.util.concurrent.ExecutorService;
@@ -35,16 +36,19 @@ import tlc2.value.impl.ValueExcept;
  * {@code ClassPatcher} does so while a class is loaded: it leads each call to the method of the same name here. Where the
  * method of an object was called, that object comes first.
  *
- * <p>One engine serves one run, and each has a copy of this class: its fields stand for that run.
+ * <p>A copy of this class serves one run at a time: its fields stand for that run.
  */
 public final class TlcHooks {
   private static volatile Recorder recorder;
   private static volatile SearchObserver observer;
+  private static MBeanServer beans;
 
   private TlcHooks() {}
 
-  static void reportTo(Recorder target) {
+  /** Begins a run. */
+  static synchronized void reportTo(Recorder target) {
     recorder = target;
+    beans = null;
   }
 
   static void reportTo(SearchObserver target) {
@@ -61,7 +65,7 @@ public final class TlcHooks {
   public static ExecutorService newFixedThreadPool(int threads) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(threads, threads, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-            TlcHooks::deepThread);
+            work -> deepThread(work, Engine.POOL_THREAD));
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }
@@ -73,18 +77,21 @@ public final class TlcHooks {
 
   /** A thread that ends with the JVM, with the stack that TLC needs: it evaluates recursively. */
   static Thread deepThread(Runnable work) {
-    Thread thread = new Thread(null, work, "tlc-pool", 64L << 20);
+    return deepThread(work, "tlc-worker");
+  }
+
+  private static Thread deepThread(Runnable work, String name) {
+    Thread thread = new Thread(null, work, name, 64L << 20);
     thread.setDaemon(true);
     return thread;
   }
 
   /** Replaces that of {@code ManagementFactory}: beans of several runs would share their names, and outlive them. */
-  public static MBeanServer getPlatformMBeanServer() {
-    return Beans.SERVER;
-  }
-
-  private static final class Beans {
-    static final MBeanServer SERVER = MBeanServerFactory.newMBeanServer();
+  public static synchronized MBeanServer getPlatformMBeanServer() {
+    if (beans == null) {
+      beans = MBeanServerFactory.newMBeanServer();
+    }
+    return beans;
   }
 
   /**

@@ -1,0 +1,153 @@
+package dev.rollcall.conformance.tlc;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ForkJoinWorkerThread;
+import java.util.stream.Stream;
+
+/**
+ * A copy of TLC's classes that serves one run at a time. Loading and compiling TLC takes longer than most runs, so a
+ * copy is used again, after its static state has been put back to what it was before the first run. A copy is discarded
+ * if that cannot be guaranteed: for another TLC than the bundled one, with libraries, if a class with unknown static
+ * state was loaded, or if a thread of the last run is still at work.
+ */
+final class TlcCopy implements AutoCloseable {
+  /** The classes with static state that ordinary runs load. */
+  private static final List<String> STATEFUL = Stream.of(
+      in("util", "UniqueString ToolIO TLCRuntime NamedInputStream StringHelper FilenameToStream$TLAFile"),
+      in("tlc2", "TLCGlobals TLC"),
+      in("tlc2.output", "MP OutputCollector EC$ExitStatus"),
+      in("tlc2.input", "AbstractMCOutputConsumer"),
+      in("pcal", "Validator AST"),
+      in("tla2sany.st", "SyntaxTreeConstants Location"),
+      in("tla2sany.utilities", "Strings Vector"),
+      in("tla2sany.parser", "TLAplusParser TLAplusParserTokenManager TLAplusParserConstants Operator Operators"),
+      in("tla2sany.parser", "SyntaxTreeNode"),
+      in("tla2sany.configuration", "ConfigConstants ASCII_CharStream ConfigurationTokenManager Configuration"),
+      in("tla2sany.semantic", "ASTConstants SemanticNode StandardModules Generator LevelConstants BuiltInLevel"),
+      in("tla2sany.semantic", "Context FrontEnd"),
+      in("tla2sany.drivers", "SANY"),
+      in("tlc2.util", "Combinatorics IdThread List BufferedRandomAccessFile Context BigInt FP64 RandomGenerator"),
+      in("tlc2.value", "RandomEnumerableValues"),
+      in("tlc2.value.impl", "Value FcnRcdValue ModelValue UndefValue TupleValue SetEnumValue RecordValue BoolValue"),
+      in("tlc2.value.impl", "IntValue ValueVec"),
+      in("tlc2.tool", "ToolGlobals BuiltInOPs Action AbstractChecker StateVec TLCState TLCStateFun TLCStateMut"),
+      in("tlc2.tool", "TLCTrace TLAPlusExecutorState Simulator coverage.CostModel"),
+      in("tlc2.tool.impl", "Tool ActionItemList TLARegistry SpecProcessor ModelConfig"),
+      in("tlc2.tool.fp", "DiskFPSet OffHeapDiskFPSet dfid.FPIntSet management.DiskFPSetMXWrapper"),
+      in("tlc2.tool.liveness", "LNBool LiveWorker TBGraphNode GraphNode BEGraphNode"),
+      in("tlc2.module", "AnySet Strings Naturals Integers Sequences Bags TLC"),
+      in(TlcCopy.class.getPackageName() + ".engine", "TlcHooks ValueConverter"))
+      .flatMap(names -> names).toList();
+
+  /** The latest first: its code is compiled best. */
+  private static final Deque<TlcCopy> IDLE = new ConcurrentLinkedDeque<>();
+  private static final int MOST_IDLE = Math.max(2, Runtime.getRuntime().availableProcessors());
+  private static final int END_MILLIS = 200;
+
+  private final IsolatedLoader loader;
+  private final boolean mayBeReused;
+  /** Taken before the first run; null until then. */
+  private StaticState pristine;
+  private ThreadGroup threads;
+
+  private TlcCopy(List<Path> libraries, boolean mayBeReused) {
+    this.loader = new IsolatedLoader(libraries);
+    this.mayBeReused = mayBeReused;
+  }
+
+  private static Stream<String> in(String prefix, String names) {
+    return Arrays.stream(names.split(" ")).map(name -> prefix + "." + name);
+  }
+
+  /** Returns a copy that no other run has used or will use, for a run whose states outlive it. */
+  static TlcCopy exclusive(List<Path> libraries) {
+    return new TlcCopy(libraries, false);
+  }
+
+  /** Returns a copy that goes to another run when it is closed: nothing of this run may be used afterwards. */
+  static TlcCopy borrow(List<Path> libraries) {
+    if (!libraries.isEmpty() || !IsolatedLoader.isBundled()) {
+      return exclusive(libraries);
+    }
+    TlcCopy idle = IDLE.poll();
+    return idle == null ? new TlcCopy(libraries, true) : idle;
+  }
+
+  /** Returns the engine for a run, whose threads are all in the group of the calling one. */
+  Engine start() {
+    threads = Thread.currentThread().getThreadGroup();
+    try {
+      if (pristine != null) {
+        pristine.restore();
+      } else if (IsolatedLoader.isBundled()) {
+        // Also where the copy is not reused: initializers number strings, which decides the order of sets.
+        List<Class<?>> stateful = new ArrayList<>();
+        for (String name : STATEFUL) {
+          stateful.add(Class.forName(name, true, loader));
+        }
+        pristine = mayBeReused ? new StaticState(loader, stateful) : null;
+      }
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot load TLC; is the TLA+ tools jar on the class path?", e);
+    }
+    return loader.newEngine();
+  }
+
+  @Override
+  public void close() {
+    try {
+      loader.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot close the libraries of a run of TLC", e);
+    }
+    if (pristine != null && IDLE.size() < MOST_IDLE && !hasUnknownState() && haveThreadsEnded()) {
+      IDLE.push(this);
+    }
+  }
+
+  /** Returns whether a class that was loaded since the last call has static state outside the checkpoint. */
+  private boolean hasUnknownState() {
+    return loader.takeDefined().stream().anyMatch(type -> !STATEFUL.contains(type.getName()) && !type.isEnum()
+        && Arrays.stream(type.getDeclaredFields()).anyMatch(TlcCopy::isState));
+  }
+
+  /** The constants of this engine are immutable; those of TLC need not be. */
+  private static boolean isState(Field field) {
+    boolean isConstant = Modifier.isFinal(field.getModifiers()) && (field.getType().isPrimitive()
+        || field.getType() == String.class || !IsolatedLoader.isTlc(field.getDeclaringClass().getName()));
+    return Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && !isConstant;
+  }
+
+  private boolean haveThreadsEnded() {
+    Thread[] all = new Thread[2 * threads.activeCount() + 1];
+    try {
+      for (Thread thread : Arrays.copyOf(all, threads.enumerate(all))) {
+        for (int waited = 0; isAtWork(thread); waited++) {
+          if (waited == END_MILLIS) {
+            return false;
+          }
+          thread.join(1);
+        }
+      }
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
+  /** Threads of pools wait a while for more tasks, which this run will not give them. */
+  private static boolean isAtWork(Thread thread) {
+    return thread.isAlive() && !(thread instanceof ForkJoinWorkerThread)
+        && !(thread.getName().equals(Engine.POOL_THREAD) && thread.getState() == Thread.State.TIMED_WAITING);
+  }
+}
