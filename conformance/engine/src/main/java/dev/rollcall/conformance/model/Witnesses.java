@@ -3,7 +3,10 @@ package dev.rollcall.conformance.model;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,8 +46,22 @@ public final class Witnesses {
     }
   }
 
+  /** Searches for the shortest trace. */
   public Result find(Manifest.Witness witness) {
-    CheckResult result = ask(witness);
+    return result(witness, Tlc.check(question(witness)));
+  }
+
+  /**
+   * Takes the steps of an earlier trace, and searches only if they do not reach the situation any more, or not in as
+   * many states as the manifest says. That a shorter trace exists by now goes unnoticed.
+   */
+  public Result follow(Manifest.Witness witness, Trace earlier) {
+    List<String> steps = earlier.states().stream().skip(1).map(TraceState::step).toList();
+    Result followed = result(witness, Tlc.check(question(witness).along(steps)));
+    return followed.passed() ? followed : find(witness);
+  }
+
+  private static Result result(Manifest.Witness witness, CheckResult result) {
     List<String> problems = new ArrayList<>();
     Optional<Trace> trace = Optional.empty();
     if (result.outcome() instanceof Outcome.Violated violated
@@ -62,7 +79,7 @@ public final class Witnesses {
     return new Result(witness, trace, result, List.copyOf(problems));
   }
 
-  private CheckResult ask(Manifest.Witness witness) {
+  private TlcRun question(Manifest.Witness witness) {
     ConfigFile config = witness.config(specDir);
     boolean isState = witness.kind() == Manifest.Kind.state;
     String never = isState ? "~" + witness.name()
@@ -71,7 +88,7 @@ public final class Witnesses {
       Path directory = Files.createDirectories(workDir.resolve(witness.name()));
       Files.writeString(directory.resolve("Never.tla"),
           "---- MODULE Never ----\nEXTENDS " + witness.module() + "\nNever == " + never + "\n====\n");
-      return ModelCheck.ask(specDir, "Never", directory, config.checkingOnly("Never", isState));
+      return ModelCheck.question(specDir, "Never", directory, config.checkingOnly("Never", isState));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the question for " + witness.name() + " below " + workDir, e);
     }

@@ -8,11 +8,15 @@ import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Runs TLC on mutants of a spec, each with the one property that must notice, so that a mutant cannot be
@@ -82,18 +86,39 @@ public final class SpecMutants {
    * @throws BadManifestException if the mutant does not fit the spec
    */
   public Result runWithoutBaseline(Manifest.Mutant mutant) {
+    return check(mutant, UnaryOperator.identity());
+  }
+
+  /**
+   * Takes the steps of an earlier counterexample instead of searching, with the mutation and without it.
+   *
+   * @return empty unless they still violate the property, and only because of the mutation
+   * @throws BadManifestException if the mutant does not fit the spec
+   */
+  public Optional<Result> follow(Manifest.Mutant mutant, List<String> steps) {
+    Result found = check(mutant, run -> run.along(steps));
+    Path unmutated = workDir.resolve(mutant.name()).resolve("unmutated");
+    return found.killed() && Tlc.check(question(mutant, unmutated).along(steps)).passed()
+        ? Optional.of(found) : Optional.empty();
+  }
+
+  private TlcRun question(Manifest.Mutant mutant, Path overlay) {
+    try {
+      return ModelCheck.question(specDir, mutant.module(), Files.createDirectories(overlay),
+          mutant.config(specDir).checkingOnly(mutant.violates()));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot check the mutant " + mutant.name() + " in " + overlay, e);
+    }
+  }
+
+  private Result check(Manifest.Mutant mutant, UnaryOperator<TlcRun> how) {
     ConfigFile config = mutant.config(specDir);
     if (!config.properties().contains(mutant.violates())) {
       throw new BadManifestException(specDir.resolve(Manifest.FILE), mutant.name() + ": " + mutant.cfg()
           + " does not check " + mutant.violates() + "; it checks " + config.properties());
     }
     Written written = write(mutant);
-    CheckResult result;
-    try {
-      result = ModelCheck.ask(specDir, mutant.module(), written.overlay, config.checkingOnly(mutant.violates()));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot check the mutant " + mutant.name() + " in " + written.overlay, e);
-    }
+    CheckResult result = Tlc.check(how.apply(question(mutant, written.overlay)));
     boolean killed = result.outcome() instanceof Outcome.Violated violated
         && violated.property().equals(mutant.violates());
     return new Result(mutant, written.what, killed, result, Optional.empty());

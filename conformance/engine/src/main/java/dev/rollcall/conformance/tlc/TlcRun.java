@@ -26,6 +26,7 @@ public final class TlcRun implements Cloneable {
   private int fingerprint;
   private ProgressListener progress = seen -> {};
   private Optional<TransitionListener> transitions = Optional.empty();
+  private Optional<List<String>> route = Optional.empty();
   private Optional<Duration> timeLimit = Optional.empty();
   private BooleanSupplier cancelled = () -> false;
 
@@ -136,6 +137,16 @@ public final class TlcRun implements Cloneable {
     return with(run -> run.transitions = Optional.of(listener));
   }
 
+  /**
+   * For {@link Tlc#check} to take only these steps, each as {@link ActionLabel#step} writes it, instead of searching. A
+   * violation that it finds is one of the spec, also of a temporal property; a pass says nothing about other
+   * behaviours.
+   */
+  public TlcRun along(List<String> steps) {
+    List<String> all = List.copyOf(steps);
+    return with(run -> run.route = Optional.of(all));
+  }
+
   /** After this time the run ends as {@link Outcome.TimedOut}. */
   public TlcRun withTimeLimit(Duration limit) {
     return with(run -> run.timeLimit = Optional.of(limit));
@@ -197,6 +208,10 @@ public final class TlcRun implements Cloneable {
 
   public Optional<TransitionListener> transitions() {
     return transitions;
+  }
+
+  public Optional<List<String>> route() {
+    return route;
   }
 
   public Optional<Duration> timeLimit() {

@@ -2,10 +2,12 @@ package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.Witnesses;
+import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceFiles;
+import dev.rollcall.conformance.trace.TraceFormatException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,17 @@ public final class WitnessFiles {
 
   public Path file(Manifest.Witness witness) {
     return directory.resolve(witness.name() + ItfWriter.SUFFIX);
+  }
+
+  /**
+   * Returns what TLC finds along the committed trace; or by a search, if none is committed that can be read and fits.
+   */
+  public Witnesses.Result find(Witnesses search, Manifest.Witness witness) {
+    try {
+      return search.follow(witness, ItfReader.readAll(file(witness)));
+    } catch (IOException | TraceFormatException e) {
+      return search.find(witness);
+    }
   }
 
   /** Writes a witness as it is committed. */

@@ -80,4 +80,21 @@ class WitnessesTest {
     assertThat(found.trace()).isEmpty();
     assertThat(found.problems()).singleElement().asString().contains("Door", "is false");
   }
+
+  @Test
+  void anEarlierTraceIsFollowedWhileItFitsAndSearchedForAgainWhenItDoesNot() {
+    Witnesses.Result searched = find("EachWasInside", Manifest.Kind.state, 4);
+    Witnesses witnesses = new Witnesses(door.directory(), temp.resolve("work"));
+    Witnesses.Result followed = witnesses.follow(searched.witness(), searched.trace().orElseThrow());
+    assertThat(followed.trace()).isEqualTo(searched.trace());
+    assertThat(followed.result().stats().distinct()).isEqualTo(4).isLessThan(searched.result().stats().distinct());
+
+    door.replacing("Door.tla", "Release(c)", "Leave(c)");
+    assertThat(witnesses.follow(searched.witness(), searched.trace().orElseThrow()).trace().orElseThrow().states())
+        .extracting(TraceState::step).contains("Leave(c = c1)");
+
+    door.replacing("Door.tla", "uses[c] = 1", "uses[c] = 7");
+    assertThat(witnesses.follow(searched.witness(), searched.trace().orElseThrow()).problems())
+        .containsExactly("not reachable: TLC looked at all 21 states");
+  }
 }

@@ -91,9 +91,10 @@ final class ExportCommand implements Callable<Integer> {
   private int witnesses(Manifest manifest) throws IOException {
     Witnesses search = new Witnesses(workspace.specDir(), workspace.outDir().resolve("work").resolve("witnesses"));
     WitnessFiles files = new WitnessFiles(workspace.witnessesDir());
+    WitnessFiles committed = new WitnessFiles(workspace.tracesDir());
     boolean all = true;
     for (Manifest.Witness witness : manifest.witnesses()) {
-      Witnesses.Result found = search.find(witness);
+      Witnesses.Result found = committed.find(search, witness);
       if (found.trace().isPresent()) {
         Path file = files.write(witness, found.trace().get());
         System.out.printf(Locale.ROOT, "%s: %d steps%n", file, found.trace().get().steps());

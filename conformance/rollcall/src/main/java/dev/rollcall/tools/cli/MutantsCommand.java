@@ -4,16 +4,19 @@ import dev.rollcall.conformance.Proofs.MissingProverException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.mutate.ProofMutants;
 import dev.rollcall.conformance.mutate.SpecMutants;
+import dev.rollcall.conformance.mutate.StoredCounterexamples;
 import dev.rollcall.conformance.replay.ReplaySuite;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.conformance.verify.MutantStage;
 import dev.rollcall.conformance.verify.Systems;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,6 +57,11 @@ final class MutantsCommand implements Callable<Integer> {
           + "says why it has none.")
   private boolean proves;
 
+  @Option(names = "--pin",
+      description = "Store the counterexample of each spec mutant, so that a verification follows it instead of "
+          + "searching. Only mutants without one that still fits are searched.")
+  private boolean pins;
+
   @Mixin
   private ListOption list;
 
@@ -62,6 +70,9 @@ final class MutantsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (pins && (proves || world == World.PRODUCTION)) {
+      throw new BadInputException("--pin stores what TLC finds in the spec; leave out --prove and --in production");
+    }
     Manifest manifest = Manifest.read(workspace.specDir());
     List<String> all = Stream.concat(manifest.mutants().stream().map(Manifest.Mutant::name),
         Production.systems().mutants().stream().map(Implementation.Mutant::name)).toList();
@@ -70,7 +81,7 @@ final class MutantsCommand implements Callable<Integer> {
     }
     List<Manifest.Mutant> spec = world == World.PRODUCTION ? List.of()
         : manifest.mutants().stream().filter(m -> isWanted(m.name())).toList();
-    List<Implementation.Mutant> production = world == World.SPEC || proves ? List.of()
+    List<Implementation.Mutant> production = world == World.SPEC || proves || pins ? List.of()
         : Production.systems().mutants().stream().filter(m -> isWanted(m.name())).toList();
     if (spec.isEmpty() && production.isEmpty() && names.isEmpty()) {
       throw new BadInputException(workspace.specDir().resolve(Manifest.FILE) + " lists no mutants");
@@ -81,18 +92,30 @@ final class MutantsCommand implements Callable<Integer> {
     if (proves) {
       return Rollcall.exitCode(prove(spec, new ProofMutants(workspace.specDir(), manifest.proofs(), workDir)));
     }
-    boolean killed = true;
-    SpecMutants runner = new SpecMutants(workspace.specDir(), workDir);
-    for (Manifest.Mutant mutant : spec) {
-      SpecMutants.Result verdict = runner.run(mutant);
-      System.out.printf("%s spec: %s %s%n     %s%n", verdict.killed() ? "ok  " : "FAIL", mutant.name(),
-          verdict.finding(), verdict.what());
-      killed &= verdict.killed();
-    }
+    boolean killed = spec(manifest, spec, new SpecMutants(workspace.specDir(), workDir));
     if (!production.isEmpty()) {
       killed &= production();
     }
     return Rollcall.exitCode(killed);
+  }
+
+  private boolean spec(Manifest manifest, List<Manifest.Mutant> mutants, SpecMutants runner) throws IOException {
+    StoredCounterexamples stored = StoredCounterexamples.read(workspace.specDir());
+    Map<String, Outcome.Counterexample> found = new HashMap<>();
+    for (Manifest.Mutant mutant : mutants) {
+      SpecMutants.Result verdict = stored.of(mutant.name()).filter(steps -> pins)
+          .flatMap(steps -> runner.follow(mutant, steps)).orElseGet(() -> runner.run(mutant));
+      System.out.printf("%s spec: %s %s%n     %s%n", verdict.killed() ? "ok  " : "FAIL", mutant.name(),
+          verdict.finding(), verdict.what());
+      if (verdict.killed() && verdict.result().outcome() instanceof Outcome.Violated violated) {
+        found.put(mutant.name(), violated.counterexample());
+      }
+    }
+    if (pins) {
+      stored.write(found, manifest.mutants().stream().map(Manifest.Mutant::name).toList());
+      System.out.println("pinned in " + stored.file());
+    }
+    return found.size() == mutants.size();
   }
 
   private boolean prove(List<Manifest.Mutant> mutants, ProofMutants runner) {

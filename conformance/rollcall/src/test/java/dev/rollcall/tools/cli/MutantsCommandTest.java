@@ -2,6 +2,7 @@ package dev.rollcall.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.conformance.model.DoorSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,5 +20,16 @@ class MutantsCommandTest {
     assertThat(run.out()).as(run.err()).doesNotContain("ok ")
         .contains("no mutant of membership was run: the unmutated code diverges", "replay " + stale);
     assertThat(run.exit()).isEqualTo(Rollcall.VIOLATION);
+  }
+
+  @Test
+  void pinStoresTheCounterexampleOfASpecMutant(@TempDir Path temp) {
+    DoorSpec door = DoorSpec.in(temp);
+    CommandRun run = CommandRun.of("mutants", "Acquire.free", "--pin", "--spec", door.directory().toString(),
+        "--out", temp.resolve("out").toString());
+    assertThat(run.exit()).as(run.err()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(door.file("mutants/counterexamples.json")).content()
+        .isEqualTo("{\n  \"Acquire.free\": [\"Acquire(c = c1)\",\"Acquire(c = c2)\"]\n}\n");
+    assertThat(CommandRun.of("mutants", "--pin", "--prove").exit()).isEqualTo(Rollcall.BAD_INPUT);
   }
 }

@@ -126,7 +126,8 @@ final class CheckJob {
     if (!spec.tool().livenessIsTrue()) {
       boundsOfLiveness = Stream.of(spec.constraints(), spec.actionConstraints()).flatMap(List::stream).toList();
     }
-    observer = new SearchObserver(spec.tool(), actions, run.transitions());
+    observer = new SearchObserver(spec.tool(), actions, run.transitions(),
+        run.route().map(steps -> new Route(spec.tool(), actions, steps)));
     TlcHooks.reportTo(observer);
     Path states = Files.createDirectory(scratch.resolve("states"));
     Checker created = new Checker(spec.tool(), states.toString(), spec.checksDeadlock(run));

@@ -146,7 +146,7 @@ record LoadedSpec(FastTool tool, Path scratch) {
   boolean checksDeadlock(TlcRun run) {
     boolean isAsked = run.checksProperties() && keyword(run, "CHECK_DEADLOCK"::equals).isPresent();
     // TLC takes a configuration that says nothing for one that says TRUE.
-    return (isAsked || run.checkDeadlock()) && tool.getModelConfig().getCheckDeadlock();
+    return (isAsked || run.checkDeadlock()) && run.route().isEmpty() && tool.getModelConfig().getCheckDeadlock();
   }
 
   List<String> properties() {

@@ -29,6 +29,7 @@ final class SearchObserver {
   private final FastTool tool;
   private final ActionTable actions;
   private final Optional<TransitionListener> listener;
+  private final Optional<Route> route;
   private final Queue<Worker> workers = new ConcurrentLinkedQueue<>();
   private final ThreadLocal<Worker> mine = ThreadLocal.withInitial(Worker::new);
   private final Set<Long> initials = ConcurrentHashMap.newKeySet();
@@ -44,7 +45,8 @@ final class SearchObserver {
   /** The run ends, so some states will never be reported. */
   private volatile boolean isOver;
 
-  SearchObserver(FastTool tool, ActionTable actions, Optional<TransitionListener> listener) {
+  SearchObserver(FastTool tool, ActionTable actions, Optional<TransitionListener> listener, Optional<Route> route) {
+    this.route = route;
     this.tool = tool;
     this.actions = actions;
     this.listener = listener;
@@ -60,6 +62,7 @@ final class SearchObserver {
       throw new IllegalStateException("stopped");
     }
     initialStates.incrementAndGet();
+    route.ifPresent(steps -> steps.beginAt(state));
     if (listener.isPresent() && initials.add(state.fingerPrint())) {
       listener.get().onInitial(new TlcStateHandle(state, null, tool, actions));
     }
@@ -130,7 +133,7 @@ final class SearchObserver {
     }
 
     private void findSuccessors(TLCState state, INextStateFunctor to) {
-      for (Named next : actions.in(state)) {
+      for (Named next : route.isEmpty() ? actions.in(state) : route.get().from(state)) {
         action = next;
         StateVec found = tool.getNextStates(next.action(), state);
         for (int i = 0; i < found.size(); i++) {

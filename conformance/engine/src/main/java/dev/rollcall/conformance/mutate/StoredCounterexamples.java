@@ -1,0 +1,85 @@
+package dev.rollcall.conformance.mutate;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.rollcall.conformance.model.BadManifestException;
+import dev.rollcall.conformance.tlc.ActionLabel;
+import dev.rollcall.conformance.tlc.Outcome.Counterexample;
+import dev.rollcall.conformance.trace.TextFile;
+import dev.rollcall.conformance.trace.TraceState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The steps by which each mutant of a spec was refuted. They only save a search: TLC takes them again in each run, so
+ * stale or wrong steps cost time and never change a result. Immutable.
+ */
+public final class StoredCounterexamples {
+  private static final JsonMapper JSON = new JsonMapper();
+
+  private final Path file;
+  private final Map<String, List<String>> steps;
+
+  private StoredCounterexamples(Path file, Map<String, List<String>> steps) {
+    this.file = file;
+    this.steps = steps;
+  }
+
+  /**
+   * Reads those of a spec; it may have none.
+   *
+   * @throws BadManifestException if the file is damaged
+   */
+  public static StoredCounterexamples read(Path specDir) throws IOException {
+    Path file = specDir.resolve("mutants").resolve("counterexamples.json");
+    String remedy = "; restore the file, or delete it and write it again with the command mutants --pin";
+    try {
+      Map<String, List<String>> steps =
+          Files.exists(file) ? JSON.readValue(TextFile.read(file), new TypeReference<>() {}) : Map.of();
+      if (steps == null || steps.values().stream().anyMatch(route -> route == null || route.contains(null))) {
+        throw new BadManifestException(file, "null is not a list of steps" + remedy);
+      }
+      return new StoredCounterexamples(file, steps);
+    } catch (JacksonException e) {
+      String line = e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
+      throw new BadManifestException(file, line + "expected a list of steps for each mutant's name" + remedy);
+    }
+  }
+
+  public Path file() {
+    return file;
+  }
+
+  public Optional<List<String>> of(String mutant) {
+    return Optional.ofNullable(steps.get(mutant));
+  }
+
+  /**
+   * Writes the file, one line for each mutant.
+   *
+   * @param found replace the stored ones
+   * @param mutants the names of all that exist; others are dropped
+   */
+  public void write(Map<String, Counterexample> found, Collection<String> mutants) throws IOException {
+    Map<String, List<String>> all = new TreeMap<>(steps);
+    found.forEach((mutant, counterexample) -> all.put(mutant,
+        Stream.concat(counterexample.steps().stream().skip(1).map(TraceState::step),
+            counterexample.loopLabel().map(ActionLabel::step).stream()).toList()));
+    all.keySet().retainAll(mutants);
+    StringJoiner text = new StringJoiner(",\n", "{\n", "\n}\n");
+    for (Map.Entry<String, List<String>> entry : all.entrySet()) {
+      text.add("  " + JSON.writeValueAsString(entry.getKey()) + ": " + JSON.writeValueAsString(entry.getValue()));
+    }
+    Files.createDirectories(file.resolveSibling(""));
+    Files.writeString(file, text.toString());
+  }
+}

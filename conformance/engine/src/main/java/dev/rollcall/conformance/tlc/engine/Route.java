@@ -1,0 +1,56 @@
+package dev.rollcall.conformance.tlc.engine;
+
+import dev.rollcall.conformance.tlc.engine.ActionTable.Named;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import tlc2.tool.ITool;
+import tlc2.tool.StateVec;
+import tlc2.tool.TLCState;
+
+/** Restricts a search to the behaviours that take given steps in their order. A route may pass a state twice. */
+final class Route {
+  private final ITool tool;
+  private final ActionTable actions;
+  private final List<String> steps;
+  /**
+   * By the fingerprint of a state, the actions by which the route leaves it. Complete before the search expands any.
+   */
+  private final Map<Long, Set<String>> exits = new ConcurrentHashMap<>();
+
+  Route(ITool tool, ActionTable actions, List<String> steps) {
+    this.tool = tool;
+    this.actions = actions;
+    this.steps = steps;
+  }
+
+  /** Follows the steps from an initial state, as far as the spec allows them. */
+  void beginAt(TLCState initial) {
+    Map<Long, TLCState> reached = Map.of(initial.fingerPrint(), initial);
+    for (String step : steps) {
+      Map<Long, TLCState> next = new HashMap<>();
+      reached.forEach((fingerprint, state) -> {
+        exits.computeIfAbsent(fingerprint, any -> new HashSet<>()).add(step);
+        for (Named action : matching(state, Set.of(step))) {
+          StateVec successors = tool.getNextStates(action.action(), state);
+          for (int i = 0; i < successors.size(); i++) {
+            next.putIfAbsent(successors.elementAt(i).fingerPrint(), successors.elementAt(i));
+          }
+        }
+      });
+      reached = next;
+    }
+  }
+
+  /** Returns the actions that the search takes in this state. */
+  List<Named> from(TLCState state) {
+    return matching(state, exits.getOrDefault(state.fingerPrint(), Set.of()));
+  }
+
+  private List<Named> matching(TLCState state, Set<String> wanted) {
+    return actions.in(state).stream().filter(action -> wanted.contains(action.label().step())).toList();
+  }
+}
