@@ -96,6 +96,9 @@ final class ClosedWorker {
     Object snapshot = kept == null ? pathReplayer.reach(state) : kept;
     system.restore(snapshot);
     source = new Source(new Reached(state, system.project(), snapshot));
+    if (listener.isPresent()) {
+      source.state.refusals = new String[steps.size()];
+    }
     for (Step step : steps) {
       Optional<StepFinding> finding = take(step);
       if (finding.isPresent()) {
@@ -142,7 +145,11 @@ final class ClosedWorker {
           new Mismatch(Kind.CHANGED_THOUGH_REFUSED,
               check.changed(source.state.snapshot, source.state.values, reason))));
     }
-    counts.coverage.refusals().count(step.instance.action(), reason);
+    if (listener.isPresent()) {
+      source.state.refusals[step.label.id()] = reason;
+    } else {
+      counts.coverage.refusals().count(step.instance.action(), reason);
+    }
     return Optional.empty();
   }
 
@@ -208,10 +215,11 @@ final class ClosedWorker {
   }
 
   /** A state of the system in the place of one of TLC's. */
-  private final class Reached implements StateHandle {
+  private final class Reached implements Driver.Expanded {
     private final long fingerprint;
     private final VariableMap values;
     private final Object snapshot;
+    private String[] refusals;
 
     Reached(long fingerprint, VariableMap values, Object snapshot) {
       this.fingerprint = fingerprint;
@@ -222,6 +230,11 @@ final class ClosedWorker {
     @Override
     public long fingerprint() {
       return fingerprint;
+    }
+
+    @Override
+    public String refusal(int instance) {
+      return refusals[instance];
     }
 
     @Override

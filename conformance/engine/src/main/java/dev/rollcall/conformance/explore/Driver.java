@@ -31,8 +31,10 @@ final class Driver {
   private final FaultCheck faults;
   private final LateSettlementCheck late;
   private final List<VariantDriver> variants;
+  private final Map<String, List<VariantDriver>> byAction = new HashMap<>();
   /** Present where mutants are tried on a system that has effects. */
   private final Optional<EffectCheck> effects;
+  private final Optional<EqualSteps> equalSteps;
   private final List<ActionInstance> instances;
   private final Map<String, Integer> instanceOf = new HashMap<>();
   private final Steps steps = new Steps();
@@ -53,17 +55,28 @@ final class Driver {
     this.explorer = explorer;
     this.system = system;
     this.variants = variants;
+    variants.forEach(variant -> variant.actions()
+        .forEach(action -> byAction.computeIfAbsent(action, any -> new ArrayList<>()).add(variant)));
     this.effects = !variants.isEmpty() && system instanceof StoreEffects writer
         ? Optional.of(new EffectCheck(writer, initial)) : Optional.empty();
     this.check = new StepCheck(system, new KnownEquals());
     this.faults = new FaultCheck(system, check, explorer.factory.actWithoutStore(), counts.faults);
     this.late = new LateSettlementCheck(system, check, counts.faults);
+    boolean injectsFailures = explorer.options.has(Check.UNKNOWN_OUTCOME) || explorer.options.has(Check.TORN_STEP);
+    this.equalSteps = injectsFailures && explorer.options.skipsEqualWork() && system instanceof Footprints tracked
+        ? Optional.of(new EqualSteps(tracked)) : Optional.empty();
     this.instances = system.instances();
     this.pathReplayer = new PathReplayer(
         explorer.frontier, system, label -> steps.of(explorer.label(label)).instance);
     for (int i = 0; i < instances.size(); i++) {
       instanceOf.put(instances.get(i).step(), i);
     }
+  }
+
+  /** A state in which the system has just tried all steps by itself, so that its refusals need not be tried again. */
+  interface Expanded extends StateHandle {
+    /** Returns why it refused the step at this place among its instances, and changed nothing; null if it took it. */
+    String refusal(int instance);
   }
 
   /** Steps by the number of their label, each with what it costs something to find. */
@@ -200,18 +213,31 @@ final class Driver {
     if (step.place >= 0 && effects.isPresent()) {
       effects.get().examine(instance, snapshot, state.values(), settled);
     }
+    Object remembered = hidden;
+    Runnable failures = () -> injectFailures(instance, settled, remembered);
+    if (step.place >= 0 && equalSteps.isPresent() && successors.allowed().isEmpty()) {
+      equalSteps.get().unlessDone(instance, snapshot, failures);
+    } else {
+      failures.run();
+    }
+    for (VariantDriver variant : variantsOf(instance)) {
+      variant.take(instance, snapshot, settled, hidden);
+    }
+    return landed;
+  }
+
+  private void injectFailures(ActionInstance instance, Successors settled, Object hidden) {
     if (explorer.options.has(Check.UNKNOWN_OUTCOME)) {
       fail(Check.UNKNOWN_OUTCOME, instance, Optional.empty(),
           faults.unknownOutcomes(instance, snapshot, settled, hidden));
     }
     if (explorer.options.has(Check.TORN_STEP)) {
       fail(Check.TORN_STEP, instance, Optional.empty(),
-          faults.tornSteps(instance, snapshot, state.values(), landed.to().values()));
+          faults.tornSteps(instance, snapshot, state.values(), settled.wanted().to().values()));
     }
-    for (VariantDriver variant : variants) {
-      variant.take(instance, snapshot, state.values(), settled, hidden);
+    for (VariantDriver variant : variantsOf(instance)) {
+      variant.injectFailures(instance, snapshot, state.values(), settled, hidden);
     }
-    return landed;
   }
 
   private Explorer.Stop diverged(ActionInstance instance, Successors successors, Mismatch mismatch) {
@@ -236,18 +262,11 @@ final class Driver {
 
   private void tryDisabled() {
     List<ActionInstance> disabled = new ArrayList<>();
+    system.restore(snapshot);
     for (int i = enabled.nextClearBit(0); i < instances.size(); i = enabled.nextClearBit(i + 1)) {
       disabled.add(instances.get(i));
-    }
-    if (explorer.options.has(Check.REFUSAL)) {
-      system.restore(snapshot);
-      for (ActionInstance step : disabled) {
-        current = step;
-        fail(Check.REFUSAL, step, Optional.empty(),
-            check.refuse(step, snapshot, state.values(), counts.coverage.refusals()));
-        for (VariantDriver variant : variants) {
-          variant.refuse(step, snapshot, state.values());
-        }
+      if (explorer.options.has(Check.REFUSAL)) {
+        refuse(instances.get(i), state instanceof Expanded expanded ? expanded.refusal(i) : null);
       }
     }
     if (explorer.options.has(Check.LATE_SETTLEMENT)) {
@@ -257,6 +276,24 @@ final class Driver {
       }
       variants.forEach(variant -> variant.settleLate(snapshot, taken, disabled));
     }
+  }
+
+  /** @param reason for which the system has refused the step in this state already; null if it has not been tried */
+  private void refuse(ActionInstance step, String reason) {
+    current = step;
+    if (reason == null) {
+      fail(Check.REFUSAL, step, Optional.empty(),
+          check.refuse(step, snapshot, state.values(), counts.coverage.refusals()));
+    } else {
+      counts.coverage.refusals().count(step.action(), reason);
+    }
+    for (VariantDriver variant : variantsOf(step)) {
+      variant.refuse(step, reason, snapshot, state.values());
+    }
+  }
+
+  private List<VariantDriver> variantsOf(ActionInstance step) {
+    return byAction.getOrDefault(step.action(), List.of());
   }
 
   private void fail(Check by, ActionInstance step, Optional<StateHandle> to, Optional<Mismatch> mismatch) {

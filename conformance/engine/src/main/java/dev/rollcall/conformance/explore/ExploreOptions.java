@@ -14,8 +14,11 @@ import java.util.function.Consumer;
  * @param heapIsFull asked now and then whether snapshots take up too much of the heap; once it says so, states
  *     are reached again by their steps instead of being kept
  * @param notices gets what a user should know during the run, from any thread
+ * @param skipsEqualWork whether store failures are injected only once in steps with equal {@link Footprints}, and a
+ *     variant is tried only until one check has killed it
  */
-public record ExploreOptions(Set<Check> checks, BooleanSupplier heapIsFull, Consumer<String> notices) {
+public record ExploreOptions(Set<Check> checks, BooleanSupplier heapIsFull, Consumer<String> notices,
+    boolean skipsEqualWork) {
   public static final ExploreOptions ALL =
       new ExploreOptions(EnumSet.allOf(Check.class), new HeapGauge(), System.err::println);
 
@@ -23,6 +26,15 @@ public record ExploreOptions(Set<Check> checks, BooleanSupplier heapIsFull, Cons
     EnumSet<Check> all = EnumSet.of(Check.TRANSITION);
     all.addAll(checks);
     checks = Collections.unmodifiableSet(all);
+  }
+
+  /** Options that skip nothing. */
+  public ExploreOptions(Set<Check> checks, BooleanSupplier heapIsFull, Consumer<String> notices) {
+    this(checks, heapIsFull, notices, false);
+  }
+
+  public ExploreOptions skippingEqualWork() {
+    return new ExploreOptions(checks, heapIsFull, notices, true);
   }
 
   public ExploreOptions without(Check... left) {
@@ -34,15 +46,15 @@ public record ExploreOptions(Set<Check> checks, BooleanSupplier heapIsFull, Cons
   }
 
   public ExploreOptions withChecks(Collection<Check> wanted) {
-    return new ExploreOptions(Set.copyOf(wanted), heapIsFull, notices);
+    return new ExploreOptions(Set.copyOf(wanted), heapIsFull, notices, skipsEqualWork);
   }
 
   public ExploreOptions withHeapIsFull(BooleanSupplier full) {
-    return new ExploreOptions(checks, full, notices);
+    return new ExploreOptions(checks, full, notices, skipsEqualWork);
   }
 
   public ExploreOptions withNotices(Consumer<String> listener) {
-    return new ExploreOptions(checks, heapIsFull, listener);
+    return new ExploreOptions(checks, heapIsFull, listener, skipsEqualWork);
   }
 
   boolean has(Check check) {

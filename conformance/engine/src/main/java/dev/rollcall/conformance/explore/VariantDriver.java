@@ -9,6 +9,7 @@ import dev.rollcall.conformance.trace.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,9 +34,13 @@ final class VariantDriver {
     this.options = options;
   }
 
+  Set<String> actions() {
+    return variant.actions();
+  }
+
   private boolean wants(Check what, ActionInstance step) {
     return options.has(what) && variant.checks().contains(what) && variant.actions().contains(step.action())
-        && !kills.isNoticed(variant, what);
+        && !(options.skipsEqualWork() ? kills.isNoticed(variant) : kills.isNoticed(variant, what));
   }
 
   /**
@@ -44,7 +49,7 @@ final class VariantDriver {
    * @param successors the states to which the spec allows it to lead
    * @param hidden the hidden state of the explored system after it
    */
-  void take(ActionInstance step, Object from, Map<String, Value> before, Successors successors, Object hidden) {
+  void take(ActionInstance step, Object from, Successors successors, Object hidden) {
     if (wants(Check.TRANSITION, step) || wants(Check.HIDDEN_STATE, step)) {
       system.restore(from);
       Optional<Mismatch> mismatch = check.take(step.action(), step.params(), successors.wanted().to().values());
@@ -56,6 +61,11 @@ final class VariantDriver {
         kills.add(variant, Check.HIDDEN_STATE, step);
       }
     }
+  }
+
+  /** Takes the same step with a store that fails. */
+  void injectFailures(
+      ActionInstance step, Object from, Map<String, Value> before, Successors successors, Object hidden) {
     if (wants(Check.UNKNOWN_OUTCOME, step) && faults.unknownOutcomes(step, from, successors, hidden).isPresent()) {
       kills.add(variant, Check.UNKNOWN_OUTCOME, step);
     }
@@ -75,9 +85,14 @@ final class VariantDriver {
     }
   }
 
-  /** Tries a step that the spec disables. */
-  void refuse(ActionInstance step, Object from, Map<String, Value> vars) {
-    if (wants(Check.REFUSAL, step)) {
+  /**
+   * Tries a step that the spec disables.
+   *
+   * @param reason for which the explored system refused it; null if that is not known
+   */
+  void refuse(ActionInstance step, String reason, Object from, Map<String, Value> vars) {
+    boolean mayDiffer = reason == null || variant.refusals().isEmpty() || variant.refusals().contains(reason);
+    if (mayDiffer && wants(Check.REFUSAL, step)) {
       system.restore(from);
       if (check.refuse(step, from, vars, new RefusalCounts()).isPresent()) {
         kills.add(variant, Check.REFUSAL, step);
@@ -97,6 +112,10 @@ final class VariantDriver {
 
     List<Variant> variants() {
       return variants;
+    }
+
+    boolean isNoticed(Variant variant) {
+      return !noticed.get(variant.name()).isEmpty();
     }
 
     boolean isNoticed(Variant variant, Check check) {

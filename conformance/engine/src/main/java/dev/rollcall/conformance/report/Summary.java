@@ -187,10 +187,9 @@ public final class Summary {
     Table table = new Table().texts("", "");
     killed(table, "spec", verdict.specMutants(), "each by the one property it must break");
     killed(table, "production", verdict.productionMutants(), "each by exploration");
-    Map<String, Long> only = new TreeMap<>();
-    verdict.productionMutants().stream().filter(m -> m.checks().size() == 1)
-        .forEach(m -> only.merge(m.checks().get(0), 1L, Long::sum));
-    only.forEach((check, count) -> table.row(NOTE + count + " noticed by " + check + " alone"));
+    Map<String, Long> byCheck = new TreeMap<>();
+    verdict.productionMutants().forEach(m -> m.checks().forEach(check -> byCheck.merge(check, 1L, Long::sum)));
+    byCheck.forEach((check, count) -> table.row(NOTE + count + " killed by " + check));
     return table;
   }
 

@@ -60,8 +60,8 @@ final class ChangeLogMutants {
 
   private static Store altered(Store store, Way way) {
     return new InterceptedStore(store,
-        transaction -> InterceptedStore.intercepting(transaction, "set", (arguments, original) -> {
-          if (!Keys.describe((Bytes) arguments[0]).matches(ENTRY)) {
+        transaction -> InterceptedStore.proxy(Transaction.class, transaction, (method, arguments, original) -> {
+          if (!method.equals("set") || !Keys.describe((Bytes) arguments[0]).matches(ENTRY)) {
             return original.get();
           }
           way.set(store, transaction, (Bytes) arguments[0], (Bytes) arguments[1]);

@@ -9,30 +9,27 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * A store that hands out other transactions than its own, for mutants.
+ * A store that hands out other transactions than its own, to observe or to alter what steps do.
  *
  * @param replace returns what stands for a transaction that has just begun
  */
 record InterceptedStore(Store store, UnaryOperator<Transaction> replace) implements Store {
-  /** Runs in place of one method of a transaction. */
+  /** Runs in place of each method of an object. */
   interface Interceptor {
     /** @param original makes the call that was intercepted */
-    Object call(Object[] arguments, Supplier<Object> original);
+    Object call(String method, Object[] arguments, Supplier<Object> original);
   }
 
-  /** Returns the transaction with the method of this name intercepted. */
-  static Transaction intercepting(Transaction transaction, String name, Interceptor interceptor) {
-    return (Transaction) Proxy.newProxyInstance(
-        Transaction.class.getClassLoader(), new Class<?>[] {Transaction.class}, (proxy, method, arguments) -> {
-          Supplier<Object> original = () -> {
-            try {
-              return method.invoke(transaction, arguments);
-            } catch (InvocationTargetException | IllegalAccessException e) {
-              throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
-            }
-          };
-          return method.getName().equals(name) ? interceptor.call(arguments, original) : original.get();
-        });
+  /** Returns an object whose calls go to the interceptor, which may pass them on to the target. */
+  static <T> T proxy(Class<T> type, T target, Interceptor interceptor) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+        (proxy, method, arguments) -> interceptor.call(method.getName(), arguments, () -> {
+          try {
+            return method.invoke(target, arguments);
+          } catch (InvocationTargetException | IllegalAccessException e) {
+            throw e.getCause() instanceof RuntimeException thrown ? thrown : new IllegalStateException(e);
+          }
+        })));
   }
 
   @Override

@@ -2,6 +2,7 @@ package dev.rollcall.tools.membership;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
+import dev.rollcall.conformance.explore.Footprints;
 import dev.rollcall.conformance.explore.StoreEffects;
 import dev.rollcall.conformance.explore.StoreFault;
 import dev.rollcall.conformance.replay.ActionInstance;
@@ -18,6 +19,7 @@ import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.memory.MemorySnapshot;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,7 @@ import java.util.stream.IntStream;
  * The production protocol under the names of ClusterMembership. The adapter of a specification that stands on it extends
  * this one. Not thread-safe.
  */
-public class MembershipSystem extends SpecAdapter implements StoreEffects {
+public class MembershipSystem extends SpecAdapter implements StoreEffects, Footprints {
   private final SimulatedCluster cluster;
   private final ProcessDriver driver;
   private final Parameter<Integer> processes;
@@ -44,6 +46,7 @@ public class MembershipSystem extends SpecAdapter implements StoreEffects {
   private final Projection projection;
   private final HiddenState.Reader hidden;
   private final Set<Bytes> otherKeys = new HashSet<>();
+  private final Map<ActionInstance, Footprint> footprints = new HashMap<>();
   private final StoreDiff diff;
   private final EffectMutants effectMutants;
   /** The action of the last step, and what the store held before it; null if there was none since the last restore. */
@@ -238,11 +241,46 @@ public class MembershipSystem extends SpecAdapter implements StoreEffects {
   @Override
   public List<StoreEffects.Mutant> mutantsOf(ActionInstance step) {
     // A step that a process takes without the store has no transaction that could write too much.
-    return isCut(step) ? List.of() : effectMutants.of(step.action(), entriesOfLastStep());
+    return cluster.cut().contains(placeOf(step)) ? List.of() : effectMutants.of(step.action(), entriesOfLastStep());
   }
 
-  private boolean isCut(ActionInstance step) {
-    return cluster.cut().stream().map(cluster.processNames()::get).map(Value::of).anyMatch(process(step)::equals);
+  private int placeOf(ActionInstance step) {
+    return processes.values().get(process(step));
+  }
+
+  @Override
+  public Object footprint(ActionInstance step) {
+    int process = placeOf(step);
+    Footprint used = used(step);
+    List<Object> footprint = used.in(cluster.stored());
+    footprint.addAll(List.of(memoryOf(process), cluster.reading(process), cluster.cut().contains(process)));
+    if (used.probes()) {
+      cluster.nodes().forEach(peer -> footprint.add(
+          !peer.equals(cluster.nodeOf(process)) && driver.reaches(cluster.nodeOf(process), peer)));
+    }
+    return footprint;
+  }
+
+  @Override
+  public void track(ActionInstance step, Runnable executions) {
+    Footprint used = used(step);
+    long probes = driver.probes();
+    cluster.shared().intercepting(used::tracking, () -> {
+      executions.run();
+      return null;
+    });
+    if (driver.probes() > probes) {
+      used.addProbes();
+    }
+  }
+
+  private Footprint used(ActionInstance step) {
+    return footprints.computeIfAbsent(step, any -> new Footprint(cluster.keys().receipts()));
+  }
+
+  /** Returns all that a process remembers. */
+  protected Object memoryOf(int process) {
+    return cluster.process(process);
   }
 
   @Override

@@ -93,6 +93,7 @@ public final class ProcessDriver {
 
   /** An incarnation whose process does not know yet that it has it, and answers probes as if it did; 0 for none. */
   private long joining;
+  private long probes;
 
   /**
    * What was done in the latest step besides its action. Worded only for a report, as steps are taken by the million.
@@ -134,7 +135,7 @@ public final class ProcessDriver {
         isEarlier(process) ? Tags.NONE.with("rollcall", cluster.config().votes() + " " + cluster.config().maxDrift())
             : Tags.NONE;
     return new NodeContext(node, cluster.address(process), tags, cluster.keys(), new Connection(process),
-        () -> actingNanos, wallClock, peer -> reaches(node, peer),
+        () -> actingNanos, wallClock, peer -> probe(node, peer),
         cluster.constants().settingsOf(cluster.processNames().get(process), cluster.config()),
         () -> new UUID(0, TOKENS.incrementAndGet()), journal);
   }
@@ -177,10 +178,20 @@ public final class ProcessDriver {
    * A probe is answered if the link works and the process that owns the peer's record runs. One that does not know yet
    * that it has joined answers, too: that it may not is a link that does not work, which the spec has by itself.
    */
-  private boolean reaches(NodeId from, NodeId peer) {
+  boolean reaches(NodeId from, NodeId peer) {
     boolean linked = cluster.partitioned().isEmpty() || !cluster.partitioned().contains(Set.of(from, peer));
     NodeRecord record = cluster.registry().record(peer);
     return linked && (cluster.ownerOf(peer, record) >= 0 || record != null && record.incarnation() == joining);
+  }
+
+  private boolean probe(NodeId from, NodeId peer) {
+    probes++;
+    return reaches(from, peer);
+  }
+
+  /** Returns how often processes have probed a node. */
+  long probes() {
+    return probes;
   }
 
   private Fault takeFault() {

@@ -85,7 +85,7 @@ public final class ProductionMutants {
         ? new Implementation.Mutant(name, new MembershipFactory(protocol),
             protocol.actions().stream().map(ProtocolAction::name).collect(Collectors.toSet()),
             Check.UNKNOWN_OUTCOME, Check.LATE_SETTLEMENT)
-        : inOneAction(name, new MembershipFactory(protocol))));
+        : inOneAction(name, new MembershipFactory(protocol), Protocol.standard().actions())));
     ChangeLogMutants.ways().forEach((name, way) -> mutants.add(new Implementation.Mutant(
         new Variant(name, ChangeLogMutants.factory(way), ChangeLogMutants.ACTIONS,
             Set.of(Check.TRANSITION, Check.TORN_STEP)),
@@ -93,10 +93,20 @@ public final class ProductionMutants {
     return mutants;
   }
 
-  /** Returns a mutant that differs only in the action that its name begins with. */
-  public static Implementation.Mutant inOneAction(String name, MembershipFactory factory) {
-    return new Implementation.Mutant(
-        name, factory, Set.of(name.replaceAll("\\..*", "")), Check.TRANSITION, Check.REFUSAL);
+  /**
+   * Returns a mutant that differs only in the action that its name begins with. One that is named after a guard lacks
+   * it, so it differs only in the steps that this guard refuses.
+   *
+   * @param standard the actions with all their guards
+   */
+  public static Implementation.Mutant inOneAction(
+      String name, MembershipFactory factory, List<? extends GuardedAction<?>> standard) {
+    String action = name.replaceAll("\\..*", "");
+    Set<String> refusals = standard.stream().filter(known -> known.name().equals(action))
+        .<Guard<?>>flatMap(known -> known.guards().stream()).filter(guard -> name.equals(action + "." + guard.name()))
+        .map(guard -> guard.refusal().name()).collect(Collectors.toSet());
+    Set<Check> checks = refusals.isEmpty() ? Set.of(Check.TRANSITION, Check.REFUSAL) : Set.of(Check.REFUSAL);
+    return new Implementation.Mutant(new Variant(name, factory, Set.of(action), checks, refusals), true);
   }
 
   /** Returns whether the receipt is there, and no other node has left one since: right only at once. */

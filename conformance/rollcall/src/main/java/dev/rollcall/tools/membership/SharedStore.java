@@ -19,11 +19,10 @@ public final class SharedStore {
   private final MemoryStore embedded;
   private MemorySnapshot contents = MemorySnapshot.EMPTY;
   private boolean isCurrent;
-  /** Runs after each commit, given the store and what it held before; null for production as it is. */
-  private BiConsumer<Store, MemorySnapshot> amendment;
+  private UnaryOperator<Transaction> replacement = UnaryOperator.identity();
 
   private SharedStore(Store store, MemoryStore embedded) {
-    this.store = new InterceptedStore(store, this::amended);
+    this.store = new InterceptedStore(store, transaction -> replacement.apply(transaction));
     this.embedded = embedded;
   }
 
@@ -47,24 +46,30 @@ public final class SharedStore {
     return new SharedStore(way.apply(store), embedded);
   }
 
-  /** Returns the result of steps in which each commit is amended at once. Only for the embedded store. */
-  <T> T amendingCommits(BiConsumer<Store, MemorySnapshot> amend, Supplier<T> steps) {
-    amendment = amend;
+  /** Returns the result of steps in which processes get other transactions than those of the store. */
+  <T> T intercepting(UnaryOperator<Transaction> replace, Supplier<T> steps) {
+    replacement = replace;
     try {
       return steps.get();
     } finally {
-      amendment = null;
+      replacement = UnaryOperator.identity();
     }
   }
 
-  private Transaction amended(Transaction transaction) {
-    return amendment == null ? transaction
-        : InterceptedStore.intercepting(transaction, "tryCommit", (arguments, commit) -> {
-          MemorySnapshot before = embedded.snapshot();
-          Object outcome = commit.get();
-          amendment.accept(embedded, before);
-          return outcome;
-        });
+  /**
+   * Returns the result of steps in which each commit is amended at once. Only for the embedded store.
+   *
+   * @param amend gets the store, and what it held before the commit
+   */
+  <T> T amendingCommits(BiConsumer<Store, MemorySnapshot> amend, Supplier<T> steps) {
+    return intercepting(transaction -> InterceptedStore.proxy(Transaction.class, transaction, (method, any, call) -> {
+      MemorySnapshot before = embedded.snapshot();
+      Object result = call.get();
+      if (method.equals("tryCommit")) {
+        amend.accept(embedded, before);
+      }
+      return result;
+    }), steps);
   }
 
   /** Returns the store to give to processes. */

@@ -34,7 +34,8 @@ public final class MigrationMutants {
   /** Returns all mutants as exploration tries them. */
   public static List<Implementation.Mutant> all() {
     List<Implementation.Mutant> mutants = new ArrayList<>();
-    actions().forEach((name, actions) -> mutants.add(inOneAction(name, new MigrationFactory(actions))));
+    actions().forEach((name, actions) -> mutants.add(
+        inOneAction(name, new MigrationFactory(actions), ActorActions.STANDARD.all())));
     return mutants;
   }
 
@@ -43,7 +44,8 @@ public final class MigrationMutants {
     ActorActions standard = ActorActions.OF_ELECTIONS;
     List<Implementation.Mutant> mutants = new ArrayList<>();
     ProductionMutants.withoutEachGuard(List.<ActorAction>of(standard.action(TakeDueActor.class)))
-        .forEach((name, action) -> mutants.add(inOneAction(name, new MigrationFactory(standard.with(action)))));
+        .forEach((name, action) -> mutants.add(
+            inOneAction(name, new MigrationFactory(standard.with(action)), standard.all())));
     // A leader that lost its lease for a while takes itself for the leader.
     mutants.add(new Implementation.Mutant("ElectionsFollow.returns", new MigrationFactory(
         Protocol.standard().with(new SendHeartbeat() {

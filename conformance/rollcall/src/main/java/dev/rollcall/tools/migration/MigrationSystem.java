@@ -100,7 +100,7 @@ final class MigrationSystem extends MembershipSystem {
     } else if (declared instanceof DeactivateActor deactivate) {
       declareHosting(deactivate, constants.actors(), givingUp(HostedActors::deactivate));
     } else if (declared instanceof ReleaseActor release) {
-      declareHosting(release, constants.releasable(), givingUp(MigrationSystem::releaseTwice));
+      declareHosting(release, constants.releasable(), givingUp(HostedActors::release));
     } else if (declared instanceof PlaceActor place) {
       action(place.name(), processes(), Parameter.of("a", "actors", constants.actors(), ActorId::value),
           Parameter.of("t", "nodes", cluster().nodes(), NodeId::value),
@@ -118,14 +118,6 @@ final class MigrationSystem extends MembershipSystem {
       declareBatch((ForgetActors) declared, new Parameter<>("gone", "sets", constants.forgettableBatches()),
           ForgetActors::perform);
     }
-  }
-
-  /** A release is repeated after an unknown outcome. The quick models that inject those have no releases. */
-  private static ActorOutcome releaseTwice(
-      HostedActors hosted, ReleaseActor action, NodeContext context, ProcessState process, ActorId actor) {
-    long epoch = hosted.latest(actor);
-    ActorOutcome outcome = hosted.release(action, context, process, actor);
-    return outcome instanceof ActorOutcome.Performed ? action.perform(context, process, actor, epoch) : outcome;
   }
 
   private static <A> Hosting<A> givingUp(Hosting<A> step) {
@@ -272,6 +264,11 @@ final class MigrationSystem extends MembershipSystem {
     List<InvariantViolation> violated = new ArrayList<>(super.violatedInvariants());
     violated.addAll(ActorInvariants.violatedBy(cluster(), keys(), constants, stored(), hosts));
     return violated;
+  }
+
+  @Override
+  protected Object memoryOf(int process) {
+    return List.of(super.memoryOf(process), hosts.snapshot().get(process));
   }
 
   @Override

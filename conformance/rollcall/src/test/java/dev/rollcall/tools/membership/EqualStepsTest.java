@@ -1,0 +1,65 @@
+package dev.rollcall.tools.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.ClosedExplorer;
+import dev.rollcall.conformance.explore.ClosedModel;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelExploration;
+import dev.rollcall.protocol.Attempt;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.Settlement;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Injecting store failures only once in equal steps finds what injecting them in all steps finds. */
+class EqualStepsTest {
+  private static final Path SPEC = Path.of("../../tla");
+  private static final ClosedModel MODEL =
+      ModelExploration.read(SPEC, Manifest.read(SPEC).model("QuickBystanders").orElseThrow(), Set.of()).orElseThrow();
+  private static final ExploreOptions ALL_STEPS =
+      ExploreOptions.ALL.withChecks(Set.of(Check.UNKNOWN_OUTCOME, Check.TORN_STEP));
+
+  private static Exploration explore(Protocol protocol, ExploreOptions options) {
+    return Explorer.run(MODEL, new MembershipFactory(protocol), options, List.of(), ClosedExplorer.Options.DEFAULT);
+  }
+
+  @Test
+  void each_action_still_meets_each_kind_of_failure() {
+    Exploration all = explore(Protocol.standard(), ALL_STEPS);
+    Exploration reduced = explore(Protocol.standard(), ALL_STEPS.skippingEqualWork());
+    assertThat(reduced.passed()).isTrue();
+    assertThat(reduced.digest()).isEqualTo(all.digest());
+    assertThat(reduced.faults().total()).isLessThan(all.faults().total() / 2);
+    all.faults().counts().forEach((action, kinds) -> kinds.forEach((kind, count) -> assertThat(
+        reduced.faults().counts().get(action).get(kind) > 0).as("%s, %s", action, kind).isEqualTo(count > 0)));
+  }
+
+  /** Each depends on something that the undisturbed step does not look at. */
+  static Stream<Named<Predicate<Attempt>>> rareSituations() {
+    return Stream.of(
+        Named.of("a key", attempt -> attempt.registry().viewNumber() == 3),
+        Named.of("a range", attempt -> attempt.registry().suspicions().size() == 2),
+        Named.of("the process", attempt -> attempt.process().lapses() > 0 && attempt.process().view().number() == 2));
+  }
+
+  @ParameterizedTest
+  @MethodSource("rareSituations")
+  void a_settlement_that_is_rarely_wrong_diverges_at_the_same_step(Predicate<Attempt> isWrong) {
+    Protocol flawed = Protocol.standard()
+        .with(new Settlement((attempt, receipt) -> isWrong.test(attempt) || Settlement.APPLIED.test(attempt, receipt)));
+    assertThat(explore(flawed, ALL_STEPS.skippingEqualWork()).divergence().orElseThrow().text(""))
+        .isEqualTo(explore(flawed, ALL_STEPS).divergence().orElseThrow().text(""));
+  }
+}
