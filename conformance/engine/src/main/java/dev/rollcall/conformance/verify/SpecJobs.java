@@ -19,6 +19,7 @@ import dev.rollcall.conformance.model.ModelExploration.KnownSpec;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.mutate.SpecMutants;
+import dev.rollcall.conformance.mutate.StoredCounterexamples;
 import dev.rollcall.conformance.prove.Covers;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Outcome;
@@ -51,17 +52,21 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * finds them. Thread-safe.
  */
 final class SpecJobs {
+  private static final int SMALL_MODEL = 1000;
+
   private final VerifyOptions options;
   private final Systems systems;
   private final ClosedModelCache models;
   private final Witnesses witnesses;
   private final WitnessFiles witnessFiles;
   private final SpecMutants mutants;
+  private final StoredCounterexamples counterexamples;
   private final Covers covers;
   private final AtomicBoolean hasDiverged = new AtomicBoolean();
 
-  SpecJobs(VerifyOptions options, Systems systems, ClosedModelCache models) {
+  SpecJobs(VerifyOptions options, Systems systems, ClosedModelCache models) throws IOException {
     this.options = options;
+    this.counterexamples = StoredCounterexamples.read(options.specDir());
     this.systems = systems;
     this.models = models;
     this.witnesses = new Witnesses(options.specDir(), options.workDir().resolve("witnesses"));
@@ -156,8 +161,8 @@ final class SpecJobs {
     if (options.set() == ModelSet.FULL) {
       return ExploreOptions.ALL;
     }
-    ExploreOptions checks =
-        model.faults() ? ExploreOptions.ALL : ExploreOptions.ALL.without(Check.UNKNOWN_OUTCOME, Check.TORN_STEP);
+    ExploreOptions all = ExploreOptions.ALL.skippingEqualWork();
+    ExploreOptions checks = model.faults() ? all : all.without(Check.UNKNOWN_OUTCOME, Check.TORN_STEP);
     if (options.set() == ModelSet.QUICK || !model.covering()) {
       checks = checks.without(Check.LIVE_WALK);
     }
@@ -169,9 +174,14 @@ final class SpecJobs {
     return new CoveringJob(options).run(model, systems.of(model).factory(), progress);
   }
 
-  /** Returns whether this run replays traces of the model on another store. */
+  /**
+   * Returns whether this run replays traces of the model on another store. Unless it was asked for one, a quick run
+   * does so only for small models: their traces show that such a replay works.
+   */
   boolean isReplayedElsewhere(Manifest.Model model) {
-    return model.covering() && systems.of(model).otherStores().stream().anyMatch(store -> store.factory().isPresent());
+    boolean isWanted = options.set() != ModelSet.QUICK || options.everyTransition() || model.distinct() <= SMALL_MODEL;
+    return model.covering() && systems.of(model).otherStores().stream()
+        .anyMatch(store -> store.factory().isPresent() && (isWanted || !store.asking().isEmpty()));
   }
 
   /** The first divergence has its picture; what comes after it mostly has the same cause. */
@@ -191,18 +201,22 @@ final class SpecJobs {
   }
 
   SpecFindings.Witness find(Manifest.Witness witness) throws IOException {
-    Witnesses.Result found = witnesses.find(witness);
+    Witnesses.Result found = witnessFiles.find(witnesses, witness);
+    // Only a search shows that no trace is shorter.
+    Witnesses.Result shortest = found.passed() && options.set() == ModelSet.FULL ? witnesses.find(witness) : found;
     List<String> problems = new ArrayList<>();
-    found.problems().forEach(problem -> problems.add("witness " + witness.name() + ": " + problem));
+    shortest.problems().forEach(problem -> problems.add("witness " + witness.name() + ": " + problem));
     witnessFiles.difference(found, options.command() + " export --witnesses").ifPresent(problems::add);
     int states = found.trace().map(trace -> trace.states().size()).orElse(0);
-    return new SpecFindings.Witness(new Verdict.WitnessRow(witness.name(), found.passed(), states), problems);
+    return new SpecFindings.Witness(new Verdict.WitnessRow(witness.name(), shortest.passed(), states), problems);
   }
 
   /** @param hasModelPassed whether the unmutated model of the mutant has passed in this run */
   SpecFindings.Mutant run(Manifest.Mutant mutant, boolean hasModelPassed) {
     try {
-      SpecMutants.Result result = hasModelPassed ? mutants.runWithoutBaseline(mutant) : mutants.run(mutant);
+      SpecMutants.Result result = counterexamples.of(mutant.name()).filter(steps -> options.set() != ModelSet.FULL)
+          .flatMap(steps -> mutants.follow(mutant, steps))
+          .orElseGet(() -> hasModelPassed ? mutants.runWithoutBaseline(mutant) : mutants.run(mutant));
       return result.killed()
           ? new SpecFindings.Mutant(new Verdict.MutantRow(mutant.name(), true, mutant.violates(), List.of()), List.of())
           : survived(mutant, result.what(), result.finding());

@@ -118,11 +118,13 @@ final class SpecStage {
             model, Turn.THE_REST, SpecFindings.Covering.class,
             () -> on.hashWithProduction(model, options.seed(), options.everyTransition()),
             progress -> jobs.cover(model, progress))));
+    boolean searches = options.set() == ModelSet.FULL;
     manifest.witnesses().forEach(witness -> all.add(new Job(witness.name(), witness, Turn.THE_REST,
-        SpecFindings.Witness.class, () -> on.hash(witness, jobs.committed(witness)), progress -> jobs.find(witness))));
+        SpecFindings.Witness.class, () -> on.hash(witness, jobs.committed(witness), searches),
+        progress -> jobs.find(witness))));
     addMutantProofs(on, all);
     manifest.mutantsOf(options.set()).forEach(mutant -> all.add(new Job(mutant.name(), mutant, Turn.THE_REST,
-        SpecFindings.Mutant.class, () -> on.hash(mutant, mutant.file(options.specDir())),
+        SpecFindings.Mutant.class, () -> on.hash(mutant, mutant.file(options.specDir()), searches),
         progress -> jobs.run(mutant, hasModelPassed(mutant)))));
     return all;
   }
@@ -191,7 +193,7 @@ final class SpecStage {
     }
     if (isThorough) {
       all.add(new Job(nameOfFaults(model), model, Turn.THE_REST_OF_PRODUCTION, SpecFindings.Explored.class,
-          () -> on.hashWithProduction(model, checks.checks(), model.mutants()),
+          () -> on.hashWithProduction(model, checks.checks(), checks.skipsEqualWork(), model.mutants()),
           progress -> jobs.explore(model, digest(model), checks, jobs.variantsOf(model), progress)));
     }
   }
@@ -239,6 +241,13 @@ final class SpecStage {
         Jobs.run(options.threads(), meant.stream().map(job -> running(job, shown)).toList(), problems::areEnough);
       }
     }
+  }
+
+  /** Returns whether a turn has checked anything, now or in an earlier run. */
+  boolean hasResults(Turn turn) {
+    return all.stream().filter(job -> job.turn == turn).map(job -> found.get(job.name))
+        .anyMatch(
+            finding -> finding != null && !(finding instanceof SpecFindings.Proof proof && !proof.row().passed()));
   }
 
   private Callable<Finding> running(Job job, Progress shown) {

@@ -23,6 +23,7 @@ public final class Verification {
   private final Systems systems;
   private final BiFunction<String, Integer, Progress> progress;
   private final Problems problems;
+  private final Consumer<StageResult> passed;
 
   /**
    * @param progress opens the display of a stage, given its name and its number of jobs
@@ -31,10 +32,21 @@ public final class Verification {
   public Verification(
       VerifyOptions options, Systems systems, BiFunction<String, Integer, Progress> progress,
       Consumer<String> problem) {
+    this(options, systems, progress, new Problems(options.failFast(), problem), result -> {});
+  }
+
+  private Verification(VerifyOptions options, Systems systems, BiFunction<String, Integer, Progress> progress,
+      Problems problems, Consumer<StageResult> passed) {
     this.options = options;
     this.systems = systems;
     this.progress = progress;
-    this.problems = new Problems(options.failFast(), problem);
+    this.problems = problems;
+    this.passed = passed;
+  }
+
+  /** Returns the same verification with a listener for each stage that ends while nothing is wrong. */
+  public Verification reporting(Consumer<StageResult> listener) {
+    return new Verification(options, systems, progress, problems, listener);
   }
 
   /** One after the other, until there are enough problems. */
@@ -56,7 +68,7 @@ public final class Verification {
     SpecStage tlc = new SpecStage(options, systems, manifest, progress, problems);
     List<Stage> stages = new ArrayList<>(List.of(() -> requireEntries(manifest), tlc::requireReadableSpec));
     found.forEach(system -> stages.add(system::replayWitnesses));
-    Stream.of(SpecStage.Turn.values()).forEach(turn -> stages.add(() -> tlc.run(turn)));
+    Stream.of(SpecStage.Turn.values()).forEach(turn -> stages.add(() -> run(tlc, turn)));
     found.forEach(system -> stages.add(() -> system.replayWalks(manifest.walksOf(options.set()))));
     found.forEach(system -> stages.add(() -> system.replayElsewhere(tlc.covering(system.name()))));
     found.forEach(system -> stages.add(() -> system.requireEvidence(tlc.findings())));
@@ -66,6 +78,13 @@ public final class Verification {
       stages.get(done++).run();
     }
     return verdict(tlc.findings(), found, done == stages.size(), (System.nanoTime() - start) / 1e9);
+  }
+
+  private void run(SpecStage tlc, SpecStage.Turn turn) throws InterruptedException {
+    tlc.run(turn);
+    if (problems.all().isEmpty() && tlc.hasResults(turn)) {
+      passed.accept(StageResult.of(turn, tlc.findings()));
+    }
   }
 
   private SystemFindings findings(Manifest manifest, String system) {

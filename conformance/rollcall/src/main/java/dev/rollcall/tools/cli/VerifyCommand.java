@@ -5,6 +5,7 @@ import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.Summary;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.verify.StageResult;
 import dev.rollcall.conformance.verify.Verification;
 import dev.rollcall.conformance.verify.VerifyOptions;
 import dev.rollcall.tools.membership.FdbStores;
@@ -13,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -32,6 +34,8 @@ import picocli.CommandLine.Option;
     footer = {"", "Machine-readable results: verdict.json and junit.xml in the output directory.",
         Rollcall.EXIT_CODES})
 final class VerifyCommand implements Callable<Integer> {
+  private static final List<String> HEADLINE = List.of("NoSplitBrain", "MembershipConsistency");
+
   static final class SetOption {
     @Option(names = "--quick", description = "Small models only: about two minutes.")
     boolean quick;
@@ -106,11 +110,13 @@ final class VerifyCommand implements Callable<Integer> {
     Verdict.unfinished(models.toString(), random.seed).write(file);
     Files.deleteIfExists(ReportCommand.page(workspace));
     Verdict verdict;
+    long start = System.nanoTime();
     Optional<FdbStores> stores = store.connect();
     try {
       System.err.printf(Locale.ROOT, "Verifying the %s models of %s, seed %d%n", models, workspace.specDir(),
           random.seed);
-      verdict = new Verification(options, Production.systems(stores), Workspace::progress, VerifyCommand::print).run();
+      verdict = new Verification(options, Production.systems(stores), Workspace::progress, VerifyCommand::print)
+          .reporting(stage -> print(stage, start)).run();
     } catch (BadSpecException e) {
       Verdict unreadable = Verdict.unreadable(models.toString(), random.seed, e.getMessage());
       unreadable.write(file);
@@ -131,6 +137,15 @@ final class VerifyCommand implements Callable<Integer> {
     System.out.println("Details: " + file);
     ReportCommand.write(workspace);
     return verdict.verified() ? Rollcall.VERIFIED : verdict.badInput() ? Rollcall.BAD_INPUT : Rollcall.VIOLATION;
+  }
+
+  private static void print(StageResult stage, long start) {
+    List<String> named = HEADLINE.stream().filter(stage.properties()::contains).toList();
+    String properties = stage.properties().isEmpty() ? "" : "; " + (named.isEmpty()
+        ? stage.properties().size() + " properties hold"
+        : String.join(", ", named) + " and " + (stage.properties().size() - named.size()) + " more properties hold");
+    System.out.printf(Locale.ROOT, "ok   %5.1f s  %s: %s%s%n", (System.nanoTime() - start) / 1e9, stage.stage(),
+        stage.evidence(), properties);
   }
 
   private static void print(String problem) {

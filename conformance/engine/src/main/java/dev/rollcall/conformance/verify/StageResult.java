@@ -1,0 +1,60 @@
+package dev.rollcall.conformance.verify;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/**
+ * A stage of a verification that has passed, for a display long before the verdict.
+ *
+ * @param stage its name
+ * @param evidence what it has checked, with numbers
+ * @param properties the properties of the spec that it has shown to hold
+ */
+public record StageResult(String stage, String evidence, Set<String> properties) {
+  public StageResult {
+    properties = Set.copyOf(properties);
+  }
+
+  /** @param found all that is known when the turn has ended */
+  static StageResult of(SpecStage.Turn turn, SpecFindings found) {
+    List<SpecFindings.Explored> explored = found.explorations();
+    return switch (turn) {
+      case PROOFS -> {
+        List<SpecFindings.Proof> run = found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).toList();
+        yield new StageResult("proofs", count(run.size(), "specification") + ", for any size",
+            names(run, proof -> proof.row().proved()));
+      }
+      case PRODUCTION -> new StageResult("conformance", "production took all "
+          + count(sum(explored, each -> each.row().performed()), "transition") + " of "
+          + count(explored.size(), "model")
+          + ", and refused " + count(sum(explored, each -> each.row().refused()), "other step"), Set.of());
+      case MODELS -> new StageResult("model check",
+          count(sum(found.models(), model -> model.row().distinct()), "state") + " of "
+              + count(found.models().size(), "model"),
+          names(found.models(), model -> model.row().properties()));
+      case THE_REST_OF_PRODUCTION -> new StageResult("store failures", "production handled "
+          + count(sum(explored, each -> each.row().unknown() + each.row().torn()), "injected failure"), Set.of());
+      case THE_REST -> new StageResult("the checker", count(found.witnesses().size(), "witness") + ", "
+          + count(found.mutants().size(), "mutant") + " of the spec and "
+          + count(sum(found.walks(), walk -> walk.row().traces()), "random walk"), Set.of());
+    };
+  }
+
+  private static <T> long sum(List<T> rows, ToLongFunction<T> number) {
+    return rows.stream().mapToLong(number).sum();
+  }
+
+  private static <T> Set<String> names(List<T> rows, Function<T, Collection<String>> names) {
+    return rows.stream().map(names).flatMap(Collection::stream).collect(Collectors.toSet());
+  }
+
+  private static String count(long number, String noun) {
+    String plural = noun.endsWith("s") ? "es" : "s";
+    return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : plural);
+  }
+}
