@@ -98,6 +98,34 @@ class LauncherTest {
   }
 
   @Test
+  void when_only_the_body_of_a_method_changes_then_only_its_file_is_compiled() throws Exception {
+    Path word = Files.createDirectories(home.resolve("src/main/java/dev/rollcall")).resolve("Word.java");
+    String text = "package dev.rollcall; public class Word { public static final int N = 1; "
+        + "public static String get() { return \"one\"; } }";
+    Files.writeString(word, text);
+    write("\" + dev.rollcall.Word.get() + dev.rollcall.Word.N + \"");
+    Path jdk = Path.of(environment.put("JAVA_HOME", temp.resolve("jdk").toString()));
+    Path compiled = temp.resolve("compiled");
+    for (String tool : List.of("java", "javap", "javac")) {
+      program("jdk/bin/" + tool, "for a; do case $a in @*) cp \"${a#@}\" '" + compiled + "';; esac; done; exec '"
+          + jdk.resolve("bin").resolve(tool) + "' \"$@\"");
+    }
+    assertThat(run(0)).isEqualTo("one1");
+
+    Files.writeString(word, text.replace("one", "two"));
+    assertThat(run(0)).isEqualTo("two1");
+    assertThat(Files.readAllLines(compiled)).singleElement().asString().contains("Word.java");
+
+    Files.writeString(word, text.replace("N = 1", "N = 2"));
+    assertThat(run(0)).as("a constant is copied into other classes").isEqualTo("one2");
+    Files.writeString(word, text.replace("N = 1", "N = 2").replace("get()", "got()"));
+    run(2);
+    assertThat(errors).contains("Launcher.java");
+    Files.delete(word);
+    run(2);
+  }
+
+  @Test
   void whatDoesNotCompileLeavesNoVerdictOfTheRunBefore() throws IOException, InterruptedException {
     Path verdict = Files.createDirectories(home.resolve("target/rollcall")).resolve("verdict.json");
     Path elsewhere = Files.createDirectories(temp.resolve("out")).resolve("verdict.json");
