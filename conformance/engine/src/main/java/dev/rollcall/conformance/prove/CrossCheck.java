@@ -135,9 +135,10 @@ public record CrossCheck(Result result, long states, long transitions, double se
     if (outcome instanceof Outcome.Violated) {
       return start + "TLC finds that " + ModelCheck.describe(outcome);
     } else if (outcome instanceof Outcome.SpecError) {
-      return start + "TLC fails on it: " + ModelCheck.describe(outcome)
-          + "\nTLC must be able to check the configuration of a proof. If a set is infinite, make it a CONSTANT with a "
-          + "finite value in " + proof.cfg() + "; the proof still holds for any such set.";
+      String error = ModelCheck.describe(outcome);
+      return start + "TLC fails on it: " + error + "\nTLC must be able to check the configuration of a proof."
+          + (!error.contains("enumera") ? "" : " If a set is infinite, make it a CONSTANT with a finite value in "
+              + proof.cfg() + "; the proof still holds for any such set.");
     }
     return start + (outcome instanceof Outcome.TimedOut
         ? "TLC found no initial state before the time limit; choose smaller constants in "

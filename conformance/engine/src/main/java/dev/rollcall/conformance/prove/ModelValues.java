@@ -14,6 +14,7 @@ import dev.rollcall.conformance.prove.Term.Whole;
 import dev.rollcall.conformance.prove.Term.Word;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.trace.Value;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ final class ModelValues {
     if (term instanceof Truth truth) {
       return Value.of(isTrue(truth.value()));
     } else if (term instanceof Whole number) {
-      return Value.of(number(number));
+      return new Value.Int(number(number));
     } else if (term instanceof Word word) {
       return Value.of(word.name());
     } else if (term instanceof Atom atom) {
@@ -69,7 +70,7 @@ final class ModelValues {
     } else if (term instanceof Tuple tuple) {
       return Value.seqOf(tuple.parts().stream().map(this::of).toList());
     } else if (term instanceof Sequence sequence) {
-      long length = number(new Whole(sequence.length()));
+      long length = number(new Whole(sequence.length())).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
       return length > LONGEST ? new Value.Unserializable("a sequence of " + length) : Value.seqOf(
           LongStream.rangeClosed(1, length).mapToObj(i -> of(sequence.at().apply(new Whole(logic.z3.mkInt(i)))))
               .toList());
@@ -102,8 +103,8 @@ final class ModelValues {
     return Value.funOf(entries);
   }
 
-  private long number(Whole number) {
-    return Long.parseLong(model.eval(number.value(), true).toString());
+  private BigInteger number(Whole number) {
+    return new BigInteger(model.eval(number.value(), true).toString());
   }
 
   private Optional<List<Term>> elements(Container set) {
@@ -111,7 +112,7 @@ final class ModelValues {
       return all(set.element())
           .map(all -> all.stream().filter(element -> isTrue(set.contains().apply(element))).toList())
           .filter(members -> members.stream()
-              .noneMatch(member -> member instanceof Whole last && number(last) == GREATEST));
+              .noneMatch(member -> member instanceof Whole last && number(last).equals(BigInteger.valueOf(GREATEST))));
     } catch (Untranslatable | Untranslatable.SortsMeet e) {
       // Z3 knows nothing of a set of sets.
       return Optional.empty();

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 /**
  * What is proved of a spec, whatever the values of its constants are. Immutable.
  *
- * @param constants whose values matter
+ * @param constants whose values matter, each with the set that it is assumed to be in, if there is one
  * @param properties in the order of the configuration
  * @param gaps where the proof fails; empty if it is complete
  * @param obligations how many formulas were proved

@@ -18,7 +18,6 @@ import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
-import dev.rollcall.conformance.trace.Value;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -263,10 +262,8 @@ public final class Prover {
     int proved = (int) results.stream().filter(result -> result.status == Proof.Status.PROVED).count();
     Set<Symbol> fixed = spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
         .map(Theory::fixed).filter(Objects::nonNull).collect(Collectors.toSet());
-    // A model value that stands for itself is only a name.
     List<String> constants = spec.constantsInUse().stream().filter(constant -> !fixed.contains(constant))
-        .filter(constant -> !Value.of(constant.name().replaceFirst(".*!", "")).equals(spec.constants().get(constant)))
-        .map(Symbol::name).toList();
+        .flatMap(constant -> Theory.range(constant, spec).stream()).toList();
     return new Proof(constants, Stream.concat(inOrder.stream(), otherChecks.stream()).toList(), gaps, proved,
         (System.nanoTime() - start) / 1e9);
   }

@@ -6,19 +6,20 @@ import dev.rollcall.conformance.prove.Term.Mapping;
 import dev.rollcall.conformance.prove.Term.Whole;
 import dev.rollcall.conformance.prove.Term.Word;
 import dev.rollcall.conformance.prove.Type.Basic;
+import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
 import dev.rollcall.conformance.tlc.Expression.Literal;
 import dev.rollcall.conformance.tlc.Expression.Spec;
-import dev.rollcall.conformance.tlc.Expression.Symbol.Kind;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.tlc.Expression.Symbol.Kind;
 import dev.rollcall.conformance.tlc.Expression.Use;
-import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -62,9 +63,27 @@ final class Theory {
             : null;
   }
 
+  /**
+   * Returns how a constant is named after "for any": with the set that the configuration puts it into, since the proof
+   * assumes that. Empty for any other model value, which stands for itself alone.
+   */
+  static Optional<String> range(Symbol constant, Spec spec) {
+    if (!(spec.constants().get(constant) instanceof Value.Str word)) {
+      return Optional.of(constant.name());
+    }
+    return spec.constants().entrySet().stream()
+        .filter(set -> isOfAtoms(set.getValue()) && ((Value.Set) set.getValue()).contains(word)).findFirst()
+        .map(set -> constant.name() + " \\in " + set.getKey().name())
+        .or(() -> Optional.of(constant.name()).filter(name -> !spec.modelValues().contains(word.value())));
+  }
+
+  private static boolean isOfAtoms(Value value) {
+    return value instanceof Value.Set set && !set.elements().isEmpty()
+        && set.elements().stream().allMatch(element -> element instanceof Value.Str);
+  }
+
   private void defineAtoms(Symbol constant, Value value) {
-    if (value instanceof Value.Set set && !set.elements().isEmpty()
-        && set.elements().stream().allMatch(element -> element instanceof Value.Str)) {
+    if (isOfAtoms(value)) {
       Container any = (Container) logic.named(constant.name(), new Type.SetOf(logic.atoms(constant.name())), List.of());
       sets.put(constant, any);
       translator.define(constant, any);

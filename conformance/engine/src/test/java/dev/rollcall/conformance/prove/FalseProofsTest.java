@@ -247,4 +247,29 @@ class FalseProofsTest {
     assertThatThrownBy(() -> Prover.prove(run, 1, (done, all) -> {})).isInstanceOf(UnprovableException.class)
         .hasMessageContaining("uses One, which a Java class overrides");
   }
+
+  @Test
+  void when_the_proof_assumes_something_of_a_constant_then_it_does_not_claim_any_value() throws IOException {
+    Proof proof = prove("""
+        EXTENDS Integers
+        CONSTANTS Users, Admin, Src, Dst, Label
+        VARIABLE x
+        Next == (Admin \\notin Users \\/ Src = Dst) /\\ Label = "go" /\\ x' = 1
+        """ + ZERO, "CONSTANTS Users = {\"ann\", \"bob\"} Admin = \"ann\" Src = a Dst = b Label = \"go\"");
+    assertThat(proof.gaps()).isEmpty();
+    assertThat(proof.constants()).containsExactly("Admin \\in Users", "Label", "Users");
+  }
+
+  @Test
+  void when_a_counterexample_has_a_number_beyond_64_bits_then_it_is_still_a_gap() throws IOException {
+    assertThat(prove("""
+        EXTENDS Integers
+        CONSTANT N
+        VARIABLE x
+        Next == x < N /\\ x' = x + 1
+        TypeOK == x \\in Nat
+        Safe == x <= 18446744 * 1000000 * 1000000
+        Spec == x = 0 /\\ [][Next]_x
+        """, "CONSTANT N = 0").gaps()).isNotEmpty();
+  }
 }

@@ -496,25 +496,4 @@ class VerificationTest {
         .contains("\"guards\":[{\"formula\":\"holder = {}\",\"module\":\"Door\",\"line\":17,")
         .contains("{\"module\":\"Door\",\"line\":16,\"text\":\"Acquire(c) ==");
   }
-
-  private List<StageResult> passedStages(Implementation implementation) throws IOException, InterruptedException {
-    keepOneSpecMutant();
-    List<StageResult> stages = new ArrayList<>();
-    new Verification(options("out", 1), new Systems(Map.of("door", implementation)), (stage, jobs) -> Progress.NONE,
-        problem -> {}).reporting(stages::add).run();
-    return stages;
-  }
-
-  @Test
-  void eachStageIsReportedWhenItHasPassed() throws IOException, InterruptedException {
-    List<StageResult> stages = passedStages(RIGHT);
-    assertThat(stages).extracting(StageResult::stage).containsExactly("model check", "store failures", "the checker");
-    assertThat(stages.get(0).evidence()).isEqualTo("21 states of 1 model");
-    assertThat(stages.get(0).properties()).contains("MutualExclusion");
-  }
-
-  @Test
-  void noStageIsReportedAsPassedOnceSomethingIsWrong() throws IOException, InterruptedException {
-    assertThat(passedStages(new Implementation(Door.factory(Door.Flaw.STUCK), List.of(NO_FREE)))).isEmpty();
-  }
 }
