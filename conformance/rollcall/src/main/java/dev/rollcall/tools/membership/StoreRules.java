@@ -94,8 +94,9 @@ final class StoreRules {
       case VIEW_NUMBER -> require(cluster.stored().get(cluster.keys().change(registry.viewNumber())) != null, entry,
           "each view has an entry in the log of changes");
       case CHANGE -> requireKindOfChange(entry);
-      case RECEIPT -> require(isWritten(Kind.NODE, any -> true) || isWritten(Kind.PRIMARY, any -> true), entry,
-          "only a step that changes a record or the primary needs a receipt");
+      case RECEIPT -> require(
+          entries.stream().anyMatch(other -> other.kind() != Kind.RECEIPT && other.change() != Change.NONE), entry,
+          "only a step that changes something else needs a receipt");
       case ARRIVAL -> require(
           entry.change() != Change.INSERT || isWritten(Kind.ARRIVED, counter -> counter.node().equals(key.node())),
           entry, "the node's counter of arrivals must change, or its watch does not fire");
