@@ -123,6 +123,21 @@ class LauncherTest {
     assertThat(errors).contains("Launcher.java");
     Files.delete(word);
     run(2);
+    try (Stream<Path> versions = Files.list(home.resolve("target"))) {
+      assertThat(versions).as("what does not compile leaves nothing").hasSize(3);
+    }
+  }
+
+  @Test
+  void when_a_nested_class_becomes_private_then_its_users_are_compiled_again() throws Exception {
+    Path word = Files.createDirectories(home.resolve("src/main/java/dev/rollcall")).resolve("Word.java");
+    String text = "package dev.rollcall; public class Word { static class Part { Part() {} } }";
+    Files.writeString(word, text);
+    Files.writeString(word.resolveSibling("User.java"), "package dev.rollcall; class User { Word.Part part; }");
+    run(0);
+    Files.writeString(word, text.replace("static class", "private static class"));
+    run(2);
+    assertThat(errors).contains("User.java");
   }
 
   @Test
