@@ -68,10 +68,17 @@ public final class Verification {
     SpecStage tlc = new SpecStage(options, systems, manifest, progress, problems);
     List<Stage> stages = new ArrayList<>(List.of(() -> requireEntries(manifest), tlc::requireReadableSpec));
     found.forEach(system -> stages.add(system::replayWitnesses));
-    Stream.of(SpecStage.Turn.values()).forEach(turn -> stages.add(() -> run(tlc, turn)));
+    for (SpecStage.Turn turn : SpecStage.Turn.values()) {
+      stages.add(() -> tlc.run(turn));
+      if (turn != SpecStage.Turn.THE_REST) {
+        stages.add(() -> report(tlc, turn));
+      }
+    }
     found.forEach(system -> stages.add(() -> system.replayWalks(manifest.walksOf(options.set()))));
     found.forEach(system -> stages.add(() -> system.replayElsewhere(tlc.covering(system.name()))));
     found.forEach(system -> stages.add(() -> system.requireEvidence(tlc.findings())));
+    // Only now are the walks replayed, and the mutants of production counted.
+    stages.add(() -> report(tlc, SpecStage.Turn.THE_REST));
     stages.add(tlc::requireSameVersion);
     int done = 0;
     while (done < stages.size() && !problems.areEnough()) {
@@ -80,8 +87,7 @@ public final class Verification {
     return verdict(tlc.findings(), found, done == stages.size(), (System.nanoTime() - start) / 1e9);
   }
 
-  private void run(SpecStage tlc, SpecStage.Turn turn) throws InterruptedException {
-    tlc.run(turn);
+  private void report(SpecStage tlc, SpecStage.Turn turn) {
     if (problems.all().isEmpty() && tlc.hasResults(turn)) {
       passed.accept(StageResult.of(turn, tlc.findings()));
     }

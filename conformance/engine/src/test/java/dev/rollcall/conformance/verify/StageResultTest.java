@@ -1,0 +1,59 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.Witnesses;
+import dev.rollcall.conformance.report.Progress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StageResultTest {
+  @TempDir
+  private Path temp;
+
+  private List<StageResult> passed(Door.Flaw ofMutant, Door.Flaw... ofProduction)
+      throws IOException, InterruptedException {
+    DoorSpec door = DoorSpec.in(temp);
+    for (Manifest.Witness witness : door.manifest().witnesses()) {
+      new WitnessFiles(temp.resolve("traces"))
+          .write(witness, new Witnesses(door.directory(), temp.resolve("work")).find(witness).trace().orElseThrow());
+    }
+    Implementation production = new Implementation(Door.factory(ofProduction),
+        List.of(new Implementation.Mutant("Acquire.free", Door.factory(ofMutant), Set.of("Acquire"), Check.REFUSAL)));
+    VerifyOptions options = new VerifyOptions(
+        door.directory(), temp.resolve("traces"), temp.resolve("out"), ModelSet.QUICK, 1, 1, "rollcall", false, true);
+    List<StageResult> stages = new ArrayList<>();
+    new Verification(options, new Systems(Map.of("door", production)), (stage, jobs) -> Progress.NONE, problem -> {})
+        .reporting(stages::add).run();
+    return stages;
+  }
+
+  @Test
+  void eachStageIsReportedWhenItHasPassed() throws IOException, InterruptedException {
+    List<StageResult> stages = passed(Door.Flaw.NO_FREE);
+    assertThat(stages).extracting(StageResult::stage).containsExactly("model check", "store failures", "the checker");
+    assertThat(stages.get(0).evidence()).isEqualTo("21 states of 1 model");
+    assertThat(stages.get(0).properties()).contains("MutualExclusion");
+  }
+
+  @Test
+  void theCheckerHasNotPassedIfAMutantOfProductionSurvives() throws IOException, InterruptedException {
+    assertThat(passed(Door.Flaw.STUCK)).extracting(StageResult::stage).containsExactly("model check", "store failures");
+  }
+
+  @Test
+  void noStageIsReportedOnceSomethingIsWrong() throws IOException, InterruptedException {
+    assertThat(passed(Door.Flaw.NO_FREE, Door.Flaw.STUCK)).isEmpty();
+  }
+}
