@@ -31,6 +31,15 @@
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE"/>
     <Class name="~dev\.rollcall\.(conformance\.adopt\.ObjectInspector|tools\.membership\.ProcessDriver)"/>
   </Match>
+  <!-- The one worker of TLC counts. -->
+  <Match>
+    <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
+    <Class name="dev.rollcall.conformance.mutate.Baseline$Depth"/>
+  </Match>
+  <!-- It is called with the class's lock held. -->
+  <Match><Bug pattern="LI_LAZY_INIT_STATIC"/><Class name="dev.rollcall.store.fdb.FdbClient"/><Method name="start"/></Match>
+  <!-- TLC is to register its beans there. -->
+  <Match><Bug pattern="MS_EXPOSE_REP"/><Class name="dev.rollcall.conformance.tlc.engine.TlcHooks"/></Match>
   <!-- Guarded by its own lock: withFingerprint returns this. -->
   <Match><Bug pattern="IS2_INCONSISTENT_SYNC"/><Class name="dev.rollcall.conformance.tlc.engine.TlcStateHandle"/></Match>
   <!-- The set is locked where a change and what is told of it are one. -->
