@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The steps by which each mutant of a spec was refuted. They only save a search: TLC takes them again in each run, so
- * stale or wrong steps cost time and never change a result. Immutable.
+ * The steps by which each mutant of a spec was refuted. They only save a search: TLC takes them again in each run, with
+ * the mutation and without it, so stale or wrong steps never kill a mutant. Immutable.
  */
 public final class StoredCounterexamples {
   private static final JsonMapper JSON = new JsonMapper();

@@ -34,7 +34,8 @@ import picocli.CommandLine.Parameters;
 final class ExportCommand implements Callable<Integer> {
   static final class Kind {
     @Option(names = "--witnesses", required = true,
-        description = "The witness traces, in place of the committed ones unless --out says where.")
+        description = "The witness traces, in place of the committed ones unless --out says where. A committed trace "
+            + "that still fits is followed; delete it to search for the shortest one again.")
     boolean witnesses;
 
     @Option(names = "--covering", required = true, paramLabel = "MODEL",

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -59,7 +60,7 @@ final class MutantsCommand implements Callable<Integer> {
 
   @Option(names = "--pin",
       description = "Store the counterexample of each spec mutant, so that a verification follows it instead of "
-          + "searching. Only mutants without one that still fits are searched.")
+          + "searching. Searches only where none fits. Runs no mutant of production.")
   private boolean pins;
 
   @Mixin
@@ -83,7 +84,9 @@ final class MutantsCommand implements Callable<Integer> {
         : manifest.mutants().stream().filter(m -> isWanted(m.name())).toList();
     List<Implementation.Mutant> production = world == World.SPEC || proves || pins ? List.of()
         : Production.systems().mutants().stream().filter(m -> isWanted(m.name())).toList();
-    if (spec.isEmpty() && production.isEmpty() && names.isEmpty()) {
+    if (pins && spec.isEmpty() && all.stream().anyMatch(this::isWanted)) {
+      throw new BadInputException("only mutants of the spec have a counterexample to store; leave out --pin");
+    } else if (spec.isEmpty() && production.isEmpty() && names.isEmpty()) {
       throw new BadInputException(workspace.specDir().resolve(Manifest.FILE) + " lists no mutants");
     } else if (spec.isEmpty() && production.isEmpty()) {
       throw ListOption.unknown("mutant", String.join(" ", names), all, "mutants");
@@ -100,10 +103,11 @@ final class MutantsCommand implements Callable<Integer> {
   }
 
   private boolean spec(Manifest manifest, List<Manifest.Mutant> mutants, SpecMutants runner) throws IOException {
-    StoredCounterexamples stored = StoredCounterexamples.read(workspace.specDir());
+    Optional<StoredCounterexamples> stored =
+        pins ? Optional.of(StoredCounterexamples.read(workspace.specDir())) : Optional.empty();
     Map<String, Outcome.Counterexample> found = new HashMap<>();
     for (Manifest.Mutant mutant : mutants) {
-      SpecMutants.Result verdict = stored.of(mutant.name()).filter(steps -> pins)
+      SpecMutants.Result verdict = stored.flatMap(routes -> routes.of(mutant.name()))
           .flatMap(steps -> runner.follow(mutant, steps)).orElseGet(() -> runner.run(mutant));
       System.out.printf("%s spec: %s %s%n     %s%n", verdict.killed() ? "ok  " : "FAIL", mutant.name(),
           verdict.finding(), verdict.what());
@@ -111,9 +115,9 @@ final class MutantsCommand implements Callable<Integer> {
         found.put(mutant.name(), violated.counterexample());
       }
     }
-    if (pins) {
-      stored.write(found, manifest.mutants().stream().map(Manifest.Mutant::name).toList());
-      System.out.println("pinned in " + stored.file());
+    if (stored.isPresent()) {
+      stored.get().write(found, manifest.mutants().stream().map(Manifest.Mutant::name).toList());
+      System.out.println("pinned in " + stored.get().file());
     }
     return found.size() == mutants.size();
   }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         "Proves and model-checks the spec while production takes every transition, replays traces on production, and "
             + "shows that lost guards are noticed in both.",
         "",
-        "Without a set: the standard models, in some ten minutes on two cores. With --store fdb: then also "
+        "Without a set: the standard models. docs/performance.md has the times. With --store fdb: then also "
             + "witnesses and a sample of a covering suite on a live FoundationDB."},
     footer = {"", "Machine-readable results: verdict.json and junit.xml in the output directory.",
         Rollcall.EXIT_CODES})
@@ -37,7 +37,7 @@ final class VerifyCommand implements Callable<Integer> {
   private static final List<String> HEADLINE = List.of("NoSplitBrain", "MembershipConsistency");
 
   static final class SetOption {
-    @Option(names = "--quick", description = "Small models only: about two minutes.")
+    @Option(names = "--quick", description = "Small models only, for every change.")
     boolean quick;
 
     @Option(names = "--full", description = "All faults at once, too: about two hours.")

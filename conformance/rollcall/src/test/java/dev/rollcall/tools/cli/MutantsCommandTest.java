@@ -30,6 +30,8 @@ class MutantsCommandTest {
     assertThat(run.exit()).as(run.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(door.file("mutants/counterexamples.json")).content()
         .isEqualTo("{\n  \"Acquire.free\": [\"Acquire(c = c1)\",\"Acquire(c = c2)\"]\n}\n");
+    assertThat(CommandRun.of("mutants", "Settlement.never", "--pin", "--spec", door.directory().toString()).err())
+        .contains("leave out --pin");
     assertThat(CommandRun.of("mutants", "--pin", "--prove").exit()).isEqualTo(Rollcall.BAD_INPUT);
   }
 }
