@@ -121,7 +121,7 @@ public final class Tlc {
     Thread thread = new Thread(group, result, group.getName(), STACK_BYTES);
     // Threads that TLC starts inherit this, so none of them can keep the JVM alive.
     thread.setDaemon(true);
-    thread.start();
+    tlc.launch(thread);
     try {
       try {
         return result.get();

@@ -56,7 +56,7 @@ final class TlcCopy implements AutoCloseable {
   private final IsolatedLoader loader;
   private final boolean mayBeReused;
   /** Taken before the first run; null until then. */
-  private StaticState pristine;
+  private volatile StaticState pristine;
   private ThreadGroup threads;
 
   private TlcCopy(List<Path> libraries, boolean mayBeReused) {
@@ -82,9 +82,17 @@ final class TlcCopy implements AutoCloseable {
     return idle == null ? new TlcCopy(libraries, true) : idle;
   }
 
-  /** Returns the engine for a run, whose threads are all in the group of the calling one. */
+  /**
+   * Starts the first thread of a run; all others will be in its group. The borrower calls this, so that {@link #close}
+   * knows of the thread even if that has not begun to work.
+   */
+  void launch(Thread first) {
+    threads = first.getThreadGroup();
+    first.start();
+  }
+
+  /** Returns the engine for a run. Only for the thread that was launched. */
   Engine start() {
-    threads = Thread.currentThread().getThreadGroup();
     try {
       if (pristine != null) {
         pristine.restore();
@@ -109,7 +117,7 @@ final class TlcCopy implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot close the libraries of a run of TLC", e);
     }
-    if (pristine != null && IDLE.size() < MOST_IDLE && !hasUnknownState() && haveThreadsEnded()) {
+    if (pristine != null && IDLE.size() < MOST_IDLE && haveThreadsEnded() && !hasUnknownState()) {
       IDLE.push(this);
     }
   }

@@ -62,6 +62,20 @@ class RepeatedRunsTest {
   }
 
   @Test
+  void when_a_caller_gives_up_before_its_run_has_begun_then_no_other_run_gets_its_copy() {
+    Tlc.check(Specs.lock("Passes"));
+    CompletableFuture<Void> mayBegin = new CompletableFuture<>();
+    TlcCopy abandoned = TlcCopy.borrow(List.of());
+    abandoned.launch(new Thread(new ThreadGroup("slow"), mayBegin::join));
+    abandoned.close();
+    try (TlcCopy next = TlcCopy.borrow(List.of())) {
+      assertThat(next).isNotSameAs(abandoned);
+    } finally {
+      mayBegin.complete(null);
+    }
+  }
+
+  @Test
   void when_states_outlive_their_run_then_its_copy_of_tlc_is_not_used_again() {
     Copy kept = new Copy();
     Tlc.check(Specs.lock("Passes").withTransitions(kept));
