@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +56,7 @@ class TraceValidatorTest {
 
   /** Logs for the safe whose doors are opened without an event. It is loaded once, as that takes longer than a log. */
   private static final BlockingQueue<Consumer<TraceValidator>> LOGS = new LinkedBlockingQueue<>();
+  private static Thread loaded;
 
   @TempDir
   private Path temp;
@@ -64,7 +66,7 @@ class TraceValidatorTest {
   @BeforeAll
   static void load(@TempDir Path shared) throws IOException {
     TlcRun run = safe(shared, SAFE);
-    Thread thread = new Thread(() -> TraceValidator.load(run, Set.of("OpenDoor"), validator -> {
+    loaded = new Thread(() -> TraceValidator.load(run, Set.of("OpenDoor"), validator -> {
       while (true) {
         try {
           LOGS.take().accept(validator);
@@ -73,8 +75,15 @@ class TraceValidatorTest {
         }
       }
     }));
-    thread.setDaemon(true);
-    thread.start();
+    loaded.setDaemon(true);
+    loaded.start();
+  }
+
+  /** Later tests in this JVM check that no thread of TLC is left. */
+  @AfterAll
+  static void unload() throws InterruptedException {
+    loaded.interrupt();
+    loaded.join();
   }
 
   private static TlcRun safe(Path directory, String spec) throws IOException {
