@@ -29,6 +29,7 @@ final class StoreRules {
   static final String COMPLETE = "WritesAreComplete";
 
   private static final Set<Kind> OF_ACTORS = EnumSet.range(Kind.PLACEMENT, Kind.GROUP_VACANCIES);
+  private static final Set<Kind> NEED_RECEIPT = EnumSet.of(Kind.NODE, Kind.PRIMARY, Kind.SUSPICION);
 
   private final SimulatedCluster cluster;
   private final Registry registry;
@@ -94,9 +95,8 @@ final class StoreRules {
       case VIEW_NUMBER -> require(cluster.stored().get(cluster.keys().change(registry.viewNumber())) != null, entry,
           "each view has an entry in the log of changes");
       case CHANGE -> requireKindOfChange(entry);
-      case RECEIPT -> require(
-          entries.stream().anyMatch(other -> other.kind() != Kind.RECEIPT && other.change() != Change.NONE), entry,
-          "only a step that changes something else needs a receipt");
+      case RECEIPT -> require(NEED_RECEIPT.stream().anyMatch(kind -> isWritten(kind, any -> true)), entry,
+          "only a step that changes a record, the primary or a suspicion needs a receipt");
       case ARRIVAL -> require(
           entry.change() != Change.INSERT || isWritten(Kind.ARRIVED, counter -> counter.node().equals(key.node())),
           entry, "the node's counter of arrivals must change, or its watch does not fire");
