@@ -140,7 +140,7 @@ final class CheckJob {
       created.modelCheck();
     } finally {
       // Some of TLC's ways out forget the threads of its queue.
-      created.theStateQueue.finishAll();
+      QueueThreads.end(created.theStateQueue);
     }
     outcome = new OutcomeReader(run, spec, actions, recorder, created::errorState).outcome()
         .orElseGet(() -> SpecErrors.whileEvaluating("TLC did not finish", "", List.of()));

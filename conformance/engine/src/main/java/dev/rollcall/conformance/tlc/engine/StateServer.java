@@ -120,7 +120,7 @@ final class StateServer extends TLCServer {
   /** Ends the queue's threads and, once they ask for more, those of the workers. */
   void finish() {
     setDone();
-    stateQueue.finishAll();
+    QueueThreads.end(stateQueue);
   }
 
   void closeFiles() throws IOException {
