@@ -1,0 +1,123 @@
+package dev.rollcall.runtime.ownership;
+
+import dev.rollcall.runtime.ownership.Entry.Claim;
+import dev.rollcall.runtime.ownership.Entry.Ending;
+import dev.rollcall.runtime.ownership.Entry.Request;
+import dev.rollcall.runtime.ownership.Entry.Txn;
+import dev.rollcall.runtime.ownership.Entry.Work;
+import dev.rollcall.runtime.ownership.Situation.Phase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The state machine of one name, as pure functions: no store, no clock, no thread. TLA+: {@code Ownership}. */
+public final class Machine {
+  /** The steps that need no event. An actor is scheduled before it is marked, so one that has arrived starts first. */
+  private static final List<Transition> AUTOMATIC = List.of(Transition.ANSWER, Transition.GRANT, Transition.REFUSE,
+      Transition.CANCEL, Transition.SCHEDULE, Transition.MARK, Transition.STOP, Transition.RELEASE, Transition.ACQUIRE);
+
+  private Machine() {}
+
+  /** What the surroundings must do after a step. */
+  public enum Effect {
+    /** Run the entry's transaction, and report its result. */
+    TRANSACT,
+    /** Set the timer for {@link Transition#RETRY}. */
+    PAUSE,
+    /** Set the timer for {@link Transition#DRAIN_TIMEOUT}. */
+    DRAIN,
+    /** Have an executor take {@link Transition#BEGIN} and invoke the start callback. */
+    START,
+    /** Invoke the stop callback. */
+    STOP,
+    /** Interrupt the jobs, without waiting for a callback to return. */
+    INTERRUPT,
+    /** Hand the stopped actor of a leaving member to another one. */
+    HAND_OVER,
+    /** Complete the request's future. */
+    GRANT,
+    /** Fail the request's future: it had no effect. */
+    REFUSE,
+    /** Fail the request's future: its outcome is unknown. */
+    DOUBT
+  }
+
+  /** The state after a step, and its effects in order. */
+  public record Step(Situation situation, Entry entry, List<Effect> effects) {
+    public Step {
+      effects = List.copyOf(effects);
+    }
+  }
+
+  /**
+   * Takes the transition of an event, and then all automatic ones.
+   *
+   * @param epoch the parameter of {@link Transition#ACQUIRED}
+   * @return empty if a guard does not hold
+   */
+  public static Optional<Step> step(Situation situation, Entry entry, Transition event, long epoch) {
+    Variables variables = new Variables(situation, entry, epoch);
+    if (!holdAll(event.guards(), variables)) {
+      return Optional.empty();
+    }
+    List<Effect> effects = new ArrayList<>(2);
+    Entry now = take(event, variables, entry, effects);
+    for (int next = 0; next < AUTOMATIC.size(); next++) {
+      if (holdAll(AUTOMATIC.get(next).guards(), variables)) {
+        now = take(AUTOMATIC.get(next), variables, now, effects);
+        next = -1;
+      }
+    }
+    return Optional.of(new Step(variables.situation(), now, effects));
+  }
+
+  /** Takes one transition alone, as an action of the specification does, if these guards hold. */
+  public static Optional<Step> take(
+      Situation situation, Entry entry, Transition transition, List<Condition> guards, long epoch) {
+    Variables variables = new Variables(situation, entry, epoch);
+    if (!holdAll(guards, variables)) {
+      return Optional.empty();
+    }
+    List<Effect> effects = new ArrayList<>(2);
+    Entry after = take(transition, variables, entry, effects);
+    return Optional.of(new Step(variables.situation(), after, effects));
+  }
+
+  private static boolean holdAll(List<Condition> guards, Variables variables) {
+    for (int i = 0; i < guards.size(); i++) {
+      if (!guards.get(i).holds(variables)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The effects follow from the change of state, so no transition can forget one. */
+  private static Entry take(Transition transition, Variables variables, Entry before, List<Effect> effects) {
+    transition.effect(variables);
+    Entry after = variables.entry();
+    if (before.mayWork() && !after.mayWork() && after.told() > 0) {
+      effects.add(Effect.INTERRUPT);
+    }
+    if (before.txn() == Txn.NONE && after.txn() != Txn.NONE) {
+      effects.add(Effect.TRANSACT);
+    }
+    if (!before.isPaused() && after.isPaused()) {
+      effects.add(Effect.PAUSE);
+    }
+    if (!before.isDraining() && after.isDraining()) {
+      effects.add(Effect.DRAIN);
+    }
+    if (before.work() != after.work() && (after.work() == Work.SCHEDULED || after.work() == Work.STOPPING)) {
+      effects.add(after.work() == Work.SCHEDULED ? Effect.START : Effect.STOP);
+    }
+    if (before.ending() == Ending.LEAVE && after.claim() == Claim.FREE && variables.phase == Phase.LEAVING) {
+      effects.add(Effect.HAND_OVER);
+    }
+    if (before.request() != Request.NONE && after.request() == Request.NONE) {
+      effects.add(before.request() == Request.GRANTED ? Effect.GRANT
+          : before.request() == Request.REFUSED ? Effect.REFUSE : Effect.DOUBT);
+    }
+    return after;
+  }
+}
