@@ -83,14 +83,14 @@ public final class Arrivals implements AutoCloseable {
   /**
    * Checks an arrival that could not be activated: it must be placed at this process. Thread-safe.
    *
-   * @throws DamagedValueException if the actor is placed elsewhere, or if its placement cannot be read
+   * @throws DamagedValueException if the actor is not placed here, or if its placement cannot be read
    */
   public static void requirePlacedHere(NodeContext context, long incarnation, ActorId actor) {
     ActorHost host = new ActorHost(context.self(), incarnation);
     try (Transaction transaction = context.begin()) {
       Placements placements = new Placements(transaction.snapshot(), context.keys());
       PlacementRecord placement = placements.placement(actor);
-      if (!placement.isVacant() && !placement.isAt(host) && placements.isArriving(host, actor)) {
+      if (!placement.isAt(host) && placements.isArriving(host, actor)) {
         throw Damage.of(
             context.keys().actors().arrival(host, actor), actor + " is not placed there");
       }

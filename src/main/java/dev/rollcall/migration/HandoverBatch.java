@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,9 +41,22 @@ public record HandoverBatch(List<MigrationCandidate> candidates, SortedMap<NodeI
   public static HandoverBatch read(
       NodeContext context, ActorHost host, @Nullable ActorId after, Set<NodeId> silent,
       Consumer<DamagedValueException> damage) {
+    return read(context, host, placements -> placements.placedAt(host, after, MigrationQueue.BATCH), silent, damage);
+  }
+
+  /** As {@link #read}, for these actors, which are in order. */
+  public static HandoverBatch of(
+      NodeContext context, ActorHost host, List<ActorId> actors, Set<NodeId> silent,
+      Consumer<DamagedValueException> damage) {
+    return read(context, host, placements -> actors, silent, damage);
+  }
+
+  private static HandoverBatch read(
+      NodeContext context, ActorHost host, Function<Placements, List<ActorId>> actors, Set<NodeId> silent,
+      Consumer<DamagedValueException> damage) {
     try (Transaction transaction = context.begin()) {
       Placements placements = new Placements(transaction.snapshot(), context.keys(), damage);
-      List<MigrationCandidate> candidates = placements.placedAt(host, after, MigrationQueue.BATCH).stream()
+      List<MigrationCandidate> candidates = actors.apply(placements).stream()
           .map(actor -> new MigrationCandidate(actor, host)).toList();
       if (candidates.isEmpty()) {
         return new HandoverBatch(candidates, Collections.emptySortedMap());

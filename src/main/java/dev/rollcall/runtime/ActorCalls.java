@@ -1,159 +1,163 @@
 package dev.rollcall.runtime;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
 import dev.rollcall.Complaint;
-import java.util.Comparator;
-import java.util.HashMap;
+import dev.rollcall.protocol.schema.Hosting;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.ownership.Transition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the application about its actors, or its elections. The calls are events like all others, one at a time; or, on
- * threads of their own, only calls about the same actor wait for each other. Thread-safe.
+ * Invokes the callbacks of actors: in order with all other events, or in parallel on the application's executor for
+ * actors. Thread-safe, except for the methods that are called in a change of the owner.
  */
 final class ActorCalls {
   private final MemberContext member;
-  private final ReliableExecutor threads;
-  private final boolean areSideBySide;
-  private final String started;
-  private final String stopped;
-  /** The end of the latest call about each actor that has not ended. */
-  private final Map<ActorId, CompletableFuture<Void>> latest = new HashMap<>();
-  private final Map<Thread, Call> underWay = new ConcurrentHashMap<>();
-  /** How many calls that an actor has stopped wait or are under way. */
-  private final Map<ActorId, Integer> stops = new ConcurrentHashMap<>();
-  /** Threads of the application that a later call about the actor waits for. */
-  private final Map<Thread, ActorId> awaited = new ConcurrentHashMap<>();
+  private final Owner owner;
+  private final Table table;
+  private final ActorListener listener;
+  private final boolean areParallel;
+  private final OpenCalls open;
 
-  /** A call that has not returned. */
-  private record Call(String name, ActorId actor, long sinceNanos) {}
+  // Guarded by the owner.
+  /** The callbacks that wait for a future, see {@link #serveUntil}. */
+  private final List<Thread> waiting = new ArrayList<>();
+  /** The actors that could not be started, until they are released. */
+  private final Set<ActorId> notStarted = new HashSet<>();
+  private @Nullable ThrownFor latestFailure;
 
-  /**
-   * @param areSideBySide whether {@code threads} makes the calls; if not, they are events like all others
-   * @param started the name of the listener's method for an actor that starts
-   * @param stopped the name of the one for an actor that has stopped
-   */
-  ActorCalls(
-      MemberContext member, ReliableExecutor threads, boolean areSideBySide, String started, String stopped) {
-    this.started = started;
-    this.stopped = stopped;
+  ActorCalls(MemberContext member, Table table) {
     this.member = member;
-    this.threads = threads;
-    this.areSideBySide = areSideBySide;
-  }
-
-  void tellStart(ActorId actor, Runnable call) {
-    tell(actor, started, call);
-  }
-
-  void tellStop(ActorId actor, Runnable call) {
-    tell(actor, stopped, call);
-  }
-
-  /** @param name the name of the listener's method */
-  private void tell(ActorId actor, String name, Runnable call) {
-    if (areSideBySide) {
-      member.metrics.event(name);
-      add(actor, name, call);
-    } else {
-      member.events.tell(name, call);
-    }
-  }
-
-  /** Runs an action after all calls so far about this actor. */
-  void after(ActorId actor, String name, Runnable action) {
-    if (areSideBySide) {
-      add(actor, name, action);
-    } else {
-      member.events.then(name, action);
-    }
-  }
-
-  private void add(ActorId actor, String name, Runnable call) {
-    CompletableFuture<Void> ended = new CompletableFuture<>();
-    boolean isStop = name.equals(stopped);
-    if (isStop) {
-      stops.merge(actor, 1, Integer::sum);
-    }
-    CompletableFuture<Void> before;
-    synchronized (latest) {
-      before = latest.put(actor, ended);
-    }
-    Runnable task = () -> {
-      underWay.put(Thread.currentThread(), new Call(name, actor, member.clock.now()));
-      try {
-        call.run();
-      } catch (Throwable e) {
-        member.failures.warn("listener failed", " event=" + name + " actor=" + actor, e);
-      } finally {
-        underWay.remove(Thread.currentThread());
-        if (isStop) {
-          stops.computeIfPresent(actor, (any, count) -> count > 1 ? count - 1 : null);
-        }
-        synchronized (latest) {
-          latest.remove(actor, ended);
-        }
-        ended.complete(null);
+    this.owner = member.owner;
+    this.table = table;
+    this.listener = member.node.hosting() != Hosting.NONE ? member.environment.actorListener() : new ActorListener() {
+      @Override
+      public void activated(ActorId actor, long epoch) {
+        // A primary of an earlier build may move it here.
+        throw new IllegalStateException(member.self + " hosts no actors");
       }
     };
-    if (before == null) {
-      threads.add(task);
-    } else {
-      before.thenRun(() -> threads.add(task));
+    this.areParallel = member.environment.actorExecutor().isPresent();
+    this.open = new OpenCalls(member);
+  }
+
+  /** In a change. */
+  void submit(Table.Call call) {
+    owner.later(areParallel ? () -> member.actorThreads.add(() -> invoke(call))
+        : member.events.enqueueForActor(name(call), () -> invoke(call)));
+  }
+
+  /** In a change, after each step. */
+  void changed(ActorId actor, Entry entry) {
+    waiting.forEach(LockSupport::unpark);
+    if (entry.claim() == Entry.Claim.FREE) {
+      notStarted.remove(actor);
     }
   }
 
-  /** Returns whether the calling thread is in a call that {@link #ended} waits for. */
-  boolean isTelling() {
-    return underWay.containsKey(Thread.currentThread());
+  private static String name(Table.Call call) {
+    return call.isStart() ? "activated" : "deactivated";
   }
 
-  /** Returns whether the application has yet to return from a call that this actor has stopped. */
-  boolean isStopping(ActorId actor) {
-    return stops.containsKey(actor);
+  private void invoke(Table.Call call) {
+    if (!owner.decide(call::begin)) {
+      return;
+    }
+    ActorId actor = call.name();
+    member.metrics.event(name(call));
+    Throwable thrown = open.run(name(call), actor, call.isStart()
+        ? () -> listener.activated(actor, call.epoch()) : () -> listener.deactivated(actor, call.epoch()));
+    if (thrown != null && call.isStart()) {
+      failedToStart(call, thrown);
+      return;
+    }
+    owner.change(() -> table.fire(actor, Transition.RETURN));
+    if (thrown != null) {
+      member.failures.warn("listener failed", " event=deactivated actor=" + actor, thrown);
+    }
   }
 
-  /** Does work of the application on the calling thread. A later call about the actor waits for its end. */
-  void await(ActorId actor, Runnable work) {
-    awaited.put(Thread.currentThread(), actor);
+  private void failedToStart(Table.Call call, Throwable thrown) {
+    ThrownFor failure = ThrownFor.now(member, call.name(), thrown);
+    owner.change(() -> {
+      latestFailure = failure;
+      notStarted.add(call.name());
+      table.fire(call.name(), Transition.THROW);
+    });
+    member.failures.warn("actor not started",
+        " actor=" + call.name() + " epoch=" + call.epoch() + "; it will run elsewhere", thrown);
+  }
+
+  /** Returns whether the calling thread is in a callback of an actor. */
+  boolean isCaller() {
+    return open.ofCaller().isPresent();
+  }
+
+  /**
+   * Lets a callback wait for a request. The request may need callbacks of its actor, which would be queued behind the
+   * caller. So the caller invokes them meanwhile. Returns at once on any other thread.
+   *
+   * @param isRelease whether the request gives the actor up. If the caller is a callback of that very actor, the release
+   *     cannot wait for it, and goes ahead as after the drain timeout
+   * @throws IllegalStateException if the request starts the actor again, and the caller has to return first
+   */
+  void serveUntil(CompletableFuture<?> answer, long nanos, ActorId actor, boolean isRelease)
+      throws InterruptedException {
+    if (!isCaller() && (areParallel || !member.events.isTelling())) {
+      return;
+    }
+    Thread caller = Thread.currentThread();
+    Deadline limit = new Deadline(System::nanoTime);
+    limit.in(Duration.ofNanos(nanos));
+    answer.whenComplete((value, failure) -> LockSupport.unpark(caller));
+    owner.change(() -> waiting.add(caller));
     try {
-      work.run();
+      while (!answer.isDone() && !limit.isDue()) {
+        if (!serve(actor, isRelease) && !answer.isDone()) {
+          LockSupport.parkNanos(limit.left());
+        }
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+      }
     } finally {
-      awaited.remove(Thread.currentThread());
+      owner.change(() -> waiting.remove(caller));
     }
   }
 
-  /** Returns whether the calling thread is in {@link #await}. */
-  boolean isAwaited() {
-    return awaited.containsKey(Thread.currentThread());
-  }
-
-  /** Returns whether calls about this actor wait until the call on this thread has returned. */
-  boolean waitForCaller(ActorId actor) {
-    Call call = underWay.get(Thread.currentThread());
-    return areSideBySide ? call != null && call.actor.equals(actor) || actor.equals(awaited.get(Thread.currentThread()))
-        : member.events.isTelling();
-  }
-
-  /** Returns a complaint if a call has taken longer than a lease. Thread-safe. */
-  Optional<Complaint> complaint() {
-    long now = member.clock.now();
-    return underWay.values().stream().min(Comparator.comparingLong(call -> call.sinceNanos - now))
-        .filter(call -> member.clock.since(call.sinceNanos).compareTo(member.config.leaseDuration()) > 0)
-        .map(call -> new Complaint(Complaint.Code.LISTENER_BLOCKED, "the listener has been in " + call.name + " of "
-            + call.actor + " for " + member.clock.since(call.sinceNanos).toMillis() + " ms"
-            + (awaited.containsValue(call.actor) ? "; its job has not ended" : "")));
-  }
-
-  /** Returns a future that completes when all calls so far have ended. */
-  CompletableFuture<Void> ended() {
-    List<CompletableFuture<Void>> calls;
-    synchronized (latest) {
-      calls = List.copyOf(latest.values());
+  /** Returns whether there was something to do. */
+  private boolean serve(ActorId actor, boolean isRelease) {
+    if (!open.isCallerOf(actor)) {
+      Optional<Table.Call> due = owner.read(() -> Optional.ofNullable(table.dueCall(actor)));
+      due.ifPresent(this::invoke);
+      return due.isPresent();
+    } else if (isRelease) {
+      return owner.decide(() -> table.fire(actor, Transition.DRAIN_TIMEOUT));
+    } else if (!table.entry(actor).mayWork()) {
+      throw member.futures.waitsForItself();
     }
-    return CompletableFuture.allOf(calls.toArray(CompletableFuture[]::new));
+    return false;
+  }
+
+  /** Returns the complaints about callbacks that block, and about those that threw. */
+  Stream<Complaint> complaints() {
+    Optional<Complaint> blocked = areParallel ? open.complaint(actor -> "") : Optional.empty();
+    Optional<Complaint> failed = owner.read(() -> Optional.ofNullable(latestFailure)
+        .filter(failure -> !notStarted.isEmpty() || failure.isRecent(member)))
+        .map(failure -> new Complaint(Complaint.Code.ACTOR_START_FAILED, "the listener's activated threw for "
+            + failure.subject() + ", which will run elsewhere: " + failure.thrown()));
+    return Stream.concat(blocked.stream(), failed.stream());
   }
 }

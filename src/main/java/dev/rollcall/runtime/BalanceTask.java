@@ -49,15 +49,12 @@ final class BalanceTask extends MemberTask {
   /** Actors move this often in a lease. */
   private static final int ROUNDS = 10;
 
-  private final ActorRunner runner;
-  private final ActorHalts halts;
+  private final ActorPolicy actors;
   private final PlacementCall placement;
   private long view;
   /** Whether some nodes of a large cluster were compared, and the next comparison is of all. */
   private boolean comparesAll;
   private @Nullable Question question;
-  /** Whether a worker begins to stop actors. */
-  private volatile boolean halting;
 
   /**
    * What the strategy was asked: where it would place some actors of this member now.
@@ -66,10 +63,9 @@ final class BalanceTask extends MemberTask {
    */
   private record Question(List<MigrationCandidate> actors, SortedMap<NodeId, NodeLoad> loads) {}
 
-  BalanceTask(MemberContext member, ActorRunner runner, ActorHalts halts) {
+  BalanceTask(MemberContext member, ActorPolicy actors) {
     super(member);
-    this.runner = runner;
-    this.halts = halts;
+    this.actors = actors;
     this.placement = new PlacementCall(member);
   }
 
@@ -103,7 +99,7 @@ final class BalanceTask extends MemberTask {
   }
 
   private boolean isBusy() {
-    return placement.isUnderWay() || halting || !halts.isDone();
+    return placement.isUnderWay() || actors.isMoving();
   }
 
   @Override
@@ -118,9 +114,9 @@ final class BalanceTask extends MemberTask {
   }
 
   private void ask() {
-    int own = runner.count();
+    int own = actors.table().count();
     ActorHost here = new ActorHost(member.self, member.process().incarnation());
-    List<MigrationCandidate> some = runner.movable(Math.min(MOST, (own + SAMPLE - 1) / SAMPLE)).stream()
+    List<MigrationCandidate> some = movable(Math.min(MOST, (own + SAMPLE - 1) / SAMPLE)).stream()
         .map(actor -> new MigrationCandidate(actor, here)).toList();
     SortedMap<NodeId, NodeLoad> loads =
         some.isEmpty() ? new TreeMap<>()
@@ -136,6 +132,13 @@ final class BalanceTask extends MemberTask {
         (node, load) -> new NodeLoad(node, Math.max(0, load.actors() - some.size()), load.tags()));
     question = new Question(some, loads);
     placement.begin(some, loads);
+  }
+
+  /** Returns other actors each time, so that not always the same ones move. */
+  private List<ActorId> movable(int most) {
+    List<ActorId> movable = new ArrayList<>(actors.movable());
+    Collections.rotate(movable, (int) (clock.random().getAsDouble() * movable.size()));
+    return movable.subList(0, Math.min(most, movable.size()));
   }
 
   private SortedMap<NodeId, NodeLoad> allLoads() {
@@ -170,23 +173,10 @@ final class BalanceTask extends MemberTask {
       deadline.in(clock.upTo(pause().multipliedBy(parts)));
       return;
     }
-    int most = Math.max(1, runner.count() / PART);
+    int most = Math.max(1, actors.table().count() / PART);
     Map<ActorId, NodeId> now = moves.entrySet().stream().limit(most)
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, TreeMap::new));
     deadline.in(member.config.leaseDuration().multipliedBy(parts).dividedBy(ROUNDS));
-    halting = true;
-    // On a worker, because requests for other actors may delay this while they wait for the store.
-    member.workers.add(() -> {
-      try {
-        // The application may have activated some here since the strategy was asked.
-        now.keySet().removeIf(runner::stays);
-        if (!now.isEmpty()) {
-          halts.halt(now.keySet(), () -> runner.giveAway(now));
-        }
-      } finally {
-        halting = false;
-        member.environment.wake().run();
-      }
-    });
+    actors.rebalance(now);
   }
 }

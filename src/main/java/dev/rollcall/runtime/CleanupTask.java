@@ -8,7 +8,6 @@ import dev.rollcall.NodeState;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.ForgetActors;
 import dev.rollcall.migration.GoneHosts;
-import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.migration.VacantActors;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.NodeForget;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Removes old data while this member is primary, so that ids that are used only once do not fill the store: the records
@@ -55,17 +55,17 @@ final class CleanupTask extends MemberTask {
   private final VacantActors vacant;
   private final NodeContext ofElections;
   private final VacantActors vacantElections;
-  private final Runnable hasLeftovers;
+  private final Consumer<ActorId> clear;
   private final Sightings<NodeId, Long> failed = new Sightings<>();
   private final Sightings<NodeId, Map<Bytes, Bytes>> gone = new Sightings<>();
   /** The former leaders of elections for which no living member stands. */
   private final Sightings<ActorHost, Boolean> formerLeaders = new Sightings<>();
   private Queue<Runnable> removals = new ArrayDeque<>();
 
-  /** @param hasLeftovers has this member give up the elections that it does not stand for */
-  CleanupTask(MemberContext member, Runnable hasLeftovers) {
+  /** @param clear takes an election, and gives it up unless this member is a candidate */
+  CleanupTask(MemberContext member, Consumer<ActorId> clear) {
     super(member);
-    this.hasLeftovers = hasLeftovers;
+    this.clear = clear;
     this.forgetAfter = settings.forgetAfter();
     this.keepLeft = longer(forgetAfter, settings.rejoinDelay().multipliedBy(2));
     this.pause = longer(settings.pollInterval(), forgetAfter.dividedBy(READS));
@@ -177,15 +177,7 @@ final class CleanupTask extends MemberTask {
   private void takeFrom(ActorHost leader) {
     try (Transaction transaction = member.node.begin()) {
       new Placements(transaction.snapshot(), ofElections.keys(), member.damage::found)
-          .placedAt(leader, null, MOST_TAKEN).forEach(election -> removals.add(() -> take(election)));
-    }
-  }
-
-  private void take(ActorId election) {
-    try {
-      ActorActions.OF_ELECTIONS.action(TakeDueActor.class).perform(ofElections, member.process(), election);
-    } finally {
-      hasLeftovers.run();
+          .placedAt(leader, null, MOST_TAKEN).forEach(election -> removals.add(() -> clear.accept(election)));
     }
   }
 

@@ -7,22 +7,22 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PrimaryInfo;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the application, in order and one call at a time, on threads that do not belong to the protocol. Thread-safe
- * without locks: the thread that adds the first pending call also starts their execution.
+ * Calls the application, in order and one call at a time, on threads that do not belong to the protocol. Only the loss of
+ * the lease overtakes the callbacks of actors, together with the events before it. Thread-safe: the thread that adds the
+ * first pending call also starts their execution.
  */
 final class Events {
   /**
-   * The maximum number of pending calls. If there are more, membership events are dropped, because each of them holds a
-   * view.
+   * The maximum number of pending calls, not counting those of actors. If there are more, membership events are dropped,
+   * because each of them holds a view. Events of the lease never are.
    */
   static final int MOST_WAITING = 1_000;
 
@@ -30,11 +30,21 @@ final class Events {
   private final ReliableExecutor executor;
   private final MembershipListener listener;
   private final Begun begun = new Begun();
-  private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger untold = new AtomicInteger();
-  private final AtomicInteger missed = new AtomicInteger();
   private volatile @Nullable Call call;
-  private volatile boolean over;
+
+  // Guarded by this.
+  private final Deque<Queued> general = new ArrayDeque<>();
+  private final Deque<Queued> ofActors = new ArrayDeque<>();
+  /** Those of {@link #general} that are about the lease. */
+  private final Deque<Queued> ofLease = new ArrayDeque<>();
+  private long added;
+  /** The calls of {@link #general}, and the one that is under way if it came from there. */
+  private int untold;
+  private int missed;
+  private boolean isRunning;
+  private boolean isEnding;
+
+  private record Queued(long number, String name, Runnable call) {}
 
   /** A call to the application that has not returned. */
   private record Call(Thread thread, String name, long sinceNanos) {}
@@ -55,12 +65,12 @@ final class Events {
    * @param name the name of the listener's method
    */
   void tell(String name, Consumer<MembershipListener> event) {
-    if (hasRoomFor(1)) {
-      tell(name, () -> {
-        event.accept(begun);
-        event.accept(listener);
-      });
-    }
+    offer(List.of(name), name, () -> tellBoth(event));
+  }
+
+  private void tellBoth(Consumer<MembershipListener> event) {
+    event.accept(begun);
+    event.accept(listener);
   }
 
   /**
@@ -68,62 +78,68 @@ final class Events {
    * none of them, however many there are at once.
    */
   void tell(List<Event> events) {
-    if (!over && hasRoomFor(events.size())) {
-      events.forEach(event -> member.metrics.event(event.name));
-      add(() -> events.forEach(event -> {
-        // A silent listener needs no view of each change, which may take long to make.
-        if (!over && listener != MembershipListener.SILENT) {
-          guarded(event.name, () -> event.call.accept(listener));
-        }
-      }));
-    }
+    offer(events.stream().map(Event::name).toList(), "viewChanged", () -> events.forEach(event -> {
+      // A silent listener needs no view of each change, which may take long to make.
+      if (listener != MembershipListener.SILENT) {
+        guarded(event.name, () -> event.call.accept(listener));
+      }
+    }));
   }
 
-  private boolean hasRoomFor(int events) {
-    if (untold.get() < MOST_WAITING && (missed.get() == 0 || untold.get() == 0)) {
-      tellMissed();
-      return true;
+  /** @param events the names of the events that this call tells */
+  private void offer(List<String> events, String name, Runnable tell) {
+    Runnable next;
+    synchronized (this) {
+      if (isEnding) {
+        return;
+      } else if (untold < MOST_WAITING && missed == 0) {
+        next = counting(events, enqueue(general, new Queued(added++, name, tell)));
+      } else {
+        int waiting = untold;
+        next = missed > 0 ? () -> {} : () -> member.log.warn("listener misses events {} waiting={}", member.logId(), waiting);
+        missed += events.size();
+      }
     }
-    if (missed.getAndAdd(events) == 0) {
-      member.log.warn("listener misses events {} waiting={}", member.logId(), untold);
-    }
-    if (untold.get() == 0) {
-      // The last pending call ended just now.
-      tellMissed();
-    }
-    return false;
-  }
-
-  private void tellMissed() {
-    int count = missed.getAndSet(0);
-    if (count > 0) {
-      tell("missed", () -> listener.missed(count));
-    }
-  }
-
-  /** Calls any kind of listener. */
-  void tell(String name, Runnable call) {
-    if (!over) {
-      member.metrics.event(name);
-      then(name, () -> {
-        if (!over) {
-          call.run();
-        }
-      });
-    }
+    next.run();
   }
 
   /**
-   * After all calls so far, tells the listener that its lease and the primary are lost, if it does not know. Calls no
-   * listener afterwards, because nothing may begin any more.
+   * Queues an event of the lease, but runs no code of the application. So the caller may hold a lock.
+   *
+   * @return must be run once the caller holds no lock
+   */
+  synchronized Runnable enqueueForLease(String name, Consumer<MembershipListener> event) {
+    if (isEnding) {
+      return () -> {};
+    }
+    Queued queued = new Queued(added++, name, () -> tellBoth(event));
+    ofLease.add(queued);
+    return counting(List.of(name), enqueue(general, queued));
+  }
+
+  /** As {@link #enqueueForLease}, for a callback of an actor. */
+  synchronized Runnable enqueueForActor(String name, Runnable callback) {
+    return enqueue(ofActors, new Queued(added++, name, callback));
+  }
+
+  private Runnable counting(List<String> events, Runnable then) {
+    return () -> {
+      events.forEach(member.metrics::event);
+      then.run();
+    };
+  }
+
+  /**
+   * After all calls so far and all callbacks of actors, tells the listener that its lease and the primary are lost, if it
+   * does not know. It is told nothing else any more, because nothing may begin.
    */
   void end() {
-    add(() -> {
-      if (!over) {
-        begun.end();
-        over = true;
-      }
-    });
+    Runnable next;
+    synchronized (this) {
+      next = isEnding ? () -> {} : enqueue(general, new Queued(Long.MAX_VALUE, "closed", begun::end));
+      isEnding = true;
+    }
+    next.run();
   }
 
   /**
@@ -133,38 +149,68 @@ final class Events {
    * @param name the name of the action in the log
    */
   void then(String name, Runnable action) {
-    add(() -> guarded(name, action));
+    Runnable next;
+    synchronized (this) {
+      next = enqueue(general, new Queued(added++, name, action));
+    }
+    next.run();
   }
 
-  private void add(Runnable toRun) {
-    waiting.add(toRun);
-    if (untold.getAndIncrement() == 0) {
-      executor.add(this::tellAll);
-    }
+  /** Returns what starts the execution, if that is needed. */
+  @SuppressWarnings("ReferenceEquality") // Tells the queues apart.
+  private Runnable enqueue(Deque<Queued> queue, Queued queued) {
+    queue.add(queued);
+    untold += queue == general ? 1 : 0;
+    boolean starts = !isRunning;
+    isRunning = true;
+    return starts ? () -> executor.add(this::tellAll) : () -> {};
   }
 
   private void tellAll() {
-    do {
-      waiting.remove().run();
-    } while (untold.decrementAndGet() > 0);
-    tellMissed();
+    for (Queued next = take(); next != null; next = take()) {
+      guarded(next.name, next.call);
+    }
+  }
+
+  /**
+   * A regained lease overtakes nothing: the application would resume actors whose stop callbacks are still queued.
+   */
+  private synchronized @Nullable Queued take() {
+    if (general.isEmpty() && missed > 0 && !isEnding) {
+      int count = missed;
+      missed = 0;
+      general.add(new Queued(added++, "missed", counting(List.of("missed"), () -> listener.missed(count))));
+    }
+    Queued event = general.peek();
+    Queued ofActor = ofActors.peek();
+    boolean isLossNext = !ofLease.isEmpty() && ofLease.element().name.equals("leaseLost");
+    untold = general.size();
+    if (event != null && (ofActor == null || event.number < ofActor.number || isLossNext)) {
+      if (event.equals(ofLease.peek())) {
+        ofLease.remove();
+      }
+      return general.remove();
+    }
+    isRunning = ofActor != null;
+    return ofActors.poll();
   }
 
   /** Catches everything that the application's code throws, because other calls are pending. */
   private void guarded(String name, Runnable action) {
+    Call outer = call;
     try {
-      call = new Call(Thread.currentThread(), name, member.clock.now());
+      call = new Call(Thread.currentThread(), name, member.owner.nanos());
       action.run();
     } catch (Throwable e) {
       member.failures.warn("listener failed", " event=" + name, e);
     } finally {
-      call = null;
+      call = outer;
     }
   }
 
   /** Returns whether no call is pending. Thread-safe. */
-  boolean isIdle() {
-    return untold.get() == 0;
+  synchronized boolean isIdle() {
+    return !isRunning;
   }
 
   /** Returns whether the calling thread is in a call to the application. All pending calls wait for it. */
@@ -182,8 +228,12 @@ final class Events {
     Duration taken = member.clock.since(now.sinceNanos);
     return taken.compareTo(member.config.leaseDuration()) <= 0 ? Optional.empty()
         : Optional.of(new Complaint(Code.LISTENER_BLOCKED, "the listener has been in " + now.name + " for "
-            + taken.toMillis() + " ms; " + (untold.get() - 1) + " more calls wait"
-            + (missed.get() == 0 ? "" : ", and " + missed + " events were dropped")));
+            + taken.toMillis() + " ms; " + backlog()));
+  }
+
+  private synchronized String backlog() {
+    return (general.size() + ofActors.size()) + " more calls wait"
+        + (missed == 0 ? "" : ", and " + missed + " events were dropped");
   }
 
   /** Hears each event before the listener does, and so knows what the listener takes for granted. */

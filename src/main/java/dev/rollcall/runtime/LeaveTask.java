@@ -12,6 +12,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaveTask extends MemberTask {
   private final ViewSync viewSync;
-  private final ActorRunner runner;
-  private final ActorHalts halts;
-  private final ElectionTask elections;
+  private final ActorPolicy actors;
+  private final ElectionPolicy elections;
   /**
    * Until then, a former primary or leader leaves the store to its successors. Its last step would conflict with an
    * election, and makes every member read.
@@ -32,11 +32,10 @@ final class LeaveTask extends MemberTask {
   private final Deadline succession;
   private @Nullable Drain drain;
 
-  LeaveTask(MemberContext member, ViewSync viewSync, ActorRunner runner, ActorHalts halts, ElectionTask elections) {
+  LeaveTask(MemberContext member, ViewSync viewSync, ActorPolicy actors, ElectionPolicy elections) {
     super(member);
     this.viewSync = viewSync;
-    this.runner = runner;
-    this.halts = halts;
+    this.actors = actors;
     this.elections = elections;
     this.succession = clock.deadline();
   }
@@ -73,7 +72,7 @@ final class LeaveTask extends MemberTask {
         member.take(NodeLeaveComplete.class, outcome -> gone(outcome, view));
       } else {
         // What was not given up in time is due once the step commits, and no longer this member's to give up.
-        runner.end();
+        actors.end();
         elections.end();
         boolean hasSuccessors = (member.process().believesPrimary() || drain.hasLed) && view.size() > 1;
         member.take(NodeLeave.class, outcome -> begun(outcome, view, hasSuccessors));
@@ -128,10 +127,11 @@ final class LeaveTask extends MemberTask {
 
     private final Deadline limit = clock.deadline();
     private final Deadline count = clock.deadline();
-    private final Handover handover = new Handover(member, runner);
-    private final AtomicBoolean actorsStopped = new AtomicBoolean();
+    private final Handover handover = new Handover(member, actors);
+    private final CompletableFuture<Void> resigned;
+    private final CompletableFuture<Void> stopped;
     private final AtomicBoolean applicationDone = new AtomicBoolean();
-    private final boolean hasLed = elections.leadsAny();
+    private final boolean hasLed = elections.hasClaims();
     private boolean applicationAsked;
     private boolean actorsMoved;
     private boolean warned;
@@ -139,17 +139,16 @@ final class LeaveTask extends MemberTask {
 
     Drain() {
       limit.in(settings.drainTimeout());
-      elections.candidacies().leave();
-      runner.stop();
-      member.actorCalls.ended().thenRun(() -> member.events.then("stopped", () -> {
-        actorsStopped.set(true);
-        member.environment.wake().run();
-      }));
+      resigned = elections.leave();
+      stopped = actors.leave();
+      resigned.thenRun(member.environment.wake());
+      stopped.thenRun(member.environment.wake());
     }
 
+    /** Hands over the actors that have stopped, whatever else has not. */
     boolean isReadyToLeave() {
-      return isOverdue() || actorsStopped.get() && halts.isDone() && elections.candidacies().leave()
-          && (!member.isActive() || handover.isDone());
+      boolean haveAllStopped = stopped.isDone();
+      return isOverdue() || ((!member.isActive() || handover.isDone(haveAllStopped)) && haveAllStopped && resigned.isDone());
     }
 
     boolean isDone() {

@@ -19,6 +19,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Store;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -43,6 +44,8 @@ import org.slf4j.LoggerFactory;
 public final class MemberBuilder implements ClusterMember.Builder {
   private static final long IDLE_SECONDS = 10;
   private static final int WORKERS = 4;
+  /** How often a request is tried before its future fails. */
+  private static final int MOST_TRIES = 10;
 
   private final Keys keys;
   private final NodeId node;
@@ -203,31 +206,34 @@ public final class MemberBuilder implements ClusterMember.Builder {
         node, address, tags, hosting(), keys, store, clock, wallClock, peer -> true, config, UUID::randomUUID, journal);
     ThreadPoolExecutor ownTellers = threads("listener", 1);
     ThreadPoolExecutor ownWorkers = threads("actors", WORKERS);
+    ThreadPoolExecutor forActors = threads("moves", WORKERS);
+    ThreadPoolExecutor forElections = threads("campaigns", WORKERS);
     // Their listeners may block for long, so none may wait for another.
     ThreadPoolExecutor ownServices = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
         new SynchronousQueue<>(), work -> daemons(threadName() + "-elections").newThread(work));
-    MemberThread thread = new MemberThread(daemons(threadName()),
-        new FailureLog(LoggerFactory.getLogger(ClusterMember.class), MemberContext.logId(context)));
+    FailureLog failures = new FailureLog(LoggerFactory.getLogger(ClusterMember.class), MemberContext.logId(context));
+    MemberThread thread = new MemberThread(daemons(threadName()), failures);
+    MemberThread timer = new MemberThread(daemons(threadName() + "-timer"), failures);
     MemberEnvironment environment = new MemberEnvironment(listener, actorListener, metrics,
         callbackExecutor != null ? callbackExecutor : ownTellers, actorExecutor, ownServices,
-        workers != null ? workers : ownWorkers, ownWorkers, MemberBuilder::sleep, probes, placement,
+        workers != null ? workers : ownWorkers, forActors, forElections, ownWorkers, tries -> tries < MOST_TRIES, probes, placement,
         rebalance.orElse(placement instanceof LeastLoaded), drain, () -> ThreadLocalRandom.current().nextDouble(),
-        thread::wake);
+        thread::wake, timer::wake);
     MemberDriver driver = new MemberDriver(
         context, Protocol.standard(), settings != null ? settings : MemberSettings.of(config), environment);
     ClusterMember member = new RunningMember(
         context, driver, thread, probes, leaveOnClose, daemons(threadName() + "-closing"));
     metrics.started(member);
     Rehearsal.begin();
+    timer.start(driver::runTimers, () -> {});
     thread.start(driver::run, () -> {
       try {
         // Closes the driver, so that the member claims nothing and no caller waits for it forever.
         driver.close();
       } finally {
         // Pending calls to the listener run before the thread ends.
-        ownTellers.shutdown();
-        ownWorkers.shutdown();
-        ownServices.shutdown();
+        timer.end();
+        List.of(ownTellers, ownWorkers, forActors, forElections, ownServices).forEach(ThreadPoolExecutor::shutdown);
       }
     });
     return member;
@@ -278,15 +284,5 @@ public final class MemberBuilder implements ClusterMember.Builder {
         throw new RejectedExecutionException("it runs them on the thread that submits them");
       }
     };
-  }
-
-  private static boolean sleep(Duration time) {
-    try {
-      TimeUnit.NANOSECONDS.sleep(time.toNanos());
-      return true;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 }

@@ -5,6 +5,7 @@ import dev.rollcall.Electorate;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
@@ -17,6 +18,8 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.runtime.ownership.Table;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
@@ -50,15 +53,16 @@ final class MemberContext {
   final Steps steps;
   /** Runs the calls of {@link #events}. */
   final ReliableExecutor callbacks;
-  /** Runs requests of single actors, which wait for the store, and slow code of the application. */
+  /** Runs the application's requests, which wait for the store, and the dependent stages of their futures. */
   final ReliableExecutor workers;
-  /** Runs the calls of {@link #actorCalls}, if the application wants them side by side. */
+  final ReliableExecutor actorTransactions;
+  final ReliableExecutor electionTransactions;
+  /** Runs the callbacks of actors, if the application wants them in parallel. */
   final ReliableExecutor actorThreads;
-  final Events events;
-  final ActorCalls actorCalls;
-  /** Runs the calls of {@link #electionCalls}, which may block for as long as this member leads. */
+  /** Runs code of the application that may block for long, such as the callbacks of elections. */
   final ReliableExecutor electionThreads;
-  final ActorCalls electionCalls;
+  final Events events;
+  final Owner owner;
   final OpenFutures futures;
   /** Held while the placement strategy chooses, because it is called once at a time. */
   final Object placing = new Object();
@@ -101,11 +105,12 @@ final class MemberContext {
     this.actorThreads =
         new ReliableExecutor(this, "actors' executor", environment.actorExecutor().orElse(environment.workers()));
     this.events = new Events(this, callbacks);
-    this.actorCalls =
-        new ActorCalls(this, actorThreads, environment.actorExecutor().isPresent(), "activated", "deactivated");
+    this.actorTransactions = new ReliableExecutor(this, "actors' threads", environment.actorTransactions());
+    this.electionTransactions = new ReliableExecutor(this, "elections' threads", environment.electionTransactions());
     this.electionThreads = new ReliableExecutor(this, "elections' threads", environment.electionExecutor());
-    this.electionCalls = new ActorCalls(this, electionThreads, true, "gained", "lost");
-    this.futures = new OpenFutures(self.value(), this::isTelling);
+    this.owner = new Owner(node::reading, environment.wakeTimer(), new LeaseEvents(),
+        thrown -> failures.error("task failed", "", thrown));
+    this.futures = new OpenFutures(self.value());
     this.selfCheck = new SelfCheck(settings);
     this.damage = new DamagedKeys(this);
     this.heartbeats = new HeartbeatWatch(this);
@@ -147,9 +152,23 @@ final class MemberContext {
     return heartbeats.silent();
   }
 
-  /** Returns whether the calling thread is in a call to a listener. Thread-safe. */
-  boolean isTelling() {
-    return events.isTelling() || actorCalls.isTelling() || electionCalls.isTelling();
+  /** Reports the lease as the owner sees it. */
+  private final class LeaseEvents implements Owner.LeaseListener {
+    @Override
+    public void lost() {
+      owner.later(() -> log.warn("lease lost {}", logId()));
+      owner.later(events.enqueueForLease("leaseLost", MembershipListener::leaseLost));
+    }
+
+    @Override
+    public void regained() {
+      owner.later(() -> log.info("lease regained {}", logId()));
+      owner.later(events.enqueueForLease("leaseRegained", MembershipListener::leaseRegained));
+    }
+  }
+
+  Table.Timing timing() {
+    return new Table.Timing(settings.drainTimeout(), clock::backoff, environment.triesAgain());
   }
 
   /** Returns the cluster and the node, which follow the event in each line that a member logs. */

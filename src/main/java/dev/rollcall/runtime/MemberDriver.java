@@ -3,8 +3,8 @@ package dev.rollcall.runtime;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
-import dev.rollcall.Election;
 import dev.rollcall.Complaint.Code;
+import dev.rollcall.Election;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipListener;
@@ -17,6 +17,7 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.ownership.Table;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -37,12 +38,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberDriver implements AutoCloseable {
   private final MemberContext member;
-  private final LeaseWatch leaseWatch;
   private final ViewSync viewSync;
   private final ActivationTask activationTask;
   private final MigrationTask migrationTask;
   private final MemberActors actors;
-  private final ElectionTask elections;
+  private final ActorPolicy actorPolicy;
+  private final ElectionTask electionTask;
+  private final ElectionPolicy elections;
   private final PendingRequests requests;
   /** Settles a step with an unknown outcome, before any other task runs. */
   private final MemberTask settlement;
@@ -50,6 +52,7 @@ public final class MemberDriver implements AutoCloseable {
   /** In the order in which they run. */
   private final List<MemberTask> tasks;
   private final Deadline nextRun;
+  private boolean isTerminal;
   private volatile boolean closed;
 
   /**
@@ -71,14 +74,13 @@ public final class MemberDriver implements AutoCloseable {
       MemberEnvironment environment, Logger log) {
     this.member = new MemberContext(
         context, protocol, actorActions, settings.checkedAgainst(context.config()), environment, log);
-    ActorRunner runner = new ActorRunner(
-        member, this::process, member.node, member.actorActions, member.actorCalls, MemberActors.listener(member));
-    ActorHalts halts = new ActorHalts(member, runner, member.actorCalls);
-    this.elections = new ElectionTask(member, this::process);
-    this.activationTask = new ActivationTask(member, runner);
-    this.actors = new MemberActors(member, runner, halts, activationTask, () -> closed);
+    // Elections first: when the lease expires, their jobs are interrupted first.
+    this.electionTask = new ElectionTask(member);
+    this.elections = electionTask.policy();
+    this.actorPolicy = new ActorPolicy(member);
+    this.activationTask = new ActivationTask(member, actorPolicy);
+    this.actors = new MemberActors(member, actorPolicy, this::process, () -> closed);
     this.requests = new PendingRequests(member);
-    this.leaseWatch = new LeaseWatch(member, elections::leaseLost);
     this.viewSync = new ViewSync(member);
     FailureDetection detection = new FailureDetection(member, viewSync);
     this.migrationTask = new MigrationTask(member);
@@ -90,7 +92,7 @@ public final class MemberDriver implements AutoCloseable {
     };
     PrimaryElection election = new PrimaryElection(member, viewSync);
     this.tasks = List.of(
-        new HeartbeatTask(member, viewSync, List.of(detection, viewSync, activationTask, migrationTask, elections)),
+        new HeartbeatTask(member, viewSync, List.of(detection, viewSync, activationTask, migrationTask, electionTask)),
         new RecoverTask(member, viewSync),
         new JoinTask(member, viewSync, requests),
         new ProbeTask(member),
@@ -100,21 +102,26 @@ public final class MemberDriver implements AutoCloseable {
         detection,
         activationTask,
         migrationTask,
-        new CleanupTask(member, elections.candidacies()::hasLeftovers),
-        elections,
-        elections.halts(),
-        halts,
-        new BalanceTask(member, runner, halts),
-        new LeaveTask(member, viewSync, runner, halts, elections),
+        new CleanupTask(member, elections::clear),
+        electionTask,
+        new BalanceTask(member, actorPolicy),
+        new LeaveTask(member, viewSync, actorPolicy, elections),
         member.damage);
-    this.executors = List.of(member.workers, member.actorThreads, member.electionThreads, member.callbacks);
+    this.executors = List.of(member.workers, member.actorTransactions, member.electionTransactions, member.actorThreads, member.electionThreads, member.callbacks);
     this.nextRun = member.clock.deadline();
   }
 
   /** Joins from the next run on. The future completes as the future of {@link ClusterMember#join} does. */
   public CompletableFuture<MembershipView> join() {
     member.outForGood = null;
+    isTerminal = false;
+    expectJoin();
     return requests.toJoin();
+  }
+
+  /** Lets campaigns wait again, because {@link #join} is about to be called. Thread-safe. */
+  void expectJoin() {
+    elections.setTerminal(null);
   }
 
   /** Leaves from the next run on. The future completes as the future of {@link ClusterMember#leave} does. */
@@ -158,12 +165,36 @@ public final class MemberDriver implements AutoCloseable {
     if (requests.complete()) {
       wait = 0;
     }
+    noticeTerminalState();
+    wait = Math.min(wait, runTimers());
     if (wait == Deadline.NEVER) {
       nextRun.off();
     } else {
       nextRun.in(Duration.ofNanos(wait));
     }
     return wait;
+  }
+
+  /**
+   * Notices the expiry of the lease, and fires the timers of actors and elections. {@link #run} does so too, but may wait
+   * for the store; this never does. Thread-safe.
+   *
+   * @return as {@link #run}
+   */
+  public long runTimers() {
+    return closed ? Deadline.NEVER : member.owner.runTimers();
+  }
+
+  private void noticeTerminalState() {
+    Complaint why = member.outForGood;
+    if (why != null && !isTerminal) {
+      isTerminal = true;
+      elections.setTerminal(why);
+    }
+  }
+
+  private void publishLease() {
+    member.owner.publish(member.process().incarnation(), member.steps.lease(), member.goal == MemberContext.Goal.MEMBER);
   }
 
   private void noticePause() {
@@ -179,7 +210,8 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   private long runTasks() {
-    long wait = leaseWatch.run();
+    publishLease();
+    long wait = Deadline.NEVER;
     for (ReliableExecutor executor : executors) {
       wait = Math.min(wait, executor.run());
     }
@@ -193,8 +225,7 @@ public final class MemberDriver implements AutoCloseable {
       if (member.steps.isStoreReachable() || !task.waitsForHeartbeat()) {
         wait = Math.min(wait, task.runGuarded());
       }
-      // Steps may wait for the store, so the lease may be over by now.
-      wait = Math.min(wait, leaseWatch.run());
+      publishLease();
     }
     return wait;
   }
@@ -202,15 +233,18 @@ public final class MemberDriver implements AutoCloseable {
   /** Makes the member claim nothing from now on, although it continues until it is closed. Thread-safe. */
   void claimNothing() {
     closed = true;
+    member.owner.close();
   }
 
   /** Stops forever. The member then claims nothing, and the node's record stays unchanged. */
   @Override
   public void close() {
-    closed = true;
+    // Unless they were resigned, its elections pass with the lease, as if the process had died.
+    elections.end();
+    claimNothing();
     viewSync.close();
     activationTask.close();
-    elections.close();
+    electionTask.close();
     requests.close();
     member.events.end();
     whenAllIsTold(member.futures::close);
@@ -236,8 +270,6 @@ public final class MemberDriver implements AutoCloseable {
    */
   CountDownLatch tellEnd() {
     CountDownLatch told = new CountDownLatch(1);
-    activationTask.stop();
-    elections.end();
     member.events.end();
     whenAllIsTold(() -> {
       member.futures.close();
@@ -247,8 +279,12 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   private void whenAllIsTold(Runnable action) {
-    CompletableFuture.allOf(member.actorCalls.ended(), member.electionCalls.ended())
+    CompletableFuture.allOf(whenStopped(actorPolicy.table()), whenStopped(elections.table()))
         .thenRun(() -> member.events.then("closed", action));
+  }
+
+  private CompletableFuture<Void> whenStopped(Table table) {
+    return member.owner.decide(() -> table.when(() -> table.working() == 0));
   }
 
   /**
@@ -258,13 +294,18 @@ public final class MemberDriver implements AutoCloseable {
    */
   CountDownLatch resignElections() {
     CountDownLatch resigned = new CountDownLatch(1);
-    elections.candidacies().resignAll().thenRun(resigned::countDown);
+    elections.close().thenRun(resigned::countDown);
     return resigned;
   }
 
-  /** Returns whether the calling thread is in a call to the application, or in a job, which delays later calls. */
+  /** Returns whether the calling thread is in a call to a listener. Thread-safe. */
+  boolean isInCallback() {
+    return member.events.isTelling() || actorPolicy.calls().isCaller() || elections.calls().ofCaller().isPresent();
+  }
+
+  /** Returns whether the calling thread is in a call to a listener, or in a job, which delays later calls. Thread-safe. */
   boolean isTelling() {
-    return member.isTelling() || member.electionCalls.isAwaited();
+    return isInCallback() || elections.jobs().ofCaller().isPresent();
   }
 
   /** Returns what the process knows and may claim now. Thread-safe. */
@@ -306,9 +347,9 @@ public final class MemberDriver implements AutoCloseable {
     Optional<Complaint> trouble = member.steps.complaint();
     boolean settled = member.steps.isSettled();
     List<Complaint> complaints = new ArrayList<>();
-    Stream.of(Optional.ofNullable(member.outForGood), trouble, member.events.complaint(), member.actorCalls.complaint(),
-        member.electionCalls.complaint(), actors.complaint())
+    Stream.of(Optional.ofNullable(member.outForGood), trouble, member.events.complaint())
         .forEach(complaint -> complaint.ifPresent(complaints::add));
+    Stream.concat(actors.complaints(), elections.complaints()).forEach(complaints::add);
     if (!settled) {
       complaints.add(new Complaint(Code.STEP_UNSETTLED, "it is not known whether the latest step took effect"));
     }

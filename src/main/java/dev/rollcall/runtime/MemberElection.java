@@ -5,8 +5,16 @@ import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
 import dev.rollcall.Fence;
 import dev.rollcall.LeaderInfo;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.runtime.ownership.Situation;
+import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.ownership.Transition;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -14,26 +22,36 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
-/** An election, as the application sees it. Thread-safe. */
+/**
+ * An election, as the application sees it: its reasons to campaign, its listeners and its services. Its callbacks are
+ * invoked one at a time. Thread-safe, except for the methods that say "in a change".
+ */
 final class MemberElection implements Election {
   private final MemberContext member;
-  private final ElectionTask task;
+  private final Owner owner;
+  private final ElectionPolicy policy;
   private final ActorId id;
 
-  // The reasons to stand. Guarded by this.
-  private final Set<CompletableFuture<Long>> campaigns = new HashSet<>();
-  private final Set<LeaderService> services = new HashSet<>();
-  /** Whether a campaign has succeeded, so that this member stands until it resigns. */
+  // Guarded by the owner.
+  private final Set<CompletableFuture<Long>> campaigns = new LinkedHashSet<>();
+  private final Set<Service> services = new LinkedHashSet<>();
+  /** Whether a campaign has succeeded, so that this member is a candidate until it resigns. */
   private boolean hasWon;
+  private final Set<Thread> jobs = new LinkedHashSet<>();
+  /** The first one is under way. */
+  private final Deque<Runnable> callbacks = new ArrayDeque<>(2);
 
-  // Only in calls about this election, which come one at a time.
+  // Only in callbacks.
   private final List<ElectionListener> listeners = new ArrayList<>();
-  private volatile long term;
+  /** The term that the listeners were told to have gained; 0 if there is none. */
+  private long term;
 
-  MemberElection(MemberContext member, ElectionTask task, ActorId id) {
+  MemberElection(MemberContext member, ElectionPolicy policy, ActorId id) {
     this.member = member;
-    this.task = task;
+    this.owner = member.owner;
+    this.policy = policy;
     this.id = id;
   }
 
@@ -42,71 +60,80 @@ final class MemberElection implements Election {
     return id.value();
   }
 
-  /** Returns a future that no call about this election may wait for, because it completes only later. */
+  /** Returns a future that no callback or job of this election may wait for, because it completes only later. */
   private <T> CompletableFuture<T> answer() {
-    return member.futures.toldAfter(() -> member.electionCalls.waitForCaller(id));
+    return member.futures.toldAfter(() -> policy.ofCaller().equals(Optional.of(id)));
   }
 
   @Override
   public CompletableFuture<Long> campaign() {
     CompletableFuture<Long> campaign = answer();
-    synchronized (this) {
+    owner.change(() -> {
       campaigns.add(campaign);
-      task.keep(this);
-      task.candidacies().stand(id);
-    }
-    campaign.whenComplete((led, failure) -> ended(campaign, failure == null));
-    member.electionCalls.after(id, "campaign", () -> {
-      if (term > 0) {
-        win(campaign, term);
-      }
+      becomeCandidate();
+      answerCampaigns();
     });
+    campaign.whenComplete((led, failure) -> owner.change(() -> ended(campaign, failure == null)));
     return campaign;
   }
 
+  private void becomeCandidate() {
+    policy.setInUse(this, true);
+    policy.table().fire(id, Transition.CAMPAIGN);
+  }
+
+  /** In a change: completes the campaigns if the member leads, or cannot lead any more. */
+  void answerCampaigns() {
+    Entry entry = policy.table().entry(id);
+    if (entry.mayWork() && entry.told() > 0) {
+      campaigns.forEach(campaign -> onOwnThread(() -> campaign.complete(entry.told())));
+    } else {
+      policy.terminal().ifPresent(why -> campaigns.forEach(campaign -> onOwnThread(() -> campaign.completeExceptionally(
+          new IllegalStateException(member.self + " cannot lead " + id + " until it joins again: " + why.text())))));
+    }
+  }
+
+  /** What depends on a campaign may take as long as this member leads. */
+  private void onOwnThread(Runnable completion) {
+    owner.later(() -> member.electionThreads.add(completion));
+  }
+
   @SuppressWarnings("CollectionUndefinedEquality") // The set compares futures by identity, which is intended.
-  private synchronized void ended(CompletableFuture<Long> campaign, boolean isWon) {
+  private void ended(CompletableFuture<Long> campaign, boolean isWon) {
     if (campaigns.remove(campaign)) {
       hasWon |= isWon;
       if (!hasWon && campaigns.isEmpty() && services.isEmpty()) {
-        task.candidacies().resign(id, new CompletableFuture<>());
-        member.electionCalls.after(id, "resign", this::forgetServices);
+        withdraw(new CompletableFuture<>());
       }
     }
   }
 
-  /** Completes the future on a thread of its own, because what depends on it may take as long as this member leads. */
-  private void win(CompletableFuture<Long> campaign, long now) {
-    // A lead that is being given up is not the one that was asked for.
-    if (!task.candidacies().isEnding(id)) {
-      member.electionThreads.add(() -> campaign.complete(now));
-    }
+  private void withdraw(CompletableFuture<Void> answer) {
+    policy.resign(id, answer);
+    enqueue(this::forgetServices);
   }
 
   @Override
   public boolean isLeader() {
-    return task.leads(id);
+    return policy.table().held(id).isPresent();
   }
 
   @Override
   public Optional<Fence> fence() {
-    return task.fence(id);
+    return policy.fence(id);
   }
 
   @Override
   public CompletableFuture<Void> resign() {
     CompletableFuture<Void> answer = answer();
-    List<CompletableFuture<Long>> open;
-    synchronized (this) {
-      open = List.copyOf(campaigns);
+    owner.change(() -> {
+      campaigns.forEach(campaign -> owner.last(
+          () -> campaign.completeExceptionally(new CancellationException("resigned from " + id))));
       campaigns.clear();
-      services.forEach(LeaderService::resign);
       services.clear();
       hasWon = false;
-      task.candidacies().resign(id, answer);
-    }
-    member.electionCalls.after(id, "resign", this::forgetServices);
-    open.forEach(campaign -> campaign.completeExceptionally(new CancellationException("resigned from " + id)));
+      withdraw(answer);
+    });
     return answer;
   }
 
@@ -115,7 +142,7 @@ final class MemberElection implements Election {
     CompletableFuture<Optional<LeaderInfo>> answer = member.futures.toldAnywhere();
     member.workers.add(() -> {
       try {
-        answer.complete(task.leader(id));
+        answer.complete(policy.leader(id));
       } catch (Throwable e) {
         answer.completeExceptionally(e);
       }
@@ -126,72 +153,195 @@ final class MemberElection implements Election {
   @Override
   public void listen(ElectionListener listener) {
     Objects.requireNonNull(listener, "listener");
-    member.electionCalls.after(id, "gained", () -> {
-      listeners.add(listener);
-      task.keep(this);
-      if (term > 0) {
-        listener.gained(term);
-      }
-    });
+    owner.change(() -> add(listener));
+  }
+
+  private void add(ElectionListener listener) {
+    if (policy.table().situation().phase() != Situation.Phase.CLOSED) {
+      enqueue(() -> {
+        listeners.add(listener);
+        owner.change(() -> policy.setInUse(this, true));
+        if (term > 0) {
+          invoke("gained", () -> listener.gained(term));
+        }
+      });
+    }
   }
 
   @Override
   public void whileLeading(Job job) {
-    run(LeaderService.of(member, this, id, Objects.requireNonNull(job, "job")));
+    run(new JobService(Objects.requireNonNull(job, "job")));
   }
 
   @Override
   public void openWhileLeading(Callable<? extends AutoCloseable> open) {
-    run(new LeaderService(member, this, Objects.requireNonNull(open, "open")));
+    run(new ResourceService(Objects.requireNonNull(open, "open")));
   }
 
-  private void run(LeaderService service) {
-    synchronized (this) {
+  private void run(Service service) {
+    owner.change(() -> {
       services.add(service);
-      task.keep(this);
-      task.candidacies().stand(id);
+      add(service);
+      becomeCandidate();
+    });
+  }
+
+  /** In a change. */
+  void submit(Table.Call call) {
+    enqueue(() -> {
+      if (owner.decide(call::begin)) {
+        try {
+          if (call.isStart()) {
+            gained(call.epoch());
+          } else {
+            lost(call.epoch());
+          }
+        } finally {
+          owner.change(() -> policy.table().fire(id, Transition.RETURN));
+        }
+      }
+    });
+  }
+
+  /** In a change. It waits for no callback, because one may be blocked until the jobs have ended. */
+  void interruptJobs() {
+    jobs.forEach(job -> owner.first(job::interrupt));
+  }
+
+  private void enqueue(Runnable callback) {
+    callbacks.add(callback);
+    if (callbacks.size() == 1) {
+      owner.later(() -> member.electionThreads.add(this::runFirstCallback));
     }
-    listen(service);
   }
 
-  /** Lets others lead for the time of a lease, because a service could not do its work. */
-  void rest(Throwable why) {
-    task.candidacies().rest(id, why);
+  private void runFirstCallback() {
+    try {
+      owner.read(callbacks::element).run();
+    } finally {
+      owner.change(() -> {
+        callbacks.remove();
+        if (!callbacks.isEmpty()) {
+          owner.later(() -> member.electionThreads.add(this::runFirstCallback));
+        }
+      });
+    }
   }
 
-  /** The member leads. Called where all calls about this election are. */
-  void gained(long now) {
+  private void gained(long now) {
     term = now;
-    List<CompletableFuture<Long>> won;
-    synchronized (this) {
-      won = List.copyOf(campaigns);
-    }
-    won.forEach(campaign -> win(campaign, now));
-    List.copyOf(listeners).forEach(listener -> guarded("gained", () -> listener.gained(now)));
+    member.metrics.event("gained");
+    listeners.forEach(listener -> invoke("gained", () -> listener.gained(now)));
   }
 
-  /** The member leads no more. */
-  void lost() {
-    long former = term;
+  /** The jobs were interrupted already. Listeners come first, because they may unblock what is waited for after them. */
+  private void lost(long former) {
     term = 0;
-    listeners.forEach(listener -> guarded("lost", () -> listener.lost(former)));
+    member.metrics.event("lost");
+    listeners.stream()
+        .sorted(Comparator.comparingInt(each -> each instanceof JobService ? 2 : each instanceof Service ? 1 : 0))
+        .forEach(listener -> invoke("lost", () -> listener.lost(former)));
     forgetServices();
   }
 
-  private synchronized void forgetServices() {
+  private void forgetServices() {
     if (term == 0) {
-      listeners.removeIf(listener -> listener instanceof LeaderService service && service.hasResigned());
-      if (listeners.isEmpty() && campaigns.isEmpty() && services.isEmpty() && !hasWon) {
-        task.release(this);
+      owner.change(() -> {
+        listeners.removeIf(listener -> listener instanceof Service service && !services.contains(service));
+        policy.setInUse(this, !listeners.isEmpty() || !campaigns.isEmpty() || !services.isEmpty() || hasWon);
+      });
+    }
+  }
+
+  private void invoke(String name, OpenCalls.Code callback) {
+    Throwable thrown = policy.calls().run(name, id, callback);
+    if (thrown != null) {
+      member.failures.warn("listener failed", " event=" + name + " election=" + id, thrown);
+    }
+  }
+
+  /** Something that runs while this member leads, until it resigns. */
+  private abstract class Service implements ElectionListener {
+    /** In a change. A service that was added after a resignation must not start in the term that was given up. */
+    final boolean mayStart(long in) {
+      Entry entry = policy.table().entry(id);
+      return entry.mayWork() && entry.held() == in && services.contains(this);
+    }
+  }
+
+  private final class ResourceService extends Service {
+    private final Callable<? extends AutoCloseable> open;
+    private @Nullable AutoCloseable resource;
+
+    ResourceService(Callable<? extends AutoCloseable> open) {
+      this.open = open;
+    }
+
+    @Override
+    public void gained(long now) {
+      try {
+        resource = owner.decide(() -> mayStart(now)) ? open.call() : null;
+      } catch (Throwable e) {
+        policy.jobFailed(id, now, e);
+      }
+    }
+
+    @Override
+    public void lost(long former) {
+      AutoCloseable opened = resource;
+      resource = null;
+      try {
+        if (opened != null) {
+          opened.close();
+        }
+      } catch (Exception e) {
+        member.failures.warn("service not closed", " election=" + id, e);
       }
     }
   }
 
-  private void guarded(String name, Runnable call) {
-    try {
-      call.run();
-    } catch (Throwable e) {
-      member.failures.warn("listener failed", " event=" + name + " election=" + id, e);
+  private final class JobService extends Service {
+    private final Job job;
+    private CompletableFuture<Void> ended = CompletableFuture.completedFuture(null);
+
+    JobService(Job job) {
+      this.job = job;
+    }
+
+    @Override
+    public void gained(long now) {
+      CompletableFuture<Void> end = new CompletableFuture<>();
+      try {
+        Thread thread = new Thread(() -> {
+          try {
+            runOnOwnThread(now);
+          } finally {
+            end.complete(null);
+          }
+        }, "rollcall-" + member.node.keys().cluster() + "-" + member.self + "-" + id);
+        thread.setDaemon(true);
+        thread.start();
+        ended = end;
+      } catch (Throwable e) {
+        policy.jobFailed(id, now, e);
+      }
+    }
+
+    /** The job is either among those that are interrupted, or it does not start. */
+    private void runOnOwnThread(long now) {
+      if (!owner.decide(() -> mayStart(now) && jobs.add(Thread.currentThread()))) {
+        return;
+      }
+      Throwable thrown = policy.jobs().run("the job", id, job::run);
+      owner.change(() -> jobs.remove(Thread.currentThread()));
+      if (thrown != null) {
+        policy.jobFailed(id, now, thrown);
+      }
+    }
+
+    @Override
+    public void lost(long former) {
+      ended.join();
     }
   }
 }

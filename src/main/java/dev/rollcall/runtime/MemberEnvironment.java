@@ -5,12 +5,11 @@ import dev.rollcall.MemberMetrics;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.PeerProbes;
 import dev.rollcall.PlacementStrategy;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.DoubleSupplier;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -22,32 +21,35 @@ import java.util.function.Supplier;
  * @param callbackExecutor calls the listeners and completes futures; gets one task at a time
  * @param actorExecutor calls {@code actorListener}, for several actors at once; empty for {@code callbackExecutor}, with
  *     all other events in order
- * @param electionExecutor calls the listeners of elections, several at once; the calls may block
- * @param workers runs requests of single actors, which wait for the store, and {@code placement}
+ * @param electionExecutor calls the listeners of elections, and {@code placement} for the member's own tasks, several at
+ *     once; the calls may block
+ * @param workers runs the application's requests, which wait for the store
+ * @param actorTransactions runs the transactions on actors that serve no request
+ * @param electionTransactions runs the transactions on elections
  * @param spare runs tasks that {@code callbackExecutor} or {@code workers} refuse; may refuse too
- * @param pause waits for this time before a worker tries again; returns false if the worker must stop trying
+ * @param triesAgain whether a request waits for another try after so many have failed
  * @param probes finds out which nodes the member reaches, without the store
- * @param placement chooses the new nodes of actors; called on {@code workers}
+ * @param placement chooses the new nodes of actors
  * @param balances whether the member gives actors to members that have fewer, as {@code placement} says
  * @param drain starts to drain a leaving member, which leaves when the stage completes, normally or not. Called on
  *     {@code callbackExecutor}
  * @param random returns numbers from 0 (inclusive) to 1 (exclusive), to keep members out of step; thread-safe
  * @param wake requests a call of {@link MemberDriver#run} soon; any thread may call it, often without a need
+ * @param wakeTimer the same for {@link MemberDriver#runTimers}
  */
 public record MemberEnvironment(
     MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
-    Optional<Executor> actorExecutor, Executor electionExecutor, Executor workers, Executor spare,
-    Predicate<Duration> pause, PeerProbes probes,
+    Optional<Executor> actorExecutor, Executor electionExecutor, Executor workers, Executor actorTransactions,
+    Executor electionTransactions, Executor spare, IntPredicate triesAgain, PeerProbes probes,
     PlacementStrategy placement, boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random,
-    Runnable wake) {
+    Runnable wake, Runnable wakeTimer) {
 
-  /** Without an executor for actors, for a member that keeps its actors. */
+  /** For a member without threads: {@code workers} runs all but the listeners, and the driver runs the timers. */
   public MemberEnvironment(
       MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
-      Executor workers, Executor spare, Predicate<Duration> pause, PeerProbes probes, PlacementStrategy placement,
-      Supplier<CompletionStage<?>> drain, DoubleSupplier random, Runnable wake) {
-    this(listener, actorListener, metrics, callbackExecutor, Optional.empty(), workers, workers, spare, pause, probes,
-        placement,
-        false, drain, random, wake);
+      Executor workers, Executor spare, IntPredicate triesAgain, PeerProbes probes, PlacementStrategy placement,
+      boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random, Runnable wake) {
+    this(listener, actorListener, metrics, callbackExecutor, Optional.empty(), workers, workers, workers, workers, spare,
+        triesAgain, probes, placement, balances, drain, random, wake, wake);
   }
 }

@@ -12,27 +12,38 @@ import java.util.function.BooleanSupplier;
 /** The futures of the application that are not complete. Thread-safe. */
 final class OpenFutures {
   private final String node;
-  private final BooleanSupplier telling;
   private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
-  /**
-   * @param node the name of the node, for messages
-   * @param telling whether the calling thread is in a call to the application that delays the completion of futures
-   */
-  OpenFutures(String node, BooleanSupplier telling) {
+  /** @param node the name of the node, for messages */
+  OpenFutures(String node) {
     this.node = node;
-    this.telling = telling;
   }
 
-  /** Returns a future that completes where the listener is called. Waiting for it there throws. */
-  <T> CompletableFuture<T> toldInOrder() {
-    return opened(new ToldInOrder<>(telling));
+  /** Runs on a thread that is about to wait for a future. */
+  interface Waiter {
+    /** May do work that the future needs, for at most this long, or throw if waiting would never end. */
+    void beforeWaiting(CompletableFuture<?> future, long nanos) throws InterruptedException;
   }
 
-  /** As {@link #toldInOrder}, for a future that only some threads must not wait for. */
+  /** Returns a future that completes only after some calls have returned. Waiting for it in one of those throws. */
   <T> CompletableFuture<T> toldAfter(BooleanSupplier caller) {
-    return opened(new ToldInOrder<>(caller));
+    return servedBy((future, nanos) -> {
+      if (caller.getAsBoolean()) {
+        throw waitsForItself();
+      }
+    });
+  }
+
+  /** Returns a future that calls the waiter when it is waited for, and so do its dependent stages. */
+  <T> CompletableFuture<T> servedBy(Waiter waiter) {
+    return opened(new Served<>(waiter));
+  }
+
+  /** Returns what to throw instead of waiting for a future on the thread that must complete it. */
+  IllegalStateException waitsForItself() {
+    return new IllegalStateException("a listener of " + node + " waits for a future that completes only after the "
+        + "listener, or the job of an election, has returned. Continue in thenAccept, or wait on another thread");
   }
 
   /** Returns a future that may complete on any thread. */
@@ -61,45 +72,54 @@ final class OpenFutures {
     future.completeExceptionally(new CancellationException(node + " was closed"));
   }
 
-  /**
-   * Waiting for this future on the thread that must complete it would never end. So the future, and its dependent
-   * stages, throw instead.
-   */
-  private final class ToldInOrder<T> extends CompletableFuture<T> {
-    private final BooleanSupplier telling;
+  private static final class Served<T> extends CompletableFuture<T> {
+    private final Waiter waiter;
 
-    ToldInOrder(BooleanSupplier telling) {
-      this.telling = telling;
+    Served(Waiter waiter) {
+      this.waiter = waiter;
     }
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-      return new ToldInOrder<>(telling);
+      return new Served<>(waiter);
     }
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-      requireOtherThread();
+      beforeWaiting(Long.MAX_VALUE);
       return super.get();
     }
 
     @Override
-    public T get(long timeout, TimeUnit unit) throws InterruptedException,
-        ExecutionException, TimeoutException {
-      requireOtherThread();
-      return super.get(timeout, unit);
+    public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+      long began = System.nanoTime();
+      long nanos = Math.max(0, unit.toNanos(timeout));
+      beforeWaiting(nanos);
+      return super.get(nanos - (System.nanoTime() - began), TimeUnit.NANOSECONDS);
     }
 
     @Override
     public T join() {
-      requireOtherThread();
-      return super.join();
+      boolean interrupted = false;
+      try {
+        while (true) {
+          try {
+            beforeWaiting(Long.MAX_VALUE);
+            return super.join();
+          } catch (InterruptedException e) {
+            interrupted = true;
+          }
+        }
+      } finally {
+        if (interrupted) {
+          Thread.currentThread().interrupt();
+        }
+      }
     }
 
-    private void requireOtherThread() {
-      if (!isDone() && telling.getAsBoolean()) {
-        throw new IllegalStateException("a listener of " + node + " waits for a future that completes only after the "
-            + "listener, or the job of an election, has returned. Continue in thenAccept, or wait on another thread");
+    private void beforeWaiting(long nanos) throws InterruptedException {
+      if (!isDone()) {
+        waiter.beforeWaiting(this, nanos);
       }
     }
   }

@@ -119,7 +119,7 @@ final class OtherLeaders {
         // All whose votes are needed find it silent within a poll interval. Later it is not urgent any more.
         leader.check.in(leader.suspected.isDue()
             ? member.settings.pollInterval() : member.settings.electionSlot().dividedBy(CHECKS_IN_SLOT));
-        member.workers.add(() -> ask(entry.getKey()));
+        member.electionTransactions.add(() -> ask(entry.getKey()));
       }
       next = Math.min(next, leader.check.left());
     }

@@ -10,10 +10,12 @@ import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.migration.PlaceActor;
 import dev.rollcall.migration.PlacementBatch;
+import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.store.Backoff;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.StoreUnavailableException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,29 +44,26 @@ final class PlaceRequests {
 
   /** Refusals that a later try may overcome. */
   private static final Set<Refusal> PASSING =
-      EnumSet.of(Refusal.NOT_VACANT, Refusal.TARGET_NOT_ACTIVE, Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE);
+      EnumSet.of(Refusal.TARGET_NOT_ACTIVE, Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE);
 
   private final MemberContext member;
-  private final ActorRunner runner;
+  private final Supplier<ProcessState> process;
   private final PlacementCall placement;
   private final Queue<Request> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean busy = new AtomicBoolean();
-  private final Backoff backoff;
 
-  PlaceRequests(MemberContext member, ActorRunner runner) {
+  PlaceRequests(MemberContext member, Supplier<ProcessState> process) {
     this.member = member;
-    this.runner = runner;
+    this.process = process;
     this.placement = new PlacementCall(member);
-    this.backoff = member.clock.backoff();
   }
 
   /** One thread at a time uses it. */
-  private static final class Request {
+  private final class Request {
     final ActorId actor;
     final CompletableFuture<Placement> answer;
     int tries;
-    /** Why the latest try failed. Before the first, a reason that needs no pause. */
-    Refusal refusal = Refusal.NOT_VACANT;
+    final Backoff backoff = member.clock.backoff();
     /** The placement that an earlier try may have written; null if there is none. */
     @Nullable
     PlacementRecord ifApplied;
@@ -71,11 +71,6 @@ final class PlaceRequests {
     Request(ActorId actor, CompletableFuture<Placement> answer) {
       this.actor = actor;
       this.answer = answer;
-    }
-
-    /** Returns whether to pause before the next try. */
-    boolean pauses() {
-      return refusal != Refusal.NOT_VACANT;
     }
 
     void refuse(Refusal reason) {
@@ -90,7 +85,11 @@ final class PlaceRequests {
 
   /** @param answer completes on any thread, and also if the member is closed meanwhile */
   void place(ActorId actor, CompletableFuture<Placement> answer) {
-    waiting.add(new Request(actor, answer));
+    add(new Request(actor, answer));
+  }
+
+  private void add(Request request) {
+    waiting.add(request);
     begin();
   }
 
@@ -123,7 +122,7 @@ final class PlaceRequests {
     });
   }
 
-  /** Takes the next requests, without those that the caller has given up. Pauses first if one of them needs it. */
+  /** Takes the next requests, without those that the caller has given up. */
   private List<Request> next() {
     List<Request> batch = new ArrayList<>();
     Request next = waiting.poll();
@@ -133,18 +132,12 @@ final class PlaceRequests {
       }
       next = batch.size() < MigrationQueue.BATCH ? waiting.poll() : null;
     }
-    if (batch.stream().noneMatch(Request::pauses)) {
-      backoff.reset();
-    } else if (!member.environment.pause().test(backoff.next())) {
-      batch.stream().filter(Request::pauses).forEach(request -> request.refuse(request.refusal));
-      batch.removeIf(Request::pauses);
-    }
     return batch;
   }
 
   /** Chooses nodes for all of the batch, and then writes each placement on a worker. */
   private CompletableFuture<?>[] place(List<Request> batch) {
-    if (!runner.process().isRunning()) {
+    if (!process.get().isRunning()) {
       batch.forEach(request -> request.refuse(Refusal.NOT_IN_THIS_STATE));
       return new CompletableFuture<?>[0];
     }
@@ -176,7 +169,7 @@ final class PlaceRequests {
       request.refuse(Refusal.TARGET_NOT_ACTIVE);
     } else {
       ActorOutcome outcome = member.actorActions.action(PlaceActor.class).perform(
-          member.node, runner.process(), request.actor, target);
+          member.node, process.get(), request.actor, target);
       if (outcome instanceof ActorOutcome.Performed performed) {
         request.answer.complete(performed.placement(request.actor));
       } else if (outcome instanceof ActorOutcome.OutcomeUnknown unknown) {
@@ -194,10 +187,14 @@ final class PlaceRequests {
         : found.placement().or(ifApplied::placement);
   }
 
+  /** An actor that was placed meanwhile only needs to be read again. All other tries wait for a timer. */
   private void again(Request request, Refusal why) {
-    request.refusal = why;
-    if (PASSING.contains(why) && ++request.tries < MOST_TRIES) {
+    request.tries++;
+    if (why == Refusal.NOT_VACANT && request.tries < MOST_TRIES) {
       waiting.add(request);
+    } else if (PASSING.contains(why) && member.environment.triesAgain().test(request.tries)) {
+      Duration pause = request.backoff.next();
+      member.owner.change(() -> member.owner.after(pause, () -> member.owner.later(() -> add(request))));
     } else {
       request.refuse(why);
     }

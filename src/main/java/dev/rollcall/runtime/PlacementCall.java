@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Asks the application's strategy for the new nodes of actors, on a worker and one call at a time. */
+/** Asks the application's strategy for the new nodes of actors, one call at a time. */
 final class PlacementCall {
   private final MemberContext member;
   private volatile Call call = new Call(0, 0, CompletableFuture.completedFuture(Map.of()));
@@ -28,11 +28,14 @@ final class PlacementCall {
 
   private record Call(int actors, long sinceNanos, CompletableFuture<Map<ActorId, NodeId>> answer) {}
 
-  /** Starts a call. The member is woken when the call returns, unless it returns before this method does. */
+  /**
+   * Starts a call, on a thread that the application's requests cannot keep busy. The member is woken when the call
+   * returns, unless it returns before this method does.
+   */
   void begin(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
     CompletableFuture<Map<ActorId, NodeId>> answer = new CompletableFuture<>();
     call = new Call(candidates.size(), member.clock.now(), answer);
-    member.workers.add(() -> choose(candidates, loads, answer));
+    member.electionThreads.add(() -> choose(candidates, loads, answer));
     if (isUnderWay()) {
       answer.whenComplete((chosen, failed) -> member.environment.wake().run());
     }

@@ -84,7 +84,7 @@ final class Rehearsal {
         () -> Instant.EPOCH.plusNanos(nanos), peer -> true, CONFIG, UUID::randomUUID, Journal.OFF);
     return new MemberDriver(context, Protocol.standard(), ActorActions.STANDARD, MemberSettings.of(CONFIG),
         new MemberEnvironment(MembershipListener.SILENT, ActorListener.SILENT, MemberMetrics.NONE, Runnable::run,
-            Runnable::run, Runnable::run, time -> false, PeerProbes.NONE, new LeastLoaded(),
+            Runnable::run, Runnable::run, tries -> false, PeerProbes.NONE, new LeastLoaded(), false,
             () -> CompletableFuture.completedFuture(null), () -> 0.5, () -> {}),
         NOPLogger.NOP_LOGGER);
   }

@@ -60,7 +60,8 @@ final class RunningMember implements ClusterMember {
 
   @Override
   public CompletableFuture<MembershipView> join() {
-    return ask(driver::join, driver.futures().toldInOrder());
+    driver.expectJoin();
+    return ask(driver::join, driver.futures().toldAfter(driver::isInCallback));
   }
 
   @Override
@@ -71,7 +72,7 @@ final class RunningMember implements ClusterMember {
 
   @Override
   public CompletableFuture<Void> resign() {
-    return ask(driver::resign, driver.futures().toldInOrder());
+    return ask(driver::resign, driver.futures().toldAfter(driver::isInCallback));
   }
 
   private <T> CompletableFuture<T> ask(Supplier<CompletableFuture<T>> request, CompletableFuture<T> answer) {
@@ -220,7 +221,7 @@ final class RunningMember implements ClusterMember {
   }
 
   private void closeNow() {
-    if (!driver.isTelling() && !thread.isCurrent()) {
+    if (!closed) {
       CountDownLatch resigned = driver.resignElections();
       await(nanos -> resigned.await(nanos, TimeUnit.NANOSECONDS), context.config().stepTimeout());
     }

@@ -3,10 +3,10 @@ package dev.rollcall.runtime;
 import dev.rollcall.ActorId;
 
 /** What the application threw for an actor or an election, and when, on the monotonic clock. */
-record ThrownFor(ActorId subject, String thrown, long atNanos) {
+record ThrownFor(ActorId subject, Throwable thrown, long atNanos) {
 
   static ThrownFor now(MemberContext member, ActorId subject, Throwable thrown) {
-    return new ThrownFor(subject, thrown.toString(), member.clock.now());
+    return new ThrownFor(subject, thrown, member.owner.nanos());
   }
 
   /** Returns whether it is at most a failure timeout old. For that long the member complains of it. */

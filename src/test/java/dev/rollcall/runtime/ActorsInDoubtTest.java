@@ -50,20 +50,14 @@ class ActorsInDoubtTest {
     way.onCall(call -> {});
   }
 
-  /** A listener asks for it while the store is away. So other requests do not wait for it. */
+  /** The actor runs here, and its deactivation waits for its second try. */
   private void betweenTwoTriesOfADeactivation(Runnable meanwhile) {
     n1.triesAgain();
-    n1.whenWorkerPauses(() -> {
-      way.heal();
-      meanwhile.run();
-    });
-    n1.heard().onEvent(event -> {
-      if (event.equals("activated b 1")) {
-        way.cut();
-        actors.deactivate(A);
-      }
-    });
-    actors.activate(ActorId.of("b")).join();
+    actors.activate(A).join();
+    way.cut();
+    assertThat(actors.deactivate(A)).isNotDone();
+    way.heal();
+    meanwhile.run();
   }
 
   private void runsWhereItIsPlaced() {
@@ -90,16 +84,14 @@ class ActorsInDoubtTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void when_an_activation_comes_into_doubt_between_two_tries_of_a_deactivation_then_it_is_settled(boolean staysCut) {
-    betweenTwoTriesOfADeactivation(() -> {
-      n1.whenWorkerPauses(way::cut);
-      withoutAnswer(() -> actors.activate(A));
-      if (!staysCut) {
-        way.heal();
-      }
-    });
-    assertThat(n2.driver().actors().locate(A).join()).isPresent();
+  void when_an_activation_comes_between_two_tries_of_a_deactivation_then_it_is_the_last_and_wins(boolean isInDoubt) {
+    betweenTwoTriesOfADeactivation(() -> actors.activate(A));
+    if (isInDoubt) {
+      withoutAnswer(() -> n1.pass(Duration.ofMillis(100)));
+    }
+
     runsWhereItIsPlaced();
+    assertThat(actors.running()).containsEntry(A, 2L);
   }
 
   @ParameterizedTest
@@ -116,12 +108,15 @@ class ActorsInDoubtTest {
   }
 
   @Test
-  void when_a_late_try_of_a_deactivation_finds_a_later_activation_then_that_is_still_given_up() {
+  void when_a_deactivation_is_tried_again_then_it_does_not_stop_a_later_activation_before_its_turn() {
     betweenTwoTriesOfADeactivation(() -> {
-      actors.activate(A).join();
-      lost(() -> actors.move(A, n2.context().self()));
+      actors.activate(A);
+      actors.move(A, n2.context().self());
     });
-    assertThat(n1.heard().events()).containsSubsequence("activated a 1", "deactivated a 1");
+    n1.pass(Duration.ofMillis(100));
+
+    assertThat(n1.heard().events()).filteredOn(event -> event.contains("activated"))
+        .containsExactly("activated a 1", "deactivated a 1", "activated a 2", "deactivated a 2");
     runsWhereItIsPlaced();
   }
 }

@@ -3,8 +3,6 @@ package dev.rollcall.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rollcall.migration.HostedActors;
-import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Actors;
@@ -13,8 +11,6 @@ import dev.rollcall.DamagedValueException;
 import dev.rollcall.Fence;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.StaleFenceException;
-import dev.rollcall.migration.ActorOutcome;
-import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
@@ -26,7 +22,6 @@ import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.store.memory.ScriptedStore;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -35,7 +30,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -83,8 +77,9 @@ class ActorsTest {
         n1.driver().claimNothing();
       }
     });
-    assertThatThrownBy(() -> n1.driver().actors().activate(A).join()).isInstanceOf(CancellationException.class);
-    assertThatThrownBy(() -> n1.driver().actors().activate(A).join()).isInstanceOf(CancellationException.class);
+    List<CompletableFuture<Long>> activations = List.of(n1.driver().actors().activate(A), n1.driver().actors().activate(A));
+    n1.driver().close();
+    assertThat(activations).allSatisfy(each -> assertThatThrownBy(each::join).isInstanceOf(CancellationException.class));
   }
 
   @Test
@@ -110,16 +105,16 @@ class ActorsTest {
     ManualMember n1 = joined(new ManualMember("n1", scripted));
     Actors actors = n1.driver().actors();
     conflicts.set(1);
-    assertThatThrownBy(() -> actors.activate(A).join()).as("its worker may not wait")
+    assertThatThrownBy(() -> actors.activate(A).join()).as("with one try")
         .hasCauseInstanceOf(ActorRefusedException.class).hasMessageContaining("CONFLICT");
     n1.triesAgain();
     conflicts.set(3);
-    assertThat(actors.activate(A).join()).isEqualTo(1);
+    assertThat(n1.awaits(actors.activate(A))).isEqualTo(1);
     assertThat(actors.locate(A).join().orElseThrow().host().node()).isEqualTo(n1.context().self());
     conflicts.set(1000);
     long before = scripted.struck();
     long began = n1.context().clock().getAsLong();
-    assertThatThrownBy(() -> actors.activate(ActorId.of("b")).join()).hasMessageContaining("CONFLICT");
+    assertThatThrownBy(() -> n1.awaits(actors.activate(ActorId.of("b")))).hasMessageContaining("CONFLICT");
     assertThat(scripted.struck() - before).isBetween(5L, 20L);
     assertThat(Duration.ofNanos(n1.context().clock().getAsLong() - began))
         .isBetween(Duration.ofMillis(100), LEASE.dividedBy(2));
@@ -135,7 +130,7 @@ class ActorsTest {
     Actors actors = n1.driver().actors();
     actors.activate(A).join();
     conflicts.set(1000);
-    assertThatThrownBy(() -> actors.deactivate(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
+    assertThatThrownBy(() -> n1.awaits(actors.deactivate(A))).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(actors.runs(A)).isFalse();
     conflicts.set(0);
     n1.pass(LEASE);
@@ -170,8 +165,11 @@ class ActorsTest {
         transaction -> fault.getAndUpdate(now -> now == Fault.NONE ? now : Fault.CONFLICT))));
     n1.triesAgain();
     fault.set(Fault.UNKNOWN_NOT_COMMITTED);
-    assertThatThrownBy(() -> n1.driver().actors().activate(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
-    assertThat(n1.wantsToRun()).as("to settle it").isTrue();
+    assertThatThrownBy(() -> n1.awaits(n1.driver().actors().activate(A)))
+        .hasCauseInstanceOf(OutcomeUnknownException.class);
+    fault.set(Fault.NONE);
+    n1.pass(LEASE);
+    assertThat(n1.driver().actors().runs(A)).as("it was settled").isTrue();
   }
 
   @Test
@@ -264,7 +262,8 @@ class ActorsTest {
       repair.set(damagePlacement());
       return CommitOutcome.Unknown.INSTANCE;
     });
-    assertThatThrownBy(() -> n1.driver().actors().activate(A).join()).hasCauseInstanceOf(DamagedValueException.class);
+    assertThatThrownBy(() -> n1.awaits(n1.driver().actors().activate(A)))
+        .hasCauseInstanceOf(DamagedValueException.class);
     n1.pass(LEASE);
     repair.get().run();
     n1.pass(LEASE);
@@ -302,18 +301,19 @@ class ActorsTest {
   }
 
   @Test
-  void an_activation_under_way_when_the_process_gives_up_its_incarnation_is_no_misuse() {
-    ManualMember n1 = joined(new ManualMember("n1", store));
-    ProcessState running = n1.driver().process();
-    Iterator<ProcessState> states = List.of(running, ProcessState.NEW, ProcessState.NEW).iterator();
-    ActorRunner runner = runner(n1, states::next);
-    runner.begin(new HostedActors(new ActorHost(n1.core().self, running.incarnation())));
-    assertThat(runner.activate(A)).isInstanceOf(ActorOutcome.Performed.class);
-  }
+  void an_activation_that_begins_after_its_incarnation_has_ended_is_refused() {
+    Blockable workers = new Blockable();
+    ManualMember n1 = joined(new ManualMember("n1", store, Runnable::run, workers, Runnable::run, new LeastLoaded()));
+    workers.blocked = true;
+    CompletableFuture<Long> activated = n1.driver().actors().activate(A);
+    n1.driver().leave();
+    n1.driver().join();
+    n1.pass(ManualMember.SETTINGS.drainTimeout().plus(LEASE));
+    workers.blocked = false;
+    workers.kept.forEach(Runnable::run);
 
-  private static ActorRunner runner(ManualMember member, Supplier<ProcessState> process) {
-    return new ActorRunner(member.core(), process, member.core().node, member.core().actorActions,
-        member.core().actorCalls, member.core().environment.actorListener());
+    assertThatThrownBy(activated::join).hasMessageContaining("NOT_IN_THIS_STATE");
+    assertThat(n1.driver().actors().locate(A).join()).isEmpty();
   }
 
   /** Does what it is given, or keeps it as a listener does that does not return. */

@@ -53,8 +53,8 @@ class DamagedKeysTest {
             public void damaged(String key, String problem) {
               told.add(key);
             }
-          }, ActorListener.SILENT, MemberMetrics.NONE, toTell::add, Runnable::run, Runnable::run, time -> false,
-          PeerProbes.NONE, new LeastLoaded(), () -> CompletableFuture.completedFuture(null), () -> 0.5, () -> {}),
+          }, ActorListener.SILENT, MemberMetrics.NONE, toTell::add, Runnable::run, Runnable::run, tries -> false,
+          PeerProbes.NONE, new LeastLoaded(), false, () -> CompletableFuture.completedFuture(null), () -> 0.5, () -> {}),
       (Logger) Proxy.newProxyInstance(
           Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
             logged.add(method.getName());

@@ -27,7 +27,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -83,7 +82,6 @@ final class ManualMember {
   private boolean woken;
   private int runs;
   private boolean triesAgain;
-  private Runnable inNextPause = () -> {};
 
   ManualMember(String id, Store store, Executor callbackExecutor, Executor workers, Executor spare,
       PlacementStrategy placement) {
@@ -97,8 +95,8 @@ final class ManualMember {
     context = new NodeContext(NodeId.of(id), id + ":1", Tags.NONE, keys, store, () -> nowNanos,
         () -> Instant.EPOCH.plusNanos(nowNanos + suspendedNanos), peer -> true, config, UUID::randomUUID, Journal.OFF);
     environment =
-        new MemberEnvironment(heard, heard, metrics, callbackExecutor, Optional.empty(), workers, workers, spare,
-            this::pausesWorker, probes, placement, true, drain, () -> random, () -> woken = true);
+        new MemberEnvironment(heard, heard, metrics, callbackExecutor, workers, spare,
+            tries -> triesAgain && tries < 10, probes, placement, true, drain, () -> random, () -> woken = true);
     driver = new MemberDriver(context, Protocol.standard(), settings, environment);
   }
 
@@ -190,24 +188,15 @@ final class ManualMember {
     random = next;
   }
 
-  /** Lets workers try again after a pause, which takes that time. */
+  /** Lets requests wait for further tries, which need time to pass. */
   void triesAgain() {
     triesAgain = true;
   }
 
-  /** Has this happen once, when the next worker is between two tries. */
-  void whenWorkerPauses(Runnable meanwhile) {
-    inNextPause = meanwhile;
-  }
-
-  private boolean pausesWorker(Duration time) {
-    Runnable meanwhile = inNextPause;
-    inNextPause = () -> {};
-    meanwhile.run();
-    if (triesAgain) {
-      pauses(time);
-    }
-    return triesAgain;
+  /** Lets time pass until the future is complete, and returns as {@link CompletableFuture#join} does. */
+  <T> T awaits(CompletableFuture<T> future) {
+    timeUntil(future::isDone, Duration.ofMillis(5), this);
+    return future.join();
   }
 
   /** The process stands still for so long. */

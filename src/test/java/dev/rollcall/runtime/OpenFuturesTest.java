@@ -14,11 +14,11 @@ import org.junit.jupiter.api.Test;
 /** What happens to a future of the application that nothing has completed. */
 class OpenFuturesTest {
   private final AtomicBoolean telling = new AtomicBoolean();
-  private final OpenFutures futures = new OpenFutures("n1", telling::get);
+  private final OpenFutures futures = new OpenFutures("n1");
 
   @Test
   void when_a_listener_waits_for_what_completes_after_it_then_that_fails_at_once() throws Exception {
-    CompletableFuture<Integer> future = futures.toldInOrder();
+    CompletableFuture<Integer> future = futures.toldAfter(telling::get);
     CompletableFuture<Integer> dependent = future.thenApply(value -> value + 1);
     telling.set(true);
     for (CompletableFuture<Integer> waited : List.of(future, dependent)) {
@@ -37,12 +37,12 @@ class OpenFuturesTest {
   void when_the_member_is_closed_then_all_futures_end_and_so_do_later_ones() {
     CompletableFuture<Integer> done = futures.toldAnywhere();
     done.complete(1);
-    List<CompletableFuture<Integer>> open = List.of(futures.toldAnywhere(), futures.toldInOrder());
+    List<CompletableFuture<Integer>> open = List.of(futures.toldAnywhere(), futures.toldAfter(telling::get));
     futures.close();
     assertThat(done.join()).isEqualTo(1);
     assertThat(open).allSatisfy(OpenFuturesTest::wasCancelled);
     wasCancelled(futures.toldAnywhere());
-    wasCancelled(futures.toldInOrder());
+    wasCancelled(futures.toldAfter(telling::get));
   }
 
   private static void wasCancelled(CompletableFuture<?> future) {

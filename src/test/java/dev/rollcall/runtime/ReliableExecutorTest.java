@@ -244,7 +244,7 @@ class ReliableExecutorTest {
     List<Throwable> thrown = new ArrayList<>();
     n1.heard().onEvent(event -> {
       try {
-        n1.driver().futures().toldInOrder().get(0, TimeUnit.SECONDS);
+        n1.driver().futures().toldAfter(n1.driver()::isInCallback).get(0, TimeUnit.SECONDS);
       } catch (Exception e) {
         thrown.add(e);
       }
@@ -252,7 +252,7 @@ class ReliableExecutorTest {
     n1.driver().join();
     n1.pass(Duration.ofMillis(1));
     assertThat(thrown).isNotEmpty().hasOnlyElementsOfType(IllegalStateException.class);
-    CompletableFuture<?> elsewhere = n1.driver().futures().toldInOrder();
+    CompletableFuture<?> elsewhere = n1.driver().futures().toldAfter(n1.driver()::isInCallback);
     assertThatThrownBy(() -> elsewhere.get(0, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
   }
 }

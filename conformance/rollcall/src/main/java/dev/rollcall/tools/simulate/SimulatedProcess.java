@@ -15,7 +15,6 @@ import dev.rollcall.runtime.MemberEnvironment;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -58,7 +57,7 @@ final class SimulatedProcess {
       }
     });
     return new MemberEnvironment(heard ? recorder : MembershipListener.SILENT, heard ? recorder : ActorListener.SILENT,
-        metrics(), Runnable::run, Optional.empty(), Runnable::run, Runnable::run, Runnable::run, time -> false,
+        metrics(), Runnable::run, Runnable::run, Runnable::run, tries -> false,
         fleet.probes(member), new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null),
         random::nextDouble, this::wake);
   }

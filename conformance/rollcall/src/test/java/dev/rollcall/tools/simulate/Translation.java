@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -125,16 +126,23 @@ final class Translation {
     return unchecked(() -> new Shape(type.getDeclaredConstructor(raw), types, accessors));
   }
 
-  /** A number that the source does not have is 0, and a list is empty. */
+  /** A number that the source does not have is 0, a list is empty, and a predicate never holds. */
   private Object copy(Shape shape, Object value) throws ReflectiveOperationException {
     Object[] arguments = new Object[shape.types.length];
     for (int i = 0; i < arguments.length; i++) {
       Optional<Method> accessor = shape.accessors.get(i);
       arguments[i] = accessor.isPresent() ? to(shape.types[i], accessor.get().invoke(value))
-          : shape.types[i] == long.class ? (Object) 0L
-              : shape.types[i].getTypeName().startsWith("java.util.List<") ? List.of() : to(shape.types[i], null);
+          : missing(shape.types[i]);
     }
     return shape.constructor.newInstance(arguments);
+  }
+
+  private Object missing(Type type) {
+    if (type.getTypeName().startsWith("java.util.function.Predicate<")) {
+      return (Predicate<Object>) any -> false;
+    }
+    return type == long.class ? (Object) 0L
+        : type.getTypeName().startsWith("java.util.List<") ? List.of() : to(type, null);
   }
 
   /** Returns the public method of this name with so many parameters; null if there is none. */

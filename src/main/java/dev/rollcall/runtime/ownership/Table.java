@@ -1,0 +1,365 @@
+package dev.rollcall.runtime.ownership;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Refusal;
+import dev.rollcall.migration.ActorOutcome;
+import dev.rollcall.runtime.ownership.Entry.Claim;
+import dev.rollcall.runtime.ownership.Entry.Txn;
+import dev.rollcall.runtime.ownership.Entry.Work;
+import dev.rollcall.store.Backoff;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The states of a member's actors, or of its elections. It feeds events to the {@link Machine}, keeps the timers, drops
+ * stale results and callbacks, and gives the other effects to its {@link Policy}.
+ *
+ * <p>Its methods must be called in a change of the {@link Owner}, except for those that say "thread-safe".
+ */
+public final class Table {
+  /** Refusals that a later try may overcome. They say nothing about the outcome of an earlier try. */
+  private static final Set<Refusal> TRANSIENT =
+      EnumSet.of(Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE, Refusal.NO_LIVE_LEASE);
+
+  private final Owner owner;
+  private final Policy policy;
+  private final Timing timing;
+  /** Readers use it without the lock. */
+  private final Map<ActorId, Entry> entries = new ConcurrentHashMap<>();
+  /** Only for names that wait for something, so that a running actor costs no more than its entry. */
+  private final Map<ActorId, Pending> pending = new HashMap<>();
+  private final List<Awaited> awaited = new ArrayList<>();
+  private Situation situation;
+  private volatile long incarnation;
+  private int claims;
+  private int working;
+
+  /**
+   * @param backoffs creates the pauses between the tries of one transaction
+   * @param triesAgain whether a request waits for another try after so many have failed
+   */
+  public record Timing(Duration drainTimeout, Supplier<Backoff> backoffs, IntPredicate triesAgain) {}
+
+  /**
+   * How a transaction ended.
+   *
+   * @param thrown what it threw, which the request fails with; null if it returned
+   */
+  public record Result(ActorOutcome outcome, @Nullable Throwable thrown) {}
+
+  /** A name that runs here, in this incarnation and epoch. */
+  public record Held(long incarnation, long epoch) {}
+
+  private record Awaited(BooleanSupplier condition, CompletableFuture<Void> met) {}
+
+  private static final class Pending {
+    private @Nullable Try attempt;
+    private @Nullable Call call;
+    private Owner.@Nullable Timer timer;
+    private @Nullable Backoff backoff;
+    private int failedTries;
+  }
+
+  public Table(Owner owner, boolean ofElections, Policy policy, Timing timing) {
+    this.owner = owner;
+    this.policy = policy;
+    this.timing = timing;
+    this.situation = Situation.initial(ofElections);
+    owner.add(this);
+  }
+
+  /** Thread-safe. */
+  public Entry entry(ActorId name) {
+    return entries.getOrDefault(name, Entry.NONE);
+  }
+
+  /** Returns the names whose entries pass a test. Thread-safe. */
+  public List<ActorId> names(Predicate<Entry> test) {
+    return entries.entrySet().stream().filter(each -> test.test(each.getValue())).map(Map.Entry::getKey).toList();
+  }
+
+  /** Returns the claim on the name if it runs here now. Thread-safe. TLA+: {@code Runs}. */
+  public Optional<Held> held(ActorId name) {
+    return owner.underLease(() -> {
+      long host = incarnation;
+      Entry entry = entry(name);
+      return entry.mayWork() ? Optional.of(new Held(host, entry.held())) : Optional.empty();
+    }, Optional.empty());
+  }
+
+  /** Returns a copy of the names that run here now, each with its epoch. Thread-safe. */
+  public SortedMap<ActorId, Long> running() {
+    return new TreeMap<>(owner.underLease(() -> entries.entrySet().stream().filter(each -> each.getValue().mayWork())
+        .collect(Collectors.toMap(Map.Entry::getKey, each -> each.getValue().held())), Map.of()));
+  }
+
+  /** Returns how many names run here now. Thread-safe. */
+  public int count() {
+    return owner.underLease(() -> (int) entries.values().stream().filter(Entry::mayWork).count(), 0);
+  }
+
+  public Situation situation() {
+    return situation;
+  }
+
+  /** Returns how many names are, or may be, placed here. */
+  public int claims() {
+    return claims;
+  }
+
+  /** Returns for how many names the application works, or is about to. */
+  public int working() {
+    return working;
+  }
+
+  /** Returns a future that completes once a condition holds. The condition is tested after every step. */
+  public CompletableFuture<Void> when(BooleanSupplier condition) {
+    CompletableFuture<Void> met = new CompletableFuture<>();
+    awaited.add(new Awaited(condition, met));
+    completeAwaited();
+    return met;
+  }
+
+  private void completeAwaited() {
+    awaited.removeIf(each -> {
+      boolean isMet = each.condition.getAsBoolean();
+      if (isMet) {
+        owner.later(() -> each.met.complete(null));
+      }
+      return isMet;
+    });
+  }
+
+  /** Returns the callback for the name that has not begun; null if there is none. */
+  public @Nullable Call dueCall(ActorId name) {
+    Pending waits = pending.get(name);
+    return waits == null ? null : waits.call;
+  }
+
+  /** Takes the transition of an event, and returns whether its guards held. */
+  public boolean fire(ActorId name, Transition event) {
+    return step(situation, name, event, 0, null);
+  }
+
+  /** As {@link #fire}, for a request. It does not wait for the backoff of an earlier one, and has tries of its own. */
+  public boolean request(ActorId name, Transition request) {
+    if (!fire(name, request)) {
+      return false;
+    }
+    Pending waits = pending.get(name);
+    if (waits != null) {
+      waits.failedTries = 0;
+      waits.backoff = null;
+      fire(name, Transition.RETRY);
+    }
+    return true;
+  }
+
+  /** Takes a transition of the member for all names, if its guards hold. */
+  public void broadcast(Transition event) {
+    Situation before = situation;
+    Machine.step(before, Entry.NONE, event, 0).ifPresent(step -> {
+      situation = step.situation();
+      boolean sparesRunning = !before.isElection() && (event == Transition.LAPSE || event == Transition.RENEW);
+      // Looking at many running actors would delay the interrupts of jobs.
+      List<ActorId> names = names(entry -> !(sparesRunning && entry.mayWork() && entry.work() == Work.RUNNING));
+      names.stream().sorted().forEach(name -> step(before, name, event, 0, null));
+    });
+  }
+
+  /** @param next the member's incarnation from now on; 0 if it has none */
+  void become(long next) {
+    broadcast(Transition.END);
+    incarnation = next;
+    if (next != 0) {
+      broadcast(Transition.JOIN);
+    }
+  }
+
+  private boolean step(Situation from, ActorId name, Transition event, long epoch, @Nullable Result cause) {
+    Entry before = entry(name);
+    Optional<Machine.Step> step = Machine.step(from, before, event, epoch);
+    if (step.isEmpty()) {
+      return false;
+    }
+    Entry after = step.get().entry();
+    store(name, before, after);
+    step.get().effects().forEach(effect -> perform(effect, name, after, cause));
+    dropStale(name, after);
+    policy.changed(name, before, after, cause);
+    completeAwaited();
+    return true;
+  }
+
+  private void store(ActorId name, Entry before, Entry after) {
+    if (after.equals(Entry.NONE)) {
+      entries.remove(name);
+    } else {
+      entries.put(name, after);
+    }
+    claims += Boolean.compare(after.claim() != Claim.FREE, before.claim() != Claim.FREE);
+    working += Boolean.compare(after.work() != Work.IDLE, before.work() != Work.IDLE);
+  }
+
+  private void perform(Machine.Effect effect, ActorId name, Entry entry, @Nullable Result cause) {
+    Pending waits = pending.computeIfAbsent(name, any -> new Pending());
+    switch (effect) {
+      case TRANSACT -> {
+        waits.attempt = new Try(name, entry);
+        policy.transact(waits.attempt);
+      }
+      case PAUSE -> {
+        waits.backoff = waits.backoff == null ? timing.backoffs.get() : waits.backoff;
+        setTimer(waits, waits.backoff.next(), name, Transition.RETRY);
+      }
+      case DRAIN -> setTimer(waits, timing.drainTimeout, name, Transition.DRAIN_TIMEOUT);
+      case START, STOP -> {
+        boolean isStart = effect == Machine.Effect.START;
+        waits.call = new Call(name, isStart, isStart ? entry.held() : entry.told());
+        policy.call(waits.call);
+      }
+      case INTERRUPT -> policy.interrupt(name);
+      case HAND_OVER -> policy.handOver(name);
+      case GRANT, REFUSE, DOUBT -> policy.answer(name, effect, cause);
+    }
+  }
+
+  private void setTimer(Pending waits, Duration time, ActorId name, Transition event) {
+    cancelTimer(waits);
+    waits.timer = owner.after(time, () -> fire(name, event));
+  }
+
+  private static void cancelTimer(Pending waits) {
+    if (waits.timer != null) {
+      waits.timer.cancel();
+      waits.timer = null;
+    }
+  }
+
+  /** Forgets the transaction, callback and timer that the entry no longer waits for. They do nothing when they come. */
+  private void dropStale(ActorId name, Entry entry) {
+    Pending waits = pending.get(name);
+    if (waits == null) {
+      return;
+    }
+    if (entry.txn() == Txn.NONE) {
+      waits.attempt = null;
+    }
+    if (entry.work() != Work.SCHEDULED && entry.work() != Work.STOPPING) {
+      waits.call = null;
+    }
+    if (!entry.isPaused() && !entry.isDraining()) {
+      cancelTimer(waits);
+    }
+    if (waits.attempt == null && waits.call == null && waits.timer == null) {
+      pending.remove(name);
+    }
+  }
+
+  /** One try of a transaction. */
+  public final class Try {
+    private final ActorId name;
+    private final Entry entry;
+    private final long host = incarnation;
+
+    private Try(ActorId name, Entry entry) {
+      this.name = name;
+      this.entry = entry;
+    }
+
+    /** Thread-safe. */
+    public ActorId name() {
+      return name;
+    }
+
+    /** Returns the entry when the try was decided. Thread-safe. */
+    public Entry entry() {
+      return entry;
+    }
+
+    /** Returns the incarnation for which the try is made. Thread-safe. */
+    public long incarnation() {
+      return host;
+    }
+
+    /** Returns whether the machine still waits for this try. */
+    public boolean isAwaited() {
+      Pending waits = pending.get(name);
+      return waits != null && waits.attempt == this;
+    }
+
+    /** Gives the result to the machine, unless that no longer waits for it. */
+    public void conclude(Result result) {
+      if (!isAwaited()) {
+        return;
+      }
+      int failedTries = ++Objects.requireNonNull(pending.get(name)).failedTries;
+      if (result.outcome instanceof ActorOutcome.Performed performed) {
+        boolean acquires = entry.claim() == Claim.ACQUIRING;
+        step(situation, name, acquires ? Transition.ACQUIRED : Transition.RELEASED,
+            acquires ? performed.epoch(name) : 0, result);
+        return;
+      }
+      step(situation, name, !(result.outcome instanceof ActorOutcome.Refused refused) ? Transition.UNKNOWN
+          : TRANSIENT.contains(refused.reason()) ? Transition.FAILED : Transition.DENIED, 0, result);
+      if (result.thrown != null || !timing.triesAgain.test(failedTries)) {
+        step(situation, name, Transition.GIVE_UP, 0, result);
+      }
+    }
+  }
+
+  /** A start callback or a stop callback. Its accessors are thread-safe. */
+  public final class Call {
+    private final ActorId name;
+    private final boolean isStart;
+    private final long epoch;
+
+    private Call(ActorId name, boolean isStart, long epoch) {
+      this.name = name;
+      this.isStart = isStart;
+      this.epoch = epoch;
+    }
+
+    public ActorId name() {
+      return name;
+    }
+
+    public boolean isStart() {
+      return isStart;
+    }
+
+    public long epoch() {
+      return epoch;
+    }
+
+    /**
+     * Returns whether to invoke the callback now. It does so only once, and not for a start that was cancelled. Then the
+     * caller must fire {@code RETURN} or {@code THROW} after the callback.
+     */
+    public boolean begin() {
+      Pending waits = pending.get(name);
+      if (waits == null || waits.call != this) {
+        return false;
+      }
+      waits.call = null;
+      return !isStart || fire(name, Transition.BEGIN);
+    }
+  }
+}
