@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
     description = {
         "Has production's members live through schedules of faults and requests in virtual time, on the embedded store. "
             + "Each schedule and all that comes of it follow from a seed.",
-        "Checks the safety properties whenever a member has run, that no stale write takes effect, and that the survivors "
+        "Checks the safety properties whenever a member has run, that no stale write takes effect, what applications see, and that the survivors "
             + "are a whole cluster in time once all faults are over.",
         "A schedule that fails is made as small as possible, shown as a timeline, and saved. docs/verifying.md "
             + "describes schedules."},
@@ -140,7 +140,7 @@ final class SimulateCommand implements Callable<Integer> {
   }
 
   private Map<ScheduledAction, Double> rates() {
-    Map<ScheduledAction, Double> rates = new TreeMap<>(ScheduleGenerator.RATES);
+    Map<ScheduledAction, Double> rates = new TreeMap<>(ScheduleGenerator.WITH_APPLICATIONS);
     ScheduleGenerator.ON_REQUEST.forEach(fault -> rates.put(fault, 0.0));
     faults.forEach((name, rate) -> {
       ScheduledAction fault = rates.keySet().stream().filter(known -> known.toString().equals(name)).findFirst()

@@ -95,16 +95,21 @@ final class FaultyStore implements Store {
       fleet.struck(ScheduledAction.SLOW_STORE);
       fleet.time().sleep(delay);
     }
-    while (member.isStopped() && !ended) {
-      Semaphore self = new Semaphore(0);
-      stopped.add(self);
-      fleet.time().sleep(self);
-    }
+    awaitResumption();
     if (ended || member.isCut()) {
       throw StoreUnavailableException.withoutStackTrace(member.node() + " is cut off from the store");
     }
     if (fleet.time().nowNanos() > deadline) {
       throw StoreUnavailableException.withoutStackTrace("the store did not answer " + member.node() + " in time");
+    }
+  }
+
+  /** Sleeps for as long as the process is stopped. */
+  void awaitResumption() {
+    while (member.isStopped() && !ended) {
+      Semaphore self = new Semaphore(0);
+      stopped.add(self);
+      fleet.time().sleep(self);
     }
   }
 

@@ -57,6 +57,7 @@ public final class Fleet {
   private MemberMetrics metrics = MemberMetrics.NONE;
   private Journal journal = Journal.OFF;
   private BiFunction<NodeId, Duration, MemberBuild> builds = (node, time) -> MemberActions.STANDARD;
+  private Optional<FleetApplications> applications = Optional.empty();
   private boolean probing = true;
   private boolean keepsWatches;
 
@@ -153,6 +154,15 @@ public final class Fleet {
   /** Returns the elections that members stand for. */
   public FleetElections elections() {
     return elections;
+  }
+
+  /** Gives the processes that start from now on an application, and threads. Their build must be this one. */
+  void runApplications(long seed) {
+    applications = Optional.of(new FleetApplications(this, seed));
+  }
+
+  Optional<FleetApplications> applications() {
+    return applications;
   }
 
   public VirtualTime time() {

@@ -51,7 +51,7 @@ public final class FleetMember {
     }
     process = new SimulatedProcess(fleet, this, config, settings, random);
     fleet.elections().started(this);
-    CompletableFuture<MembershipView> joined = process.driver().join();
+    CompletableFuture<MembershipView> joined = process.join();
     process.wake();
     return joined;
   }
@@ -73,14 +73,14 @@ public final class FleetMember {
   /** Asks a process that left, or was failed and stayed out, to join again. */
   public CompletableFuture<MembershipView> rejoin() {
     askedToLeave = false;
-    CompletableFuture<MembershipView> joined = process.driver().join();
+    CompletableFuture<MembershipView> joined = process.join();
     process.wake();
     return joined;
   }
 
   public CompletableFuture<Void> leave() {
     askedToLeave = true;
-    left = process.driver().leave();
+    left = process.leave();
     process.wake();
     return left;
   }
@@ -218,6 +218,11 @@ public final class FleetMember {
   /** Returns the driver of the process; null if none runs. */
   public MemberBuild.Driver driver() {
     return process == null ? null : process.driver();
+  }
+
+  /** Returns the process; null if none runs. */
+  SimulatedProcess simulated() {
+    return process;
   }
 
   /** Returns the store as the process reaches it; null if none runs. */

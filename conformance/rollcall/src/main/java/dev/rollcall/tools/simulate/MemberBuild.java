@@ -23,6 +23,11 @@ public interface MemberBuild {
   interface Driver extends AutoCloseable {
     long run();
 
+    /** A build without this method runs its timers in {@link #run}. */
+    default long runTimers() {
+      return Long.MAX_VALUE;
+    }
+
     CompletableFuture<MembershipView> join();
 
     CompletableFuture<Void> leave();
@@ -48,6 +53,11 @@ public interface MemberBuild {
         @Override
         public long run() {
           return driver.run();
+        }
+
+        @Override
+        public long runTimers() {
+          return driver.runTimers();
         }
 
         @Override

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,6 +38,15 @@ public final class ScheduleGenerator {
   /** What random schedules have only if their rates say so. */
   public static final Set<ScheduledAction> ON_REQUEST = Set.of(ScheduledAction.CAMPAIGN);
 
+  /** What applications do. It comes in addition, so a seed has the same other faults with and without it. */
+  private static final Map<ScheduledAction, Double> OF_APPLICATIONS = Map.of(ScheduledAction.CALL_API, 5.0,
+      ScheduledAction.SLOW_CALLBACKS, 1.0, ScheduledAction.FAIL_CALLBACKS, 1.0, ScheduledAction.REENTER_CALLBACKS, 1.0);
+
+  /** {@link #RATES}, and applications that make every call, with slow, throwing and re-entrant callbacks. */
+  public static final Map<ScheduledAction, Double> WITH_APPLICATIONS = Stream.of(RATES, OF_APPLICATIONS)
+      .flatMap(rates -> rates.entrySet().stream())
+      .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
+
   private static final int MOST_IN_A_MINUTE = 8;
   /** Two clocks then differ by less than the maxDrift of the default settings. */
   private static final double DRIFT = 0.004;
@@ -44,6 +54,7 @@ public final class ScheduleGenerator {
   private final int nodes;
   private final Duration lasts;
   private final Map<ScheduledAction, Double> rates;
+  private final Map<ScheduledAction, Double> ofApplications;
 
   /** @param rates as {@link #RATES}; what is missing does not come */
   public ScheduleGenerator(int nodes, Duration lasts, Map<ScheduledAction, Double> rates) {
@@ -51,6 +62,9 @@ public final class ScheduleGenerator {
     this.lasts = lasts;
     this.rates = new EnumMap<>(rates);
     this.rates.values().removeIf(rate -> rate == 0);
+    this.ofApplications = new TreeMap<>(this.rates);
+    this.ofApplications.keySet().retainAll(FleetApplications.ACTIONS);
+    this.rates.keySet().removeAll(FleetApplications.ACTIONS);
   }
 
   public Schedule generate(long seed) {
@@ -58,11 +72,15 @@ public final class ScheduleGenerator {
     int votes = 1 + draw.random.nextInt(Math.min(2, nodes));
     boolean probes = draw.random.nextInt(4) > 0;
     int most = Math.max(1, (int) (MOST_IN_A_MINUTE * lasts.toSeconds() / 60));
-    for (int left = 1 + most / 8 + draw.random.nextInt(most); left > 0; left--) {
-      draw.fault(draw.time(lasts));
+    for (int left = 1 + most / 8 + draw.random.nextInt(most); left > 0 && !rates.isEmpty(); left--) {
+      draw.fault(draw.time(lasts), rates);
     }
     if (rates.containsKey(NODE_CRASH) && draw.random.nextBoolean()) {
       draw.lastCrash();
+    }
+    List<Entry> faults = List.copyOf(draw.entries);
+    for (int left = 1 + most / 4; left > 0 && !ofApplications.isEmpty(); left--) {
+      draw.fault(draw.near(faults), ofApplications);
     }
     return new Schedule(seed, nodes, MembershipConfig.DEFAULT.withVotes(votes), probes, lasts, draw.entries);
   }
@@ -70,7 +88,7 @@ public final class ScheduleGenerator {
   /** Adds one more fault to a schedule. */
   List<Entry> another(SplittableRandom random, Duration near) {
     Draw draw = new Draw(random.nextLong());
-    draw.fault(near);
+    draw.fault(near, rates.isEmpty() || (!ofApplications.isEmpty() && random.nextInt(4) == 0) ? ofApplications : rates);
     return draw.entries;
   }
 
@@ -96,6 +114,15 @@ public final class ScheduleGenerator {
       return latest;
     }
 
+    /** Half of the times are just before one of these entries, so that it meets calls that are under way. */
+    Duration near(List<Entry> others) {
+      if (others.isEmpty() || random.nextBoolean()) {
+        return time(lasts);
+      }
+      Duration before = others.get(random.nextInt(others.size())).at().minus(a(Duration.ofSeconds(5)));
+      return before.isNegative() ? Duration.ZERO : before;
+    }
+
     private Duration a(Duration most) {
       return Duration.ofMillis(random.nextLong(Math.max(1, most.toMillis())));
     }
@@ -110,8 +137,8 @@ public final class ScheduleGenerator {
       entries.add(new Entry(at, action, of, argument));
     }
 
-    void fault(Duration at) {
-      ScheduledAction action = action();
+    void fault(Duration at, Map<ScheduledAction, Double> among) {
+      ScheduledAction action = action(among);
       List<NodeId> of = some();
       switch (action) {
         case NODE_START -> rollingRestart(at);
@@ -135,6 +162,8 @@ public final class ScheduleGenerator {
           }
         }
         case CAMPAIGN -> campaign(at, of);
+        case CALL_API -> add(at, action, of, 1 + random.nextInt(12));
+        case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS -> callbackFault(at, action, of);
         default -> storeFault(at, action, of);
       }
     }
@@ -152,10 +181,10 @@ public final class ScheduleGenerator {
       }
     }
 
-    private ScheduledAction action() {
-      double left = random.nextDouble() * rates.values().stream().mapToDouble(rate -> rate).sum();
+    private ScheduledAction action(Map<ScheduledAction, Double> among) {
+      double left = random.nextDouble() * among.values().stream().mapToDouble(rate -> rate).sum();
       ScheduledAction drawn = null;
-      for (Map.Entry<ScheduledAction, Double> rate : rates.entrySet()) {
+      for (Map.Entry<ScheduledAction, Double> rate : among.entrySet()) {
         if (left >= 0) {
           drawn = rate.getKey();
         }
@@ -257,6 +286,14 @@ public final class ScheduleGenerator {
         add(at, HEAL_PARTITION, of, peers);
         at = later(at);
       }
+    }
+
+    /** Slow callbacks take a moment, longer than a lease, or longer than the drain timeout. Calls cause some. */
+    private void callbackFault(Duration at, ScheduledAction action, List<NodeId> of) {
+      add(at, action, of, action == ScheduledAction.SLOW_CALLBACKS
+          ? Duration.ofSeconds(List.of(1, 20, 150).get(random.nextInt(3))) : (Object) 0.5);
+      add(at, ScheduledAction.CALL_API, of, 1 + random.nextInt(12));
+      add(later(at), ScheduledAction.HEAL_CALLBACKS, of, null);
     }
 
     private void storeFault(Duration at, ScheduledAction action, List<NodeId> of) {

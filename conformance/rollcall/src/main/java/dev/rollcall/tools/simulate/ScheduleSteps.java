@@ -1,8 +1,13 @@
 package dev.rollcall.tools.simulate;
 
+import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.tools.history.Application;
+import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.Name;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.time.Duration;
 import java.util.List;
@@ -48,18 +53,36 @@ public final class ScheduleSteps {
       case NODE_LEAVE ->
           each(entry, member -> member.isRunning() && !member.isAskedToLeave(), FleetMember::requestLeave);
       case ACTIVATE_ACTOR -> each(entry, FleetMember::isRunning,
-          member -> member.request(() -> member.driver().actors().activate(entry.actor())));
+          member -> call(member, Method.ACTIVATE, entry, Actors::activate));
       case DEACTIVATE_ACTOR -> each(entry, FleetMember::isRunning,
-          member -> member.request(() -> member.driver().actors().deactivate(entry.actor())));
+          member -> call(member, Method.DEACTIVATE, entry, Actors::deactivate));
       case CAMPAIGN -> each(entry, member -> true, member -> fleet.elections().campaign(member, entry.actor()));
       case RESIGN -> each(entry, member -> true, member -> fleet.elections().resign(member, entry.actor()));
-      case PLACE_ACTOR -> each(entry, FleetMember::isRunning, member -> member.request(() -> place(member, entry)));
+      case PLACE_ACTOR -> each(entry, FleetMember::isRunning, member -> call(member, Method.PLACE, entry, ScheduleSteps::place));
+      case CALL_API -> each(entry, FleetMember::isRunning, member -> {
+        SimulatedProcess process = member.simulated();
+        process.inBackground(() -> applications().call(process, (int) entry.number()));
+      });
+      case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS ->
+          each(entry, member -> true, member -> applications().harm(member, entry));
+      case HEAL_CALLBACKS -> each(entry, applications()::isHarmed, applications()::heal);
     };
   }
 
-  private static void place(FleetMember member, Entry entry) {
+  private FleetApplications applications() {
+    return fleet.applications().orElseThrow(() -> new IllegalStateException("this fleet has no applications"));
+  }
+
+  /** A process that has an application calls through it, so that the history is complete. */
+  private static void call(FleetMember member, Method method, Entry entry, BiConsumer<Actors, ActorId> direct) {
+    Application application = member.simulated().application();
+    member.request(application == null ? () -> direct.accept(member.driver().actors(), entry.actor())
+        : () -> application.call(method, new Name(false, entry.actor()), member.node()));
+  }
+
+  private static void place(Actors actors, ActorId actor) {
     try {
-      member.driver().actors().place(entry.actor());
+      actors.place(actor);
     } catch (UnsupportedOperationException e) {
       // The process is of an earlier build.
     }
@@ -75,6 +98,7 @@ public final class ScheduleSteps {
       member.drift(0);
       fleet.members().forEach(other -> fleet.heal(member, other));
     }
+    fleet.applications().ifPresent(FleetApplications::healAll);
     resume(List.of());
   }
 

@@ -45,7 +45,12 @@ public enum ScheduledAction {
   DEACTIVATE_ACTOR(0, Argument.ACTOR),
   PLACE_ACTOR(0, Argument.ACTOR),
   CAMPAIGN(0, Argument.ELECTION),
-  RESIGN(0, Argument.ELECTION);
+  RESIGN(0, Argument.ELECTION),
+  CALL_API(0, Argument.CALLS),
+  SLOW_CALLBACKS(0, Argument.TIME),
+  FAIL_CALLBACKS(0, Argument.RATE),
+  REENTER_CALLBACKS(0, Argument.RATE),
+  HEAL_CALLBACKS(0);
 
   private final String specName =
       Stream.of(name().split("_")).map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
@@ -72,9 +77,10 @@ public enum ScheduledAction {
     return Optional.ofNullable(argument);
   }
 
-  /** Returns whether the entry only prepares a fault, which counts when it strikes a call to the store. */
+  /** Returns whether the entry only prepares a fault, which counts when it strikes a call to the store or a callback. */
   boolean countsWhenItStrikes(Schedule.Entry entry) {
-    return argument == Argument.RATE || this == SLOW_STORE || this == NODE_PAUSE && entry.argument() != null;
+    return argument == Argument.RATE || this == SLOW_STORE || this == SLOW_CALLBACKS
+        || (this == NODE_PAUSE && entry.argument() != null);
   }
 
   @Override
@@ -91,7 +97,11 @@ public enum ScheduledAction {
     /** The longest time of a call to the store. */
     LATENCY("a duration from PT0.001S to PT1M", false,
         json -> duration(json, Duration.ofMillis(1), Duration.ofMinutes(1))),
-    /** The share of commits or watches that meet the fault. */
+    /** How many calls the application makes. */
+    CALLS("a whole number from 1 to 1000", false, json -> (int) number(json, 1, 1000)),
+    /** The longest time of a callback. */
+    TIME("a duration from PT0.001S to PT1H", false, json -> duration(json, Duration.ofMillis(1), Duration.ofHours(1))),
+    /** The share of commits, watches or callbacks that meet the fault. */
     RATE("a number from 0 to 1", false, json -> number(json, 0, 1)),
     /** The other end of the links; optional, for all other nodes. */
     PEERS("a list of nodes, such as [\"n1\"]", true, Argument::nodes),

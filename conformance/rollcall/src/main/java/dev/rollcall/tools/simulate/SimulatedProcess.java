@@ -12,24 +12,38 @@ import dev.rollcall.NodeId;
 import dev.rollcall.PrimaryInfo;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.tools.history.Application;
+import dev.rollcall.tools.history.Host;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
- * One process of a node: production's driver, and when it runs next. The process does one thing at a time, and what
- * comes meanwhile waits. So no two threads of one member ever overlap here, while in production its workers do. Not
- * thread-safe.
+ * One process of a node: production's driver, and when it runs next. The driver does one thing at a time, and what
+ * comes meanwhile waits. Without an application, the executors run their tasks inline. With one, each task and the timer
+ * are appointments of their own, which overlap as threads do. Not thread-safe.
  */
 final class SimulatedProcess {
+  /** How often a request of an application is tried. */
+  private static final int MOST_TRIES = 4;
+
   private final Fleet fleet;
   private final FleetMember member;
   private final FaultyStore store;
   private final MemberBuild.Driver driver;
   private final Queue<Runnable> requests = new ArrayDeque<>();
+  /** Null if the fleet has no applications. */
+  private final Application application;
+  /** The tasks that have waited since the process was stopped. */
+  private final List<Runnable> stalled = new ArrayList<>();
+  private long timerAppointment;
   private boolean busy;
   private boolean ended;
   private boolean woken;
@@ -45,17 +59,31 @@ final class SimulatedProcess {
     NodeContext context = new NodeContext(member.node(), member.node() + ":7000", fleet.keys(), store,
         member.clock()::nanos, member.clock()::wall, peer -> true, config,
         () -> new UUID(random.nextLong(), random.nextLong()), fleet.journal());
-    this.driver = fleet.build(member.node()).start(context, settings, environment(random));
+    boolean isSerial = fleet.applications().isEmpty() || random.nextBoolean();
+    this.application = fleet.applications().map(all -> all.start(member, this, isSerial)).orElse(null);
+    this.driver = fleet.build(member.node()).start(context, settings, environment(random, isSerial));
+    if (application != null) {
+      application.attach(new Host(driver.actors(), driver::election, member.clock()::nanos,
+          () -> driver.process().lease().leftNanos(member.reading()), settings.drainTimeout()));
+    }
   }
 
-  private MemberEnvironment environment(SplittableRandom random) {
+  private MemberEnvironment environment(SplittableRandom random, boolean isSerial) {
     // Naming all members of each view takes large fleets longer than all else that they do.
     boolean heard = fleet.listener() != Fleet.Listener.SILENT;
     EventRecorder recorder = new EventRecorder(member, (of, event, about) -> {
       if (!ended) {
         fleet.listener().heard(of, event, about);
       }
-    });
+    }, application == null ? MembershipListener.SILENT : application,
+        application == null ? ActorListener.SILENT : application);
+    if (application != null) {
+      Executor threads = this::inBackground;
+      return new MemberEnvironment(recorder, recorder, metrics(), threads,
+          isSerial ? Optional.empty() : Optional.of(threads), threads, threads, threads, threads, threads,
+          tries -> tries < MOST_TRIES, fleet.probes(member), new LeastLoaded(), true,
+          () -> CompletableFuture.completedFuture(null), random::nextDouble, this::wake, () -> runTimersIn(0));
+    }
     return new MemberEnvironment(heard ? recorder : MembershipListener.SILENT, heard ? recorder : ActorListener.SILENT,
         metrics(), Runnable::run, Runnable::run, Runnable::run, tries -> false,
         fleet.probes(member), new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null),
@@ -67,6 +95,7 @@ final class SimulatedProcess {
     return fleet.metrics() != MemberMetrics.NONE ? fleet.metrics() : new MemberMetrics() {
       @Override
       public void step(String action, String result, Duration took) {
+        lookAtClocks();
         if (result.equals("performed")) {
           fleet.hasPerformed(member, action);
         }
@@ -76,6 +105,62 @@ final class SimulatedProcess {
 
   MemberBuild.Driver driver() {
     return driver;
+  }
+
+  /** Returns null if the fleet has no applications. */
+  Application application() {
+    return application;
+  }
+
+  boolean isEnded() {
+    return ended;
+  }
+
+  CompletableFuture<MembershipView> join() {
+    return application == null ? driver.join() : application.join(driver::join);
+  }
+
+  CompletableFuture<Void> leave() {
+    return application == null ? driver.leave() : application.leave(driver::leave);
+  }
+
+  private void lookAtClocks() {
+    if (application != null) {
+      application.lookAtClocks();
+    }
+  }
+
+  /** Runs a task as another thread of the process would: at this instant, or when the process goes on. */
+  void inBackground(Runnable task) {
+    fleet.time().at(fleet.time().nowNanos(), () -> runUnlessStopped(task));
+  }
+
+  private void runUnlessStopped(Runnable task) {
+    if (member.isStopped() && !ended) {
+      stalled.add(task);
+    } else {
+      task.run();
+      fleet.hasRun();
+    }
+  }
+
+  private void runStalled() {
+    stalled.forEach(this::inBackground);
+    stalled.clear();
+  }
+
+  private void runTimersIn(long nanos) {
+    long mine = ++timerAppointment;
+    fleet.time().at(member.clock().whenShows(member.clock().nanos() + nanos), () -> {
+      if (mine == timerAppointment && !ended) {
+        runUnlessStopped(() -> {
+          long wait = driver.runTimers();
+          if (mine == timerAppointment && wait != Long.MAX_VALUE) {
+            runTimersIn(wait);
+          }
+        });
+      }
+    });
   }
 
   FaultyStore store() {
@@ -94,6 +179,7 @@ final class SimulatedProcess {
   /** Continues after a pause or a suspension. */
   void goOn() {
     store.goOn();
+    runStalled();
     runAt(woken ? fleet.time().nowNanos() : member.clock().whenShows(nextRunNanos));
     woken = false;
     enter(() -> {});
@@ -113,7 +199,9 @@ final class SimulatedProcess {
     if (mine != appointment) {
       return;
     }
+    lookAtClocks();
     long wait = driver.run();
+    lookAtClocks();
     fleet.hasRun();
     // A process that was woken meanwhile has a later appointment already.
     if (mine == appointment && wait != Long.MAX_VALUE) {
@@ -135,23 +223,32 @@ final class SimulatedProcess {
     } finally {
       busy = false;
       if (ended) {
-        driver.close();
+        close();
       }
     }
   }
 
-  /** Kills the process. If it is in a call to the store, that call fails. Its listener hears nothing any more. */
+  /** Kills the process. If it is in a call to the store, that call fails. The fleet hears nothing of it any more. */
   void end() {
     store.end();
     ended = true;
     appointment++;
+    runStalled();
     if (!busy) {
-      driver.close();
+      close();
     }
   }
 
-  /** Puts the events of one member into words. */
-  private record EventRecorder(FleetMember member, Fleet.Listener listener)
+  /** To an application this is a {@code close} without the store. */
+  private void close() {
+    driver.close();
+    if (application != null) {
+      application.closed();
+    }
+  }
+
+  /** Puts the events of one member into words, and passes on those that an application records. */
+  private record EventRecorder(FleetMember member, Fleet.Listener listener, MembershipListener lease, ActorListener actors)
       implements MembershipListener, ActorListener {
     private void tell(String event, Object about) {
       listener.heard(member, event, about.toString());
@@ -195,11 +292,13 @@ final class SimulatedProcess {
     @Override
     public void leaseLost() {
       tell("leaseLost", "");
+      lease.leaseLost();
     }
 
     @Override
     public void leaseRegained() {
       tell("leaseRegained", "");
+      lease.leaseRegained();
     }
 
     @Override
@@ -215,11 +314,13 @@ final class SimulatedProcess {
     @Override
     public void activated(ActorId actor, long epoch) {
       tell("activated", actor + " epoch " + epoch);
+      actors.activated(actor, epoch);
     }
 
     @Override
     public void deactivated(ActorId actor, long epoch) {
       tell("deactivated", actor + " epoch " + epoch);
+      actors.deactivated(actor, epoch);
     }
   }
 }

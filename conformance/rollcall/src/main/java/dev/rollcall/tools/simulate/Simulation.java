@@ -15,6 +15,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -30,8 +31,8 @@ import java.util.TreeMap;
  * the survivors must become a whole cluster in time. Runs once; not thread-safe.
  *
  * <p>While a call to the store takes time, or a process is paused in the middle of one, all others go on, in every
- * order. Not produced are orders in which two threads of one process overlap, and those in which a process is paused
- * between two instructions without a call to the store.
+ * order. The threads of one process overlap only if the schedule has applications, and only in such calls and in slow
+ * callbacks. No process is paused between two other instructions.
  */
 public final class Simulation {
   private static final Duration KEPT = Duration.ofDays(1);
@@ -78,6 +79,9 @@ public final class Simulation {
     this.store = new MemoryStore(MemorySnapshot.EMPTY, time::nowNanos);
     this.fleet = new Fleet(time, store, store, config, settings, this::heard, schedule.seed());
     fleet.perform(actions);
+    if (schedule.entries().stream().anyMatch(entry -> FleetApplications.ACTIONS.contains(entry.action()))) {
+      fleet.runApplications(schedule.seed());
+    }
     if (!schedule.probes()) {
       fleet.probeNobody();
     }
@@ -145,7 +149,8 @@ public final class Simulation {
     time.pass(schedule.lasts());
     time.at(time.nowNanos(), this::heal);
     SimulationResult.Recovery recovery = awaitWhole();
-    List<Violation> violations = new ArrayList<>(invariants.violations());
+    List<Violation> violations = new ArrayList<>(fleet.applications().map(this::awaitRest).orElse(List.of()));
+    violations.addAll(invariants.violations());
     violations.addAll(decisions.violations());
     violations.addAll(clients.violations());
     violations.addAll(fleet.elections().violations());
@@ -224,11 +229,20 @@ public final class Simulation {
         : new SimulationResult.Recovery(bound.plus(settings.rejoinDelay()), recovery.took(), recovery.lacked());
   }
 
-  /** Returns whether a node waits before it joins again, because it failed too often. */
+  /** A cluster that has recovered may be in the middle of moving an actor for balance. */
+  private Collection<Violation> awaitRest(FleetApplications applications) {
+    for (int polls = 0; polls < 4 && !applications.isAtRest(); polls++) {
+      time.pass(settings.pollInterval());
+    }
+    return applications.violations();
+  }
+
+  /** Returns whether a node waits before it joins again, or an actor before it starts, because it failed too often. */
   private boolean isAnyDelayed() {
     return fleet.members().stream().filter(FleetMember::isRunning)
         .flatMap(member -> member.driver().health().complaints().stream())
-        .anyMatch(complaint -> complaint.code() == Complaint.Code.JOIN_WAITING);
+        .anyMatch(complaint -> complaint.code() == Complaint.Code.JOIN_WAITING
+            || complaint.code() == Complaint.Code.ACTOR_START_FAILED);
   }
 
   private Duration bound() {

@@ -1,0 +1,76 @@
+package dev.rollcall.tools.cli;
+
+import dev.rollcall.tools.interleave.Build;
+import dev.rollcall.tools.interleave.Choices;
+import dev.rollcall.tools.interleave.Explorer;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.LongStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "interleave",
+    description = {
+        "Explores the orders in which the threads of two members can run, with one actor or election, and checks what "
+            + "their applications see.",
+        "It chooses the next task, the application's calls, the outcomes of commits, and delays. First it tries all "
+            + "runs within the bounds, then longer ones by seed. A run that fails is made short, and shown."},
+    footer = {"", Rollcall.EXIT_CODES, "Examples:", "  scripts/rollcall interleave",
+        "  scripts/rollcall interleave --calls 3 --deviations 0 --seeds 100000",
+        "  scripts/rollcall interleave --replay 0:1,1:2"})
+final class InterleaveCommand implements Callable<Integer> {
+  @Option(names = "--calls", paramLabel = "N", defaultValue = "2",
+      description = "Try all runs with up to N calls of the application (default: ${DEFAULT-VALUE}).")
+  @Range("0..10")
+  private int calls;
+
+  @Option(names = "--deviations", paramLabel = "N", defaultValue = "1",
+      description = "And with up to N faults, delays, early calls or tasks out of order (default: ${DEFAULT-VALUE}).")
+  @Range("0..10")
+  private int deviations;
+
+  @Option(names = "--seeds", paramLabel = "N", defaultValue = "20000",
+      description = "Then try the runs of the seeds from 1 to N (default: ${DEFAULT-VALUE}).")
+  @Range("0..1000000000")
+  private int seeds;
+
+  @Option(names = "--replay", paramLabel = "CHOICES", description = "Show only the run with these choices.")
+  private String replay;
+
+  @Override
+  public Integer call() {
+    Explorer explorer = new Explorer(Build.STANDARD);
+    if (replay != null) {
+      Explorer.Replay run = explorer.replay(choices());
+      print(run);
+      System.out.println((run.violations().isEmpty() ? "ok   " : "FAIL ") + run.choices());
+      return Rollcall.exitCode(run.violations().isEmpty());
+    }
+    explorer.exhaust(calls, deviations);
+    long exhausted = explorer.runs();
+    LongStream.rangeClosed(1, seeds).forEach(explorer::sample);
+    explorer.failures().forEach((property, run) -> {
+      System.out.println("FAIL " + property);
+      print(run);
+      System.out.println("     repeat with: scripts/rollcall interleave --replay " + run.choices());
+    });
+    System.out.printf(Locale.ROOT, "%s %,d of %,d runs failed; %,d are all with --calls %d --deviations %d%n",
+        explorer.failed() == 0 ? "ok  " : "FAIL", explorer.failed(), explorer.runs(), exhausted, calls, deviations);
+    return Rollcall.exitCode(explorer.failed() == 0);
+  }
+
+  private Choices choices() {
+    try {
+      return Choices.parse(replay);
+    } catch (IllegalArgumentException e) {
+      throw new BadInputException("--replay: " + e.getMessage());
+    }
+  }
+
+  private static void print(Explorer.Replay run) {
+    System.out.println("Timeline in s, * is a choice:");
+    run.lines().forEach(System.out::println);
+    run.violations().forEach((property, why) -> System.out.println("     VIOLATED " + property + ": " + why));
+  }
+}

@@ -1,0 +1,340 @@
+package dev.rollcall.tools.history;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.ActorRefusedException;
+import dev.rollcall.ElectionListener;
+import dev.rollcall.LeaderInfo;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.NodeId;
+import dev.rollcall.Placement;
+import dev.rollcall.store.OutcomeUnknownException;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.tools.history.Event.Answered;
+import dev.rollcall.tools.history.Event.Callback;
+import dev.rollcall.tools.history.Event.Called;
+import dev.rollcall.tools.history.Event.Drained;
+import dev.rollcall.tools.history.Event.Fact;
+import dev.rollcall.tools.history.Event.Happened;
+import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.Event.Outcome;
+import dev.rollcall.tools.history.Event.Seen;
+import dev.rollcall.tools.history.Event.Source;
+import dev.rollcall.tools.history.Event.Stage;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/**
+ * An application of one member that records its calls and callbacks in a {@link History}. Give it to the member as both
+ * listeners, then {@link #attach} it. Thread-safe.
+ */
+public final class Application implements ActorListener, MembershipListener {
+  private final History history;
+  private final Source source;
+  private final Conduct conduct;
+  /** Held during a call, so that the history has the calls in the member's order. */
+  private final Object calling = new Object();
+  private final ThreadLocal<Deque<Callback>> openCallbacks = ThreadLocal.withInitial(ArrayDeque::new);
+  private volatile Host host;
+  private volatile Observer observer;
+
+  // Guarded by the history.
+  private final Map<Drained, Integer> workers = new HashMap<>();
+  private int leaves;
+
+  // Guarded by calling.
+  private final Set<Name> listened = new HashSet<>();
+  private Request latest;
+
+  /** What the application does in a callback: it may take time, call the member, or throw. */
+  public interface Conduct {
+    /** @throws Failure to make the callback fail */
+    void during(Application application, Name name, boolean isStart);
+  }
+
+  /** Thrown by a callback on purpose. */
+  public static final class Failure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    public Failure() {
+      super("the callback fails on purpose", null, false, false);
+    }
+  }
+
+  /** A call and its future. */
+  public record Request(Method method, Name name, CompletableFuture<?> future) {}
+
+  /** See {@link Source} for the parameters. */
+  public Application(History history, NodeId node, boolean isExact, boolean isSerial, Conduct conduct) {
+    this.history = history;
+    this.source = new Source(node, history.nextNumber(), isExact, isSerial);
+    this.conduct = conduct;
+  }
+
+  /** Call it before the member joins. */
+  public void attach(Host member) {
+    host = member;
+    observer = new Observer(history, source, member);
+    history.add(observer);
+  }
+
+  public NodeId node() {
+    return source.node();
+  }
+
+  /** Notices an expiry of the lease or of a drain. Reads nothing from the store. */
+  public void lookAtClocks() {
+    synchronized (history) {
+      observer.lookAtClocks();
+    }
+  }
+
+  /**
+   * Calls a method. {@link Method#SERVE} is {@code openWhileLeading}, which needs no thread.
+   *
+   * @param target of a move
+   */
+  public Request call(Method method, Name name, NodeId target) {
+    return call(method, name, number -> switch (method) {
+      case ACTIVATE -> host.actors().activate(name.id());
+      case DEACTIVATE -> host.actors().deactivate(name.id());
+      case PLACE -> host.actors().place(name.id());
+      case MOVE -> host.actors().move(name.id(), target);
+      case LOCATE -> host.actors().locate(name.id());
+      case CAMPAIGN -> host.election(name).campaign();
+      case RESIGN -> host.election(name).resign();
+      case LEADER -> host.election(name).leader();
+      case SERVE -> {
+        host.election(name).openWhileLeading(() -> open(name, number));
+        yield CompletableFuture.completedFuture(null);
+      }
+    });
+  }
+
+  /** Calls {@code whileLeading} with a job that works until it is interrupted. The member starts a real thread for it. */
+  public void runJob(Name election) {
+    call(Method.SERVE, election, number -> {
+      host.election(election).whileLeading(() -> {
+        AutoCloseable work = open(election, number);
+        try (work) {
+          Thread.sleep(Long.MAX_VALUE);
+        }
+      });
+      return CompletableFuture.completedFuture(null);
+    });
+  }
+
+  private Request call(Method method, Name name, IntFunction<CompletableFuture<?>> invocation) {
+    synchronized (calling) {
+      if (name.isElection() && listened.add(name)) {
+        listen(name);
+      }
+      int number = history.nextNumber();
+      Seen before = observer.look(name);
+      history.record(new Called(source, number, method, name, before.stored(), before.runs()));
+      CompletableFuture<?> future = invocation.apply(number);
+      if (method != Method.SERVE) {
+        future.whenComplete((value, failure) -> answered(number, method, name, value, failure));
+      }
+      latest = new Request(method, name, future);
+      return latest;
+    }
+  }
+
+  private void answered(int number, Method method, Name name, Object value, Throwable failure) {
+    Object result = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+    NodeId node = result instanceof Placement placement ? placement.host().node()
+        : result instanceof LeaderInfo leader ? leader.member().node() : source.node();
+    long epoch = result instanceof Placement placement ? placement.epoch()
+        : result instanceof LeaderInfo leader ? leader.term() : result instanceof Long own ? own : 0;
+    if (method == Method.ACTIVATE && failure == null) {
+      observer.expectDrain(name, epoch);
+    }
+    String detail = failure instanceof ActorRefusedException refused ? refused.reason().toString()
+        : failure == null ? "" : failure.toString();
+    history.record(
+        new Answered(source, number, outcome(method, failure), node, epoch, observer.look(name).stored(), detail));
+  }
+
+  private static Outcome outcome(Method method, Throwable failure) {
+    if (failure == null) {
+      return Outcome.GRANTED;
+    } else if (failure instanceof CancellationException) {
+      return Outcome.CANCELLED;
+    } else if (failure instanceof OutcomeUnknownException) {
+      return Outcome.UNKNOWN;
+    }
+    boolean isDocumented = method == Method.CAMPAIGN ? failure instanceof IllegalStateException
+        : failure instanceof ActorRefusedException || failure instanceof StoreUnavailableException;
+    return isDocumented ? Outcome.REFUSED : Outcome.UNDOCUMENTED;
+  }
+
+  /** Returns the latest call. */
+  public Optional<Request> latest() {
+    synchronized (calling) {
+      return Optional.ofNullable(latest);
+    }
+  }
+
+  /**
+   * Waits for a future, whatever comes of it. A callback that waits for the release of its own actor waives the drain.
+   *
+   * @throws InterruptedException at once if the thread is interrupted, after the member has done one thing for the waiter
+   */
+  public void await(Request request, Duration atMost) throws InterruptedException {
+    if (request.method == Method.DEACTIVATE || request.method == Method.MOVE) {
+      openCallbacks.get().stream().filter(open -> open.name().equals(request.name))
+          .forEach(open -> history.record(new Drained(source, open.name(), open.epoch())));
+    }
+    try {
+      request.future.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (ExecutionException | TimeoutException | IllegalStateException e) {
+      // The history has the outcome. A wait that could never end throws instead.
+    }
+  }
+
+  /** Does what the member does for a thread that begins to wait, but does not block: virtual time cannot pass then. */
+  public void beginToAwait(Request request) {
+    boolean isNested = Thread.currentThread().isInterrupted();
+    Thread.currentThread().interrupt();
+    try {
+      await(request, Duration.ofDays(1));
+    } catch (InterruptedException e) {
+      // It would have blocked.
+    }
+    if (isNested) {
+      Thread.currentThread().interrupt();
+    } else {
+      Thread.interrupted();
+    }
+  }
+
+  /** Adds a listener to an election. The first call about an election adds one by itself. */
+  public void listen(Name election) {
+    int number = history.nextNumber();
+    host.election(election).listen(new ElectionListener() {
+      @Override
+      public void gained(long term) {
+        // A listener that throws is still told of the loss.
+        callback(election, number, term, Stage.STARTS, Stage.STARTED, Stage.STARTED);
+      }
+
+      @Override
+      public void lost(long term) {
+        callback(election, number, term, Stage.STOPS, Stage.STOPPED, Stage.STOPPED);
+      }
+    });
+  }
+
+  /** A service is not given its term, so it asks the fence. With real threads the term may be over already. */
+  private AutoCloseable open(Name election, int number) {
+    long term = host.runs(election);
+    if (term == 0 && !source.isExact()) {
+      return () -> {};
+    }
+    callback(election, number, term, Stage.STARTS, Stage.STARTED, Stage.FAILED);
+    return () -> callback(election, number, term, Stage.STOPS, Stage.STOPPED, Stage.STOPPED);
+  }
+
+  @Override
+  public void activated(ActorId actor, long epoch) {
+    callback(new Name(false, actor), 0, epoch, Stage.STARTS, Stage.STARTED, Stage.FAILED);
+  }
+
+  @Override
+  public void deactivated(ActorId actor, long epoch) {
+    callback(new Name(false, actor), 0, epoch, Stage.STOPS, Stage.STOPPED, Stage.STOPPED);
+  }
+
+  private void callback(Name name, int worker, long epoch, Stage begin, Stage returned, Stage thrown) {
+    openCallbacks.get().push(record(name, worker, begin, epoch));
+    Stage end = thrown;
+    try {
+      conduct.during(this, name, begin == Stage.STARTS);
+      end = returned;
+    } finally {
+      openCallbacks.get().pop();
+      record(name, worker, end, epoch);
+    }
+  }
+
+  private Callback record(Name name, int worker, Stage stage, long epoch) {
+    if (stage == Stage.STARTS) {
+      synchronized (history) {
+        workers.merge(new Drained(source, name, epoch), 1, Integer::sum);
+        observer.expectDrain(name, epoch);
+      }
+    }
+    Callback event = new Callback(source, name, worker, stage, epoch, observer.look(name).stored());
+    synchronized (history) {
+      history.record(event);
+      if ((stage == Stage.FAILED || stage == Stage.STOPPED)
+          && workers.computeIfPresent(new Drained(source, name, epoch), (any, n) -> n == 1 ? null : n - 1) == null) {
+        observer.forgetDrain(name, epoch);
+      }
+    }
+    return event;
+  }
+
+  @Override
+  public void leaseLost() {
+    happened(Fact.LEASE_LOST);
+  }
+
+  @Override
+  public void leaseRegained() {
+    happened(Fact.LEASE_REGAINED);
+  }
+
+  private void happened(Fact fact) {
+    synchronized (history) {
+      observer.lookAtClocks();
+      history.record(new Happened(source, fact));
+    }
+  }
+
+  /** Asks the member to leave, through this call. */
+  public <T> T leave(Supplier<T> leave) {
+    synchronized (calling) {
+      synchronized (history) {
+        leaves++;
+        happened(Fact.ASKED_TO_LEAVE);
+      }
+      return leave.get();
+    }
+  }
+
+  /** Asks the member to join, through this call. */
+  public <T> CompletableFuture<T> join(Supplier<CompletableFuture<T>> join) {
+    synchronized (calling) {
+      int leavesBefore = leaves;
+      CompletableFuture<T> joined = join.get();
+      joined.thenRun(() -> {
+        synchronized (history) {
+          if (leaves == leavesBefore) {
+            happened(Fact.JOINED);
+          }
+        }
+      });
+      return joined;
+    }
+  }
+
+  /** Records that the member's {@code close} has returned. */
+  public void closed() {
+    happened(Fact.CLOSED);
+  }
+}

@@ -1,0 +1,247 @@
+package dev.rollcall.tools.history;
+
+import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.tools.history.Event.Callback;
+import dev.rollcall.tools.history.Event.Drained;
+import dev.rollcall.tools.history.Event.Fact;
+import dev.rollcall.tools.history.Event.Happened;
+import dev.rollcall.tools.history.Event.Seen;
+import dev.rollcall.tools.history.Event.Source;
+import dev.rollcall.tools.history.Event.Stage;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Checks a history against the {@linkplain Property properties}: safety with each event, and liveness once the cluster is
+ * at rest. This class has the callbacks and the lease; {@link RequestChecker} has the futures. Not thread-safe.
+ *
+ * <p>A placement that has ended never comes back. So it is enough to read the store at the end of a callback, and a late
+ * reading cannot cause a false alarm.
+ */
+public final class HistoryChecker {
+  private final Map<Source, Member> members = new LinkedHashMap<>();
+  private final Map<Name, PlacementRecord> stored = new LinkedHashMap<>();
+  private final Map<Worker, Work> works = new LinkedHashMap<>();
+  private final Map<Worker, Long> latestEpochs = new HashMap<>();
+  private final Map<Term, Source> starters = new HashMap<>();
+  private final Set<Drained> drained = new HashSet<>();
+  private final RequestChecker requests = new RequestChecker(this);
+  private final Findings findings = new Findings();
+  private int position;
+
+  /** The first violation of each property. */
+  static final class Findings {
+    private final Map<Property, String> found = new EnumMap<>(Property.class);
+
+    void require(boolean holds, Property property, Supplier<String> otherwise) {
+      if (!holds) {
+        found.computeIfAbsent(property, any -> otherwise.get());
+      }
+    }
+  }
+
+  /** What is known of one process. Positions count the events of the history. */
+  static final class Member {
+    final Map<Name, Long> runs = new HashMap<>();
+    boolean hasLease;
+    /** The latest position at which it may have had no lease, unless it has none now. */
+    int leaselessAt;
+    boolean isToldLost;
+    boolean owesReport;
+    boolean isLeaving;
+    int askedToLeaveAt;
+    boolean isClosed;
+
+    boolean hasLeaseSince(int position) {
+      return hasLease && leaselessAt < position;
+    }
+
+    boolean isActive() {
+      return hasLease && !isLeaving && !isClosed;
+    }
+  }
+
+  private record Worker(Source source, Name name, int number) {}
+
+  private record Term(Name name, long epoch) {}
+
+  private record Work(long epoch, int since, Stage stage) {}
+
+  public void accept(Event event) {
+    position++;
+    Member member = member(event.source());
+    if (event instanceof Happened happened) {
+      happened(member, happened);
+    } else if (event instanceof Drained timeout) {
+      drained.add(timeout);
+    } else if (event instanceof Seen seen) {
+      seen(member, seen);
+    } else if (event instanceof Callback callback) {
+      callback(member, callback);
+    }
+    requests.accept(event, position, findings);
+  }
+
+  private void happened(Member member, Happened event) {
+    switch (event.fact()) {
+      case LEASE_VALID -> {
+        member.hasLease = true;
+        member.leaselessAt = position;
+      }
+      case LEASE_EXPIRED, LEASE_BROKEN -> {
+        member.hasLease = false;
+        // A member that leaves ends its lease itself.
+        member.owesReport |= event.fact() == Fact.LEASE_EXPIRED && !member.isToldLost && !member.isLeaving;
+      }
+      case LEASE_LOST, LEASE_REGAINED -> {
+        boolean isLost = event.fact() == Fact.LEASE_LOST;
+        findings.require(member.isToldLost != isLost, Property.EVERY_EXPIRY_IS_REPORTED,
+            () -> "leaseLost and leaseRegained do not alternate: " + event);
+        member.isToldLost = isLost;
+        member.owesReport &= !isLost;
+        member.leaselessAt = isLost ? position : member.leaselessAt;
+      }
+      case ASKED_TO_LEAVE -> {
+        member.isLeaving = true;
+        member.askedToLeaveAt = position;
+      }
+      case JOINED -> member.isLeaving = false;
+      case CLOSED -> member.isClosed = true;
+    }
+  }
+
+  private void seen(Member member, Seen seen) {
+    member.runs.put(seen.name(), seen.runs());
+    if (seen.runs() > 0) {
+      findings.require(isPlaced(seen.source(), seen.runs(), seen.stored()), Property.RUNS_ONLY_WHILE_PLACED,
+          seen::toString);
+    }
+    learn(seen.name(), seen.stored());
+  }
+
+  private static boolean isPlaced(Source source, long epoch, PlacementRecord placement) {
+    return placement.epoch() == epoch && source.hosts(placement);
+  }
+
+  private void learn(Name name, PlacementRecord placement) {
+    stored.merge(name, placement, (known, read) -> read.epoch() < known.epoch() ? known : read);
+    works.forEach((worker, work) -> {
+      if (worker.name.equals(name) && placement.epoch() >= work.epoch) {
+        requirePlaced(worker, work, placement);
+      }
+    });
+  }
+
+  private void requirePlaced(Worker worker, Work work, PlacementRecord placement) {
+    findings.require(
+        isPlaced(worker.source, work.epoch, placement) || isExcused(worker.source, worker.name, work.epoch, work.since),
+        Property.WORKS_ONLY_WHILE_PLACED, () -> worker.source + " works for " + worker.name + " in epoch " + work.epoch
+            + ", but it is " + Event.describe(placement));
+  }
+
+  /** Returns whether the lease has expired since this position, or the drain has timed out. */
+  boolean isExcused(Source source, Name name, long epoch, int since) {
+    return !member(source).hasLeaseSince(since) || drained.contains(new Drained(source, name, epoch));
+  }
+
+  private void callback(Member member, Callback event) {
+    Worker worker = new Worker(event.source(), event.name(), event.worker());
+    Work work = works.get(worker);
+    Stage expected = switch (event.stage()) {
+      case STARTS -> null;
+      case STARTED, FAILED -> Stage.STARTS;
+      case STOPS -> Stage.STARTED;
+      case STOPPED -> Stage.STOPS;
+    };
+    findings.require(work == null ? expected == null : work.stage == expected && work.epoch == event.epoch(),
+        Property.CALLBACKS_ALTERNATE,
+        () -> event + (work == null ? " without a start" : " after " + work.stage + " in epoch " + work.epoch));
+    Work next = new Work(event.epoch(), work == null ? position : work.since, event.stage());
+    works.put(worker, next);
+    if (event.stage() == Stage.STARTS) {
+      starts(member, worker, event);
+    }
+    requirePlaced(worker, next, event.stored());
+    learn(event.name(), event.stored());
+    if (event.stage() == Stage.FAILED || event.stage() == Stage.STOPPED) {
+      works.remove(worker);
+    }
+  }
+
+  private void starts(Member member, Worker worker, Callback event) {
+    Source source = event.source();
+    findings.require(!member.isClosed, Property.NOTHING_STARTS_AFTER_CLOSE, event::toString);
+    findings.require(!source.isExact() || (member.hasLease && isPlaced(source, event.epoch(), event.stored())),
+        Property.STARTS_ONLY_UNDER_LEASE,
+        () -> event + (member.hasLease ? ", but it is " + Event.describe(event.stored()) : " without a lease"));
+    findings.require(!member.isToldLost || !source.isSerial() || event.name().isElection(),
+        Property.STARTS_ONLY_UNDER_LEASE, () -> event + " after leaseLost");
+    Long before = latestEpochs.put(worker, event.epoch());
+    findings.require(before == null || before < event.epoch(), Property.EPOCHS_RISE,
+        () -> event + " after epoch " + before);
+    Source other = starters.put(new Term(event.name(), event.epoch()), source);
+    findings.require(other == null || other.equals(source), Property.EPOCHS_RISE, () -> event + ", as did " + other);
+  }
+
+  /** Returns the violations of safety so far: the first of each property. */
+  public Map<Property, String> violations() {
+    return new EnumMap<>(findings.found);
+  }
+
+  /**
+   * Returns the violations if the history ends here: all faults are over, each member has had time to do what it owes, and
+   * has then been {@linkplain Seen seen} with each name. The history may go on afterwards.
+   */
+  public Map<Property, String> violationsAtRest() {
+    Findings atRest = new Findings();
+    atRest.found.putAll(findings.found);
+    members.forEach((source, member) -> atRest.require(!member.owesReport || member.isClosed,
+        Property.EVERY_EXPIRY_IS_REPORTED, () -> "the lease of " + source + " expired, but leaseLost did not follow"));
+    works.forEach((worker, work) -> atRest.require(
+        work.stage == Stage.STARTED && runs(worker.source, worker.name) == work.epoch, Property.CALLBACKS_ALTERNATE,
+        () -> worker.source + " no longer runs " + worker.name + " in epoch " + work.epoch + ", but has not stopped it"));
+    stored.forEach((name, placement) -> {
+      // An election whose leader is gone may stay as it is, if there is no candidate.
+      boolean mustRun = !placement.isVacant() && members.entrySet().stream()
+          .anyMatch(each -> each.getValue().isActive() && (!name.isElection() || each.getKey().hosts(placement)));
+      atRest.require(!mustRun || isServed(name, placement.epoch()), Property.NOTHING_LEFT_BEHIND,
+          () -> name + " is " + Event.describe(placement) + ", but does not run");
+    });
+    requests.atRest(atRest);
+    return atRest.found;
+  }
+
+  private boolean isServed(Name name, long epoch) {
+    return members.keySet().stream()
+        .anyMatch(source -> runs(source, name) == epoch && (name.isElection() || works(source, name, 0)));
+  }
+
+  Member member(Source source) {
+    return members.computeIfAbsent(source, any -> new Member());
+  }
+
+  long runs(Source source, Name name) {
+    return member(source).runs.getOrDefault(name, 0L);
+  }
+
+  boolean runsAnywhere(Name name) {
+    return members.keySet().stream().anyMatch(source -> runs(source, name) > 0);
+  }
+
+  boolean works(Source source, Name name, int worker) {
+    return works.containsKey(new Worker(source, name, worker));
+  }
+
+  boolean hasStarted(Source source, Name name, long epoch) {
+    return source.equals(starters.get(new Term(name, epoch)));
+  }
+
+  PlacementRecord stored(Name name) {
+    return stored.getOrDefault(name, PlacementRecord.NONE);
+  }
+}

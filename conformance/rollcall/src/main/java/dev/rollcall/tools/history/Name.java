@@ -1,0 +1,28 @@
+package dev.rollcall.tools.history;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.store.ReadView;
+
+/** An actor or an election. */
+public record Name(boolean isElection, ActorId id) {
+  public static Name actor(String name) {
+    return new Name(false, ActorId.of(name));
+  }
+
+  public static Name election(String name) {
+    return new Name(true, ActorId.of(name));
+  }
+
+  /** Reads where the store places it. */
+  public PlacementRecord read(ReadView store, Keys cluster) {
+    return new Placements(store, isElection ? cluster.elections() : cluster).placement(id);
+  }
+
+  @Override
+  public String toString() {
+    return id.value();
+  }
+}

@@ -1,0 +1,180 @@
+package dev.rollcall.tools.history;
+
+import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.tools.history.Event.Answered;
+import dev.rollcall.tools.history.Event.Callback;
+import dev.rollcall.tools.history.Event.Called;
+import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.Event.Outcome;
+import dev.rollcall.tools.history.Event.Source;
+import dev.rollcall.tools.history.Event.Stage;
+import dev.rollcall.tools.history.HistoryChecker.Findings;
+import dev.rollcall.tools.history.HistoryChecker.Member;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The part of the {@link HistoryChecker} that judges the application's calls and their futures. Not thread-safe. */
+final class RequestChecker {
+  private static final int NEVER = Integer.MAX_VALUE;
+
+  private final HistoryChecker history;
+  private final Map<Integer, Request> byNumber = new LinkedHashMap<>();
+  /** The requests that may change a placement, in the order of the calls. */
+  private final Map<Name, List<Request>> byName = new LinkedHashMap<>();
+  /** The latest position at which a start callback of each actor threw. */
+  private final Map<Name, Integer> failedAt = new HashMap<>();
+
+  private static final class Request {
+    final Called call;
+    final int calledAt;
+    /** Null until the future completes. */
+    Answered answer;
+    int answeredAt = NEVER;
+
+    Request(Called call, int calledAt) {
+      this.call = call;
+      this.calledAt = calledAt;
+    }
+
+    boolean is(Method method) {
+      return call.method() == method;
+    }
+
+    boolean is(Outcome outcome) {
+      return answer != null && answer.outcome() == outcome;
+    }
+
+    boolean isOf(Source source) {
+      return call.source().equals(source);
+    }
+
+    @Override
+    public String toString() {
+      return call + (answer == null ? "" : ", and " + answer);
+    }
+  }
+
+  RequestChecker(HistoryChecker history) {
+    this.history = history;
+  }
+
+  void accept(Event event, int position, Findings findings) {
+    if (event instanceof Called call) {
+      Request request = new Request(call, position);
+      byNumber.put(call.number(), request);
+      if (!request.is(Method.LOCATE) && !request.is(Method.LEADER)) {
+        byName.computeIfAbsent(call.name(), any -> new ArrayList<>()).add(request);
+      }
+    } else if (event instanceof Answered answer) {
+      Request request = byNumber.get(answer.number());
+      request.answer = answer;
+      request.answeredAt = position;
+      findings.require(request.is(Outcome.GRANTED) ? isTrue(request) : !request.is(Outcome.UNDOCUMENTED),
+          Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but it is " + Event.describe(answer.stored()));
+    } else if (event instanceof Callback callback && callback.stage() == Stage.FAILED) {
+      failedAt.put(callback.name(), position);
+    }
+  }
+
+  /** A future may complete late. So the store may have moved on, but cannot be behind the answer. */
+  private boolean isTrue(Request request) {
+    Called call = request.call;
+    Answered answer = request.answer;
+    PlacementRecord now = answer.stored();
+    boolean wasStored = now.epoch() > answer.epoch() || (now.epoch() == answer.epoch()
+        && now.host().map(host -> host.node().equals(answer.host())).orElse(true));
+    boolean isNoOlder = answer.epoch() >= call.stored().epoch();
+    boolean isStillHere = now.epoch() == call.stored().epoch() && call.source().hosts(now);
+    return switch (call.method()) {
+      case ACTIVATE, PLACE -> wasStored && isNoOlder;
+      case MOVE -> wasStored && answer.epoch() > call.stored().epoch() && !answer.host().equals(call.source().node());
+      case LOCATE, LEADER -> answer.epoch() == 0 ? !now.equals(call.stored()) || now.isVacant() : wasStored && isNoOlder;
+      case DEACTIVATE -> !isStillHere;
+      case CAMPAIGN -> wasStored && byName.get(call.name()).stream().noneMatch(other -> other.is(Method.RESIGN)
+          && other.isOf(call.source()) && other.calledAt < request.calledAt && other.call.runs() >= answer.epoch());
+      case RESIGN -> !isStillHere || !history.member(call.source()).hasLeaseSince(request.calledAt);
+      case SERVE -> false;
+    };
+  }
+
+  void atRest(Findings findings) {
+    for (Request request : byNumber.values()) {
+      Source source = request.call.source();
+      Name name = request.call.name();
+      // A campaign waits for as long as another member leads, or this one is out.
+      boolean mayWait = request.is(Method.SERVE)
+          || (request.is(Method.CAMPAIGN) && !history.member(source).isClosed && history.runs(source, name) == 0);
+      findings.require(request.answer != null || mayWait, Property.FUTURES_COMPLETE,
+          () -> request + ", which never completes");
+      if (request.is(Method.ACTIVATE) && request.is(Outcome.GRANTED)) {
+        long epoch = request.answer.epoch();
+        findings.require(
+            history.hasStarted(source, name, epoch) || history.isExcused(source, name, epoch, request.calledAt),
+            Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but the actor never starts");
+      }
+    }
+    byName.forEach((name, requests) -> {
+      if (name.isElection()) {
+        requests.stream().map(request -> request.call.source()).distinct()
+            .forEach(source -> lastWins(source, name, requests, findings));
+      } else {
+        lastWins(name, requests, findings);
+      }
+    });
+  }
+
+  /** A request that was refused has changed nothing, so the one before it decides. */
+  private void lastWins(Name actor, List<Request> requests, Findings findings) {
+    List<Request> effective = requests.stream().filter(request -> !request.is(Outcome.REFUSED)).toList();
+    PlacementRecord stored = history.stored(actor);
+    if (effective.isEmpty()) {
+      findings.require(stored.isVacant(), Property.FUTURES_TELL_THE_TRUTH,
+          () -> "all requests for " + actor + " were refused, but it is " + Event.describe(stored));
+      return;
+    }
+    Request last = effective.get(effective.size() - 1);
+    if (!last.is(Outcome.GRANTED) || !effective.stream().allMatch(other -> other == last || precedes(other, last))) {
+      return;
+    }
+    Source source = last.call.source();
+    Member member = history.member(source);
+    boolean mustStay = last.is(Method.ACTIVATE) && last == requests.get(requests.size() - 1)
+        && member.hasLeaseSince(last.calledAt) && member.isActive() && member.askedToLeaveAt < last.calledAt
+        && failedAt.getOrDefault(actor, 0) < last.calledAt;
+    findings.require(mustStay ? history.runs(source, actor) > 0 : stored.isVacant() == last.is(Method.DEACTIVATE),
+        Property.LAST_REQUEST_WINS, () -> "last " + last + ", but it is " + Event.describe(stored));
+  }
+
+  /** A member serves its own requests in order. Any other may still be applied unless it is known to be over. */
+  private static boolean precedes(Request earlier, Request last) {
+    return earlier.isOf(last.call.source()) ? earlier.is(Outcome.GRANTED) || earlier.is(Method.ACTIVATE)
+        : earlier.is(Outcome.GRANTED) && earlier.answeredAt < last.calledAt;
+  }
+
+  private void lastWins(Source source, Name election, List<Request> requests, Findings findings) {
+    List<Request> reasons = new ArrayList<>();
+    for (Request request : requests) {
+      if (request.isOf(source) && request.is(Method.RESIGN)) {
+        reasons.clear();
+      } else if (request.isOf(source)) {
+        reasons.add(request);
+      }
+    }
+    reasons.removeIf(reason -> reason.is(Outcome.CANCELLED) || reason.is(Outcome.REFUSED));
+    boolean leads = history.runs(source, election) > 0;
+    findings.require(!reasons.isEmpty() || !leads, Property.LAST_REQUEST_WINS,
+        () -> source + " is no candidate for " + election + ", but leads");
+    findings.require(reasons.isEmpty() || !history.member(source).isActive() || history.runsAnywhere(election),
+        Property.LAST_REQUEST_WINS, () -> source + " is a candidate for " + election + ", but nobody leads");
+    for (Request service : requests) {
+      if (service.isOf(source) && service.is(Method.SERVE)) {
+        boolean isOpen = history.works(source, election, service.call.number());
+        findings.require(isOpen == (leads && reasons.contains(service)), Property.LAST_REQUEST_WINS,
+            () -> service + ", which " + (isOpen ? "outlasts the resignation" : "is not open although it leads"));
+      }
+    }
+  }
+}

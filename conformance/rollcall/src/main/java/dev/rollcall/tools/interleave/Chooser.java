@@ -1,0 +1,37 @@
+package dev.rollcall.tools.interleave;
+
+/** Makes the choices of one run. */
+interface Chooser {
+  /** Returns one of the options, from 0. */
+  int choose(Point point);
+
+  /**
+   * A point at which a run can go on in several ways. Option 0 is the default: the oldest task, no fault, no more calls.
+   * The calls follow, and then all other options.
+   *
+   * @param calls how many options are calls of the application
+   * @param others how many options follow those
+   */
+  record Point(Kind kind, int calls, int others) {
+    /** Where a point is. */
+    enum Kind {
+      /** Before the run. No option counts as a deviation. */
+      SETUP,
+      /** Nothing is left to do. A call here is no deviation. */
+      IDLE,
+      BUSY
+    }
+
+    int options() {
+      return 1 + calls + others;
+    }
+
+    boolean isCall(int option) {
+      return option > 0 && option <= calls;
+    }
+
+    boolean isDeviation(int option) {
+      return option > 0 && (kind == Kind.BUSY || (kind == Kind.IDLE && !isCall(option)));
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package dev.rollcall.tools.interleave;
+
+import dev.rollcall.tools.history.Property;
+import dev.rollcall.tools.interleave.Chooser.Point;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Runs interleavings, exhaustively or by seed, and keeps the first that violates each property. The exhaustive search is
+ * bounded by the number of calls and of deviations from the default order, because most races need only one or two. Not
+ * thread-safe.
+ */
+public final class Explorer {
+  private static final int MOST_CALLS_OF_SEED = 8;
+
+  private final Build build;
+  private final Map<Property, Choices> failures = new EnumMap<>(Property.class);
+  private long runs;
+  private long failed;
+
+  /**
+   * A run, for people.
+   *
+   * @param lines what was chosen, marked with a star, and what the applications saw
+   */
+  public record Replay(Choices choices, List<String> lines, Map<Property, String> violations) {}
+
+  public Explorer(Build build) {
+    this.build = build;
+  }
+
+  /** Remembers the points of a run and what was chosen there. */
+  private static final class Recorded implements Chooser {
+    private final Chooser chooser;
+    private final List<Point> points = new ArrayList<>();
+    private final List<Integer> options = new ArrayList<>();
+
+    Recorded(Chooser chooser) {
+      this.chooser = chooser;
+    }
+
+    @Override
+    public int choose(Point point) {
+      int option = chooser.choose(point);
+      points.add(point);
+      options.add(option);
+      return option;
+    }
+  }
+
+  private Recorded run(Chooser chooser) {
+    Recorded recorded = new Recorded(chooser);
+    Set<Property> broken;
+    try {
+      broken = new Interleaving(recorded, build, false).run().keySet();
+    } catch (RuntimeException e) {
+      throw new IllegalStateException("the run of the choices " + new Choices(recorded.options) + " has thrown", e);
+    }
+    runs++;
+    failed += broken.isEmpty() ? 0 : 1;
+    broken.forEach(property -> failures.putIfAbsent(property, new Choices(recorded.options)));
+    return recorded;
+  }
+
+  /** Runs every interleaving with at most so many calls and deviations. */
+  public void exhaust(int calls, int deviations) {
+    exhaust(List.of(), calls, deviations);
+  }
+
+  private void exhaust(List<Integer> prefix, int calls, int deviations) {
+    Recorded run = run(new Choices(prefix).replay());
+    for (int at = prefix.size(); at < run.points.size(); at++) {
+      Point point = run.points.get(at);
+      for (int option = 1; option < point.options(); option++) {
+        int callsLeft = calls - (point.isCall(option) ? 1 : 0);
+        int deviationsLeft = deviations - (point.isDeviation(option) ? 1 : 0);
+        if (callsLeft >= 0 && deviationsLeft >= 0) {
+          List<Integer> next = new ArrayList<>(run.options.subList(0, at));
+          next.add(option);
+          exhaust(next, callsLeft, deviationsLeft);
+        }
+      }
+    }
+  }
+
+  /** Runs the interleaving of a seed, which has more calls and deviations than can be exhausted. */
+  public void sample(long seed) {
+    SplittableRandom random = new SplittableRandom(seed);
+    run(new Chooser() {
+      private final int rarity = 3 << random.nextInt(4);
+      private int calls = 2 + random.nextInt(MOST_CALLS_OF_SEED - 1);
+      private int deviations = 1 + random.nextInt(12);
+
+      @Override
+      public int choose(Point point) {
+        if (point.kind() == Point.Kind.SETUP) {
+          return random.nextInt(point.options());
+        } else if (calls > 0 && (point.kind() == Point.Kind.IDLE || random.nextInt(rarity) == 0)) {
+          calls--;
+          return 1 + random.nextInt(point.calls());
+        } else if (deviations > 0 && random.nextInt(rarity) == 0) {
+          deviations--;
+          // The later options are faults and other tasks, which take less time than the delays before them.
+          return 1 + point.calls() + Math.max(random.nextInt(point.others()), random.nextInt(point.others()));
+        }
+        return 0;
+      }
+    });
+  }
+
+  public long runs() {
+    return runs;
+  }
+
+  /** Returns how many runs violated a property. */
+  public long failed() {
+    return failed;
+  }
+
+  /** Returns a short run for each property that was violated. */
+  public Map<Property, Replay> failures() {
+    Map<Property, Replay> shortest = new EnumMap<>(Property.class);
+    failures.forEach((property, choices) -> shortest.put(property, replay(shrink(choices, property))));
+    return shortest;
+  }
+
+  public Replay replay(Choices choices) {
+    Interleaving interleaving = new Interleaving(choices.replay(), build, true);
+    Map<Property, String> violations = interleaving.run();
+    return new Replay(choices, interleaving.lines(), violations);
+  }
+
+  /** Takes choices back for as long as the run still fails. The later ones may have to move, to meet the same points. */
+  private Choices shrink(Choices failing, Property property) {
+    Choices smallest = failing;
+    for (int at = smallest.options().size() - 1; at > 0; at--) {
+      if (at < smallest.options().size() && smallest.options().get(at) != 0) {
+        Optional<Choices> smaller = without(smallest.options(), at)
+            .filter(other -> new Interleaving(other.replay(), build, false).run().containsKey(property)).findFirst();
+        if (smaller.isPresent()) {
+          smallest = smaller.get();
+          at = smallest.options().size();
+        }
+      }
+    }
+    return smallest;
+  }
+
+  /** Returns the choices without one, with ever more of the defaults around it left out. */
+  private static Stream<Choices> without(List<Integer> options, int at) {
+    int from = at;
+    while (from > 1 && options.get(from - 1) == 0) {
+      from--;
+    }
+    int to = at + 1;
+    while (to < options.size() && options.get(to) == 0) {
+      to++;
+    }
+    List<Integer> before = options.subList(0, from);
+    List<Integer> after = options.subList(to, options.size());
+    int gap = after.isEmpty() ? 0 : to - from;
+    return IntStream.rangeClosed(0, gap).mapToObj(fewer -> new Choices(
+        Stream.of(before, Collections.nCopies(gap - fewer, 0), after).flatMap(List::stream).toList()));
+  }
+}

@@ -1,0 +1,263 @@
+package dev.rollcall.tools.interleave;
+
+import dev.rollcall.LeastLoaded;
+import dev.rollcall.MemberMetrics;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
+import dev.rollcall.PeerProbes;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.runtime.MemberDriver;
+import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.history.Application;
+import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.History;
+import dev.rollcall.tools.history.Host;
+import dev.rollcall.tools.history.Name;
+import dev.rollcall.tools.history.Property;
+import dev.rollcall.tools.interleave.Chooser.Point;
+import dev.rollcall.tools.interleave.Chooser.Point.Kind;
+import dev.rollcall.tools.interleave.Scheduler.Task;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * One run: two real members, one actor or election, and the calls and faults that can be chosen. Afterwards the members
+ * come to rest, and the history must have all properties. Runs once; not thread-safe.
+ */
+final class Interleaving {
+  private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
+  /** Shorter than the lease, so that a drain can time out while the lease is valid. */
+  private static final MemberSettings SETTINGS = MemberSettings.of(CONFIG).withDrainTimeout(Duration.ofSeconds(4));
+  private static final Duration STEP = Duration.ofSeconds(2);
+  private static final Duration LONGEST_REST = Duration.ofMinutes(3);
+  private static final int MOST_TRIES = 2;
+  private static final String LOOP = "member's thread";
+  private static final String TIMER = "timer";
+  private static final Keys KEYS = new Keys("interleave");
+  private static final List<String> CONDUCTS = List.of("throws", "waits for the latest future");
+
+  private final MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
+  private final SplittableRandom jitter = new SplittableRandom(1);
+  private final List<String> lines = new ArrayList<>();
+  private final Chooser chooser;
+  private final Build build;
+  private final boolean tells;
+  private final Scheduler scheduler;
+  private final History history;
+  private final Map<Name, PlacementRecord> placements = new HashMap<>();
+  private MemorySnapshot contents;
+
+  /** @param tells whether the log is wanted, which takes time */
+  Interleaving(Chooser chooser, Build build, boolean tells) {
+    this.chooser = chooser;
+    this.build = build;
+    this.tells = tells;
+    this.history = new History(this::stored, event -> log(() -> "  " + event));
+    this.scheduler = new Scheduler(chooser, this::log, history::look);
+  }
+
+  private PlacementRecord stored(Name name) {
+    if (contents != store.snapshot()) {
+      contents = store.snapshot();
+      placements.clear();
+    }
+    return placements.computeIfAbsent(name, any -> name.read(contents, KEYS));
+  }
+
+  private void log(Supplier<String> line) {
+    if (tells) {
+      lines.add(String.format(Locale.ROOT, "%7.2f  %s", scheduler.nanos() / 1e9, line.get()));
+    }
+  }
+
+  /** Returns the choices that were no default, marked with a star, and the events; empty unless it was wanted. */
+  List<String> lines() {
+    return lines;
+  }
+
+  /** Returns the violations. */
+  Map<Property, String> run() {
+    int setup = chooser.choose(new Point(Kind.SETUP, 0, 5));
+    boolean isHeld = setup % 2 == 1;
+    boolean isSerial = setup < 2;
+    Name name = setup < 4 ? Name.actor("actor") : Name.election("election");
+    Member first = new Member(NodeId.of("n1"), isSerial);
+    Member second = new Member(NodeId.of("n2"), isSerial);
+    for (Member member : List.of(first, second)) {
+      member.join();
+      scheduler.pass(SETTINGS.electionSlot(), task -> false);
+    }
+    lines.clear();
+    log(() -> "* n1 and n2 have joined" + (name.isElection() || isSerial ? "" : ", with executors for actors"));
+    if (isHeld) {
+      first.application.call(name.isElection() ? Method.SERVE : Method.ACTIVATE, name, second.node);
+      scheduler.pass(CONFIG.longestBackoff(), task -> false);
+      second.application.call(name.isElection() ? Method.CAMPAIGN : Method.LOCATE, name, first.node);
+      scheduler.pass(CONFIG.longestBackoff(), task -> false);
+    }
+    offerCalls(name, first, second);
+    offerDelays(first.node);
+    scheduler.explore();
+    log(() -> "* all faults end");
+    return rest();
+  }
+
+  private void offerCalls(Name name, Member first, Member second) {
+    if (name.isElection()) {
+      first.offer(name, second, Method.CAMPAIGN, Method.RESIGN, Method.SERVE);
+      second.offer(name, first, Method.CAMPAIGN, Method.RESIGN);
+      scheduler.offerCall("n1 adds a listener", () -> first.application.listen(name));
+    } else {
+      first.offer(name, second, Method.ACTIVATE, Method.DEACTIVATE, Method.PLACE, Method.MOVE);
+      second.offer(name, first, Method.ACTIVATE, Method.MOVE);
+    }
+    scheduler.offerCall("n1 cancels its latest future",
+        () -> first.application.latest().ifPresent(request -> request.future().cancel(false)));
+    scheduler.offerCall("n1 leaves", () -> first.request(first::leave));
+    scheduler.offerCall("n1 joins", () -> first.request(first::join));
+    scheduler.offerCall("n1 closes", () -> first.request(first::close));
+  }
+
+  private void offerDelays(NodeId node) {
+    Duration drain = SETTINGS.drainTimeout().plusSeconds(1);
+    Duration lease = CONFIG.leaseDuration().plusSeconds(1);
+    Predicate<Task> isOwn = task -> task.node().equals(node);
+    Predicate<Task> isTimer = task -> task.thread().equals(TIMER);
+    scheduler.offerDelay("everything else runs for a second", Duration.ofSeconds(1), task -> false);
+    scheduler.offerDelay("the executors of n1 stall for longer than the drain timeout", drain,
+        isOwn.and(isTimer.negate()).and(task -> !task.thread().equals(LOOP)));
+    scheduler.offerDelay("the thread of n1 stalls for longer than the lease", lease,
+        isOwn.and(task -> task.thread().equals(LOOP)));
+    scheduler.offerDelay("n1 pauses for longer than the lease", lease, isOwn);
+    scheduler.offerDelay("n1 pauses until it is failed", CONFIG.failureTimeout().plus(lease), isOwn);
+  }
+
+  /** The members are at rest when they owe nothing twice in a row, further apart than any backoff. */
+  private Map<Property, String> rest() {
+    boolean owedNothing = history.violationsAtRest().isEmpty();
+    for (long left = LONGEST_REST.dividedBy(STEP); left > 0 && history.violations().isEmpty(); left--) {
+      scheduler.pass(STEP, task -> false);
+      boolean owesNothing = history.violationsAtRest().isEmpty();
+      if (owedNothing && owesNothing) {
+        return Map.of();
+      }
+      owedNothing = owesNothing;
+    }
+    return history.violations().isEmpty() ? history.violationsAtRest() : history.violations();
+  }
+
+  private final class Member {
+    private final NodeId node;
+    private final Application application;
+    private final MemberDriver driver;
+    private final Scheduler.Loop loop;
+    /** What the application has asked of the member's thread while that was running. */
+    private final Queue<Runnable> requests = new ArrayDeque<>();
+    private boolean isClosed;
+
+    Member(NodeId node, boolean isSerial) {
+      this.node = node;
+      this.application = new Application(history, node, true, isSerial, this::during);
+      this.loop = scheduler.loop(node, LOOP, this::runDriver);
+      Scheduler.Loop timer = scheduler.loop(node, TIMER, this::runTimers);
+      NodeContext context = new NodeContext(node, "", KEYS, new InterleavedStore(store, scheduler, node),
+          scheduler::nanos, () -> Instant.EPOCH.plusNanos(scheduler.nanos()), peer -> true, CONFIG,
+          () -> new UUID(jitter.nextLong(), jitter.nextLong()), Journal.OFF);
+      this.driver = build.start(context, SETTINGS, new MemberEnvironment(application, application, MemberMetrics.NONE,
+          executor("listener's executor"), isSerial ? Optional.empty() : Optional.of(executor("actors' executor")),
+          executor("elections' executor"), executor("worker"), executor("thread for actors"),
+          executor("thread for elections"), executor("spare thread"), tries -> tries < MOST_TRIES, PeerProbes.NONE,
+          new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null), jitter::nextDouble, loop::wake,
+          timer::wake));
+      application.attach(new Host(driver.actors(), driver::election, scheduler::nanos,
+          () -> driver.process().lease().leftNanos(context.reading()), SETTINGS.drainTimeout()));
+    }
+
+    private Executor executor(String name) {
+      return scheduler.executor(node, name);
+    }
+
+    private long runDriver() {
+      while (!requests.isEmpty()) {
+        requests.remove().run();
+      }
+      return driver.run();
+    }
+
+    private long runTimers() {
+      return driver.runTimers();
+    }
+
+    void offer(Name name, Member other, Method... methods) {
+      for (Method method : methods) {
+        scheduler.offerCall(node + " calls " + method.name().toLowerCase(Locale.ROOT),
+            () -> application.call(method, name, other.node));
+      }
+    }
+
+    /** Only one thread at a time may use the driver. */
+    void request(Runnable request) {
+      Runnable unlessClosed = () -> {
+        if (!isClosed) {
+          request.run();
+        }
+      };
+      if (loop.isRunning() || !requests.isEmpty()) {
+        requests.add(unlessClosed);
+      } else {
+        unlessClosed.run();
+      }
+      loop.wake();
+    }
+
+    void join() {
+      application.join(driver::join);
+      loop.wake();
+    }
+
+    void leave() {
+      application.leave(driver::leave);
+    }
+
+    void close() {
+      isClosed = true;
+      driver.close();
+      application.closed();
+    }
+
+    private void during(Application self, Name name, boolean isStart) {
+      String where = isStart ? "start callback" : "stop callback";
+      int conduct = scheduler.interleave(node, where, CONDUCTS);
+      if (conduct == 0) {
+        throw new Application.Failure();
+      } else if (conduct == 1) {
+        self.latest().ifPresent(request -> {
+          for (int round = 0; round < 3 && !request.future().isDone(); round++) {
+            self.beginToAwait(request);
+            scheduler.pass(SETTINGS.electionSlot(), task -> false);
+          }
+        });
+      }
+    }
+  }
+}

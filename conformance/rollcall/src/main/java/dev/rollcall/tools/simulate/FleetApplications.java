@@ -1,0 +1,191 @@
+package dev.rollcall.tools.simulate;
+
+import dev.rollcall.Actors;
+import dev.rollcall.Election;
+import dev.rollcall.NodeId;
+import dev.rollcall.tools.history.Application;
+import dev.rollcall.tools.history.Event.Method;
+import dev.rollcall.tools.history.History;
+import dev.rollcall.tools.history.Name;
+import dev.rollcall.tools.history.Property;
+import dev.rollcall.tools.simulate.Schedule.Entry;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+
+/**
+ * The applications of a fleet's processes: their random calls, the faults of their callbacks, and the history of what they
+ * see. Not thread-safe.
+ */
+final class FleetApplications {
+  /** The actions of a schedule that need applications. */
+  static final Set<ScheduledAction> ACTIONS = Collections.unmodifiableSet(
+      EnumSet.range(ScheduledAction.CALL_API, ScheduledAction.HEAL_CALLBACKS));
+
+  /** Few names, so that calls meet. The elections are not those of {@link FleetElections}. */
+  private static final List<Name> ACTORS = List.of(Name.actor("actor1"), Name.actor("actor2"));
+  private static final List<Name> ELECTIONS = List.of(Name.election("service1"), Name.election("service2"));
+  private static final List<Method> ON_ACTORS = List.of(Method.ACTIVATE, Method.ACTIVATE, Method.DEACTIVATE,
+      Method.PLACE, Method.MOVE, Method.LOCATE);
+  private static final List<Method> ON_ELECTIONS =
+      List.of(Method.CAMPAIGN, Method.SERVE, Method.RESIGN, Method.LEADER);
+  private static final long LONGEST_GAP_NANOS = Duration.ofSeconds(2).toNanos();
+  /** Callbacks that call the member cause more callbacks. Without a pause, virtual time might never pass. */
+  private static final long BETWEEN_REENTRIES_NANOS = Duration.ofMillis(10).toNanos();
+
+  private final Fleet fleet;
+  private final SplittableRandom random;
+  private final History history;
+  private final Map<NodeId, Map<ScheduledAction, Entry>> faults = new HashMap<>();
+  /** What ends each sleep of a callback. */
+  private final Set<Runnable> sleepers = new LinkedHashSet<>();
+  private final Map<String, Violation> violations = new TreeMap<>();
+  private long nextReentryNanos;
+  private boolean isOver;
+
+  FleetApplications(Fleet fleet, long seed) {
+    this.fleet = fleet;
+    this.random = new SplittableRandom(seed).split();
+    this.history = new History(name -> name.read(fleet.store().snapshot(), fleet.keys()), event -> {});
+    history.onViolation(this::violated);
+  }
+
+  private void violated(Property property, String why) {
+    violations.putIfAbsent(property.toString(), new Violation(fleet.time().now(), property.toString(), why));
+  }
+
+  /** Returns the application of a new process. */
+  Application start(FleetMember member, SimulatedProcess process, boolean isSerial) {
+    return new Application(history, member.node(), true, isSerial,
+        (application, name, isStart) -> during(process, application, name));
+  }
+
+  /** Has the callbacks of a node meet the fault of this entry from now on. */
+  void harm(FleetMember member, Entry fault) {
+    faults.computeIfAbsent(member.node(), any -> new EnumMap<>(ScheduledAction.class)).put(fault.action(), fault);
+  }
+
+  boolean isHarmed(FleetMember member) {
+    return faults.containsKey(member.node());
+  }
+
+  /** A callback that is slow already stays so. */
+  void heal(FleetMember member) {
+    faults.remove(member.node());
+  }
+
+  /** Ends all faults and all calls. */
+  void healAll() {
+    isOver = true;
+    faults.clear();
+    List.copyOf(sleepers).forEach(Runnable::run);
+  }
+
+  /** Has a process make calls, half of them right after the one before. */
+  void call(SimulatedProcess process, int count) {
+    for (int left = count; left > 0 && !isOver && !process.isEnded(); left--) {
+      callAny(process, pick(random.nextBoolean() ? ACTORS : ELECTIONS));
+      if (random.nextBoolean()) {
+        int later = left - 1;
+        fleet.time().at(fleet.time().nowNanos() + random.nextLong(LONGEST_GAP_NANOS),
+            () -> process.inBackground(() -> call(process, later)));
+        return;
+      }
+    }
+  }
+
+  private void callAny(SimulatedProcess process, Name name) {
+    Application application = process.application();
+    switch (random.nextInt(12)) {
+      case 0, 1 -> application.latest().ifPresent(request -> request.future().cancel(false));
+      case 2 -> application.listen(pick(ELECTIONS));
+      case 3 -> read(process.driver(), name);
+      default -> application.call(pick(name.isElection() ? ON_ELECTIONS : ON_ACTORS), name,
+          pick(fleet.members()).node());
+    }
+  }
+
+  /** The history has only the fences. All other ways to ask must agree with them. */
+  private void read(MemberBuild.Driver driver, Name name) {
+    Actors actors = driver.actors();
+    Election election = driver.election(name.id().value());
+    boolean agree = name.isElection()
+        ? election.isLeader() == election.fence().isPresent() && election.name().equals(name.toString())
+        : actors.runs(name.id()) == actors.fence(name.id()).isPresent() && actors.count() == actors.running().size();
+    if (!agree) {
+      violated(Property.RUNS_ONLY_WHILE_PLACED, "the fence of " + name + " contradicts its member: " + driver.health());
+    }
+  }
+
+  private <T> T pick(List<T> options) {
+    return options.get(random.nextInt(options.size()));
+  }
+
+  private void during(SimulatedProcess process, Application application, Name name) {
+    Map<ScheduledAction, Entry> own = faults.getOrDefault(application.node(), Map.of());
+    if (fleet.time().nowNanos() >= nextReentryNanos && strikes(own.get(ScheduledAction.REENTER_CALLBACKS))) {
+      nextReentryNanos = fleet.time().nowNanos() + BETWEEN_REENTRIES_NANOS;
+      callAny(process, random.nextBoolean() ? name : pick(ACTORS));
+      Application.Request request = application.latest().orElse(null);
+      for (int rounds = random.nextInt(4); rounds > 0 && request != null && !request.future().isDone(); rounds--) {
+        application.beginToAwait(request);
+        sleep(process, BETWEEN_REENTRIES_NANOS);
+      }
+    }
+    Entry slow = own.get(ScheduledAction.SLOW_CALLBACKS);
+    if (slow != null) {
+      fleet.struck(ScheduledAction.SLOW_CALLBACKS);
+      sleep(process, random.nextLong(slow.time().toNanos()));
+      // As a monitor would, while the callback still blocks.
+      process.driver().health();
+    }
+    if (strikes(own.get(ScheduledAction.FAIL_CALLBACKS))) {
+      throw new Application.Failure();
+    }
+  }
+
+  private boolean strikes(Entry fault) {
+    boolean strikes = fault != null && !isOver && random.nextDouble() < fault.number();
+    if (strikes) {
+      fleet.struck(fault.action());
+    }
+    return strikes;
+  }
+
+  private void sleep(SimulatedProcess process, long nanos) {
+    Semaphore self = new Semaphore(0);
+    Runnable wake = new Runnable() {
+      @Override
+      public void run() {
+        if (sleepers.remove(this)) {
+          fleet.time().wake(self, fleet.time().nowNanos());
+        }
+      }
+    };
+    sleepers.add(wake);
+    fleet.time().at(fleet.time().nowNanos() + (isOver ? 0 : nanos), wake);
+    fleet.time().sleep(self);
+    process.store().awaitResumption();
+  }
+
+  /** Returns whether the members owe their applications nothing. */
+  boolean isAtRest() {
+    return history.violationsAtRest().keySet().equals(history.violations().keySet());
+  }
+
+  /** Returns what did not hold, the first time for each property. Call it when the fleet is at rest. */
+  Collection<Violation> violations() {
+    history.violationsAtRest().forEach(this::violated);
+    return violations.values();
+  }
+}
