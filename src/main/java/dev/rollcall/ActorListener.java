@@ -11,7 +11,8 @@ public interface ActorListener {
   ActorListener SILENT = new ActorListener() {};
 
   /**
-   * The member runs the actor: it was activated here or moved here. If this method throws, the actor does not run here.
+   * The member runs the actor: it was activated here or moved here. The call begins only under a valid lease; after
+   * {@link MembershipListener#leaseLost} it waits until the lease is regained. If this method throws, the actor does not run here.
    * The primary then moves it to another member, or this member tries again later. {@link #deactivated} is not called
    * for an activation that failed.
    *

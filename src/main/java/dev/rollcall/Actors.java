@@ -10,6 +10,9 @@ import java.util.concurrent.CompletableFuture;
  * and only under the live lease of that member. When the member fails or leaves, the primary moves the actor to another
  * member. Thread-safe.
  *
+ * <p>Calls of {@link #activate}, {@link #deactivate} and {@link #move} for one actor take effect in the order in which they
+ * were made.
+ *
  * <p>Futures complete on the threads that wait for the store. They complete exceptionally
  *
  * <ul>
@@ -29,7 +32,8 @@ public interface Actors {
    *
    * @return completes with the epoch in which the actor runs here. Completes exceptionally with {@link
    *     ActorRefusedException} if the actor does not run here. The reason is {@code PLACED_ELSEWHERE} if the actor has
-   *     another host, even a dead one: the primary will move the actor. Completes exceptionally with {@link
+   *     another host, even a dead one: the primary will move the actor. It is {@code NOT_IN_THIS_STATE} if this member
+   *     has not joined, or is leaving. Completes exceptionally with {@link
    *     dev.rollcall.store.OutcomeUnknownException} if it is not known whether the store committed; the member then
    *     keeps trying until it knows. It also does so after an unexpected error of the store, with which the future then
    *     completes, so the actor may still start here
@@ -53,11 +57,13 @@ public interface Actors {
 
   /**
    * Stops the actor and removes its host, once {@link ActorListener#deactivated} has returned, or after the {@code
-   * drainTimeout}. So the actor does not start elsewhere before its work here has ended. A call within a listener does not
-   * wait for that.
+   * drainTimeout}. So the actor does not start elsewhere before its work here has ended.
    *
-   * @return completes when the actor has no host. Completes exceptionally as the future of {@link #activate} does. If
-   *     it is not known what came of an activation before it, the actor may still start here: call this again
+   * <p>A callback may wait for the future. If it is a callback of this actor, the host is removed without waiting for it.
+   * Any other callback invokes {@code deactivated} itself meanwhile, if that would be queued behind it.
+   *
+   * @return completes when the actor has no host. Completes exceptionally as the future of {@link #activate} does; after an
+   *     unknown outcome the member keeps trying to remove the host
    */
   CompletableFuture<Void> deactivate(ActorId actor);
 

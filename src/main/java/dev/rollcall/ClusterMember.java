@@ -25,8 +25,8 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>A member has one thread for the steps of the protocol, which wait for the store. It starts other threads when it
- * has to call the application. docs/using.md says which code runs on which thread, may block, and may call the
+ * <p>A member has one thread for the steps of the protocol, which wait for the store, and one for timers. It starts other
+ * threads when it has work for them. docs/guarantees.md says which code runs on which thread, may block, and may call the
  * member.
  *
  * <p>The member survives outages of the store, pauses of its process, suspended machines, and steps of unknown outcome.
@@ -163,7 +163,8 @@ public interface ClusterMember extends AutoCloseable {
    *
    * <p>Waits for the resignations, for the member's thread, and until the listeners were told, each for at most the time
    * of one step. An interrupt does not shorten the wait; the thread stays interrupted. If a listener calls this method,
-   * the listeners are told after that call. Closing again does nothing.
+   * the listeners are told after that call. An election whose callback or job has not returned by then, such as that of the
+   * caller, is handed over when it has. Closing again does nothing.
    */
   @Override
   void close();
@@ -259,8 +260,9 @@ public interface ClusterMember extends AutoCloseable {
     }
 
     /**
-     * Sets the executor for requests of single actors, which wait for the store, and for the placement strategy; by
-     * default a few threads of the member. The rules of {@link #executor} apply.
+     * Sets the executor for the application's requests, which wait for the store, and for the placement strategy when it
+     * serves one; by default a few threads of the member. Elections and hand-overs do not use it. The rules of {@link
+     * #executor} apply.
      */
     Builder workers(Executor workers);
 
@@ -289,6 +291,16 @@ public interface ClusterMember extends AutoCloseable {
      */
     default Builder leaveOnClose(Duration atMost) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot leave on close");
+    }
+
+    /**
+     * Sets whether starting this member warms up the JVM; true by default. Once in a process, a background thread then runs
+     * hand-overs between two members in memory for a few seconds, so that the first real one runs compiled code.
+     *
+     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and cannot
+     */
+    default Builder warmUp(boolean warmsUp) {
+      throw new UnsupportedOperationException(getClass().getName() + " cannot choose whether to warm up");
     }
 
     /**

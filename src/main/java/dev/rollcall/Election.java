@@ -35,7 +35,9 @@ public interface Election {
    * Stands for this election, from now until {@link #resign}.
    *
    * @return completes with the term when this member leads; at once if it does. Cancel it to no longer stand, unless this
-   *     member leads already, or has another reason to stand. If this member resigns first, it is cancelled
+   *     member leads already, or has another reason to stand. If this member resigns first, it is cancelled. Completes
+   *     exceptionally with {@link IllegalStateException} while the member is in a terminal state, see {@link
+   *     MemberHealth#needsRestart}
    */
   CompletableFuture<Long> campaign();
 
@@ -49,7 +51,7 @@ public interface Election {
   Optional<Fence> fence();
 
   /**
-   * Gives up the lead, if this member has it, and no longer stands. Another member is elected only after all listeners
+   * Gives up the lead, if this member has it, and no longer stands. {@link #isLeader} is false when this method returns. Another member is elected only after all listeners
    * have returned from {@link ElectionListener#lost}, and services have ended, or after the {@code drainTimeout}. These
    * services are not started again; listeners stay.
    *

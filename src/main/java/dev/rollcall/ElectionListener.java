@@ -6,11 +6,11 @@ package dev.rollcall;
  */
 public interface ElectionListener {
 
-  /** @param term the number of this leader, higher than that of any earlier one */
+  /** @param term the number of this leader, higher than that of any earlier one, also of this same member */
   default void gained(long term) {}
 
   /**
-   * The lead is over. All work for it must end before the call returns. A member that resigns or leaves waits for this
+   * The lead is over, and the jobs have been interrupted. All work for it must end before the call returns. A member that resigns or leaves waits for this
    * before another can be elected, at most for the {@code drainTimeout}. A member that lost its lease cannot make others
    * wait.
    */

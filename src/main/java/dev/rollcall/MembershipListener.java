@@ -69,7 +69,10 @@ public interface MembershipListener {
    */
   default void primaryLost(PrimaryInfo former) {}
 
-  /** This member's lease is over: it may not act until the lease is renewed. */
+  /**
+   * This member's lease has expired: it may not act until the lease is renewed. Every expiry is reported, however short.
+   * The event is never dropped, and overtakes queued calls of the {@link ActorListener}.
+   */
   default void leaseLost() {}
 
   /**
@@ -99,7 +102,7 @@ public interface MembershipListener {
 
   /**
    * This many events were dropped, because more than 1,000 calls waited for a listener that blocks. Earlier events may
-   * be out of date: ask the member for its view, its primary and its lease.
+   * be out of date: ask the member for its view and its primary. Events of the lease and of actors are never dropped.
    */
   default void missed(int events) {}
 }

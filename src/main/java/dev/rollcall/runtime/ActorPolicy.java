@@ -102,6 +102,7 @@ final class ActorPolicy implements Policy {
       if (table.fire(actor, Transition.ARRIVE)) {
         arriving.put(actor, then);
       } else {
+        requests.confirm(actor);
         owner.last(() -> then.accept(Optional.empty()));
       }
     });
@@ -195,7 +196,8 @@ final class ActorPolicy implements Policy {
           .forEach(attempt -> moves.put(attempt.name(), Objects.requireNonNull(targets.get(attempt.name()))));
     });
     if (!tries.isEmpty()) {
-      Table.Result result = moves.isEmpty() ? transactions.perform(tries.get(0)) : transactions.move(tries.get(0), moves);
+      Table.Result result =
+          moves.isEmpty() ? transactions.perform(tries.get(0)) : transactions.move(tries.get(0), moves);
       change.accept(() -> tries.forEach(attempt -> attempt.conclude(result)));
     }
   }

@@ -15,6 +15,7 @@ import dev.rollcall.runtime.ownership.Situation.Phase;
 import dev.rollcall.runtime.ownership.Table;
 import dev.rollcall.runtime.ownership.Transition;
 import dev.rollcall.store.OutcomeUnknownException;
+import dev.rollcall.store.StoreUnavailableException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,17 +55,43 @@ final class ActorRequests {
     volatile @Nullable CompletableFuture<T> answer;
     boolean isBegun;
 
-    Request(ActorId actor, CompletableFuture<T> answer) {
+    Request(ActorId actor, @Nullable CompletableFuture<T> answer) {
       this.actor = actor;
       this.answer = answer;
-      answer.whenComplete((value, failure) -> this.answer = null);
+      if (answer != null) {
+        answer.whenComplete((value, failure) -> this.answer = null);
+      }
     }
 
     /** Begins, unless it has to wait for a change of the entry. Sets {@link #isBegun} or ends the request otherwise. */
     abstract void begin();
 
     /** Returns the value of the future when the machine has granted the request. */
-    abstract @Nullable T granted(Table.@Nullable Result cause);
+    @Nullable
+    T granted(Table.@Nullable Result cause) {
+      return null;
+    }
+
+    /** Has a worker read from the store, and goes on in a change. The next requests wait meanwhile. */
+    final <R> void prepare(Supplier<R> read, Consumer<R> then, Consumer<Throwable> otherwise) {
+      isBegun = true;
+      owner.later(() -> member.workers.add(() -> {
+        Runnable next = tryTo(read, then, otherwise);
+        onWorker(() -> {
+          next.run();
+          advance(actor);
+        });
+      }));
+    }
+
+    private <R> Runnable tryTo(Supplier<R> read, Consumer<R> then, Consumer<Throwable> otherwise) {
+      try {
+        R found = read.get();
+        return () -> then.accept(found);
+      } catch (Throwable e) {
+        return () -> otherwise.accept(e);
+      }
+    }
 
     Refusal reason(Table.@Nullable Result cause) {
       return cause != null && cause.outcome() instanceof ActorOutcome.Refused refused ? refused.reason()
@@ -79,7 +107,8 @@ final class ActorRequests {
       } else if (verdict == Machine.Effect.REFUSE) {
         fail(new ActorRefusedException(actor, reason(cause)));
       } else {
-        fail(new OutcomeUnknownException("it is not known yet whether the request for actor " + actor + " was applied"));
+        fail(
+            new OutcomeUnknownException("it is not known yet whether the request for actor " + actor + " was applied"));
       }
     }
 
@@ -90,9 +119,8 @@ final class ActorRequests {
     /** The futures of a closed member are cancelled later, once its listeners have heard the end. */
     final void end(Consumer<CompletableFuture<T>> completion) {
       dequeue();
-      CompletableFuture<T> open = answer;
-      if (open != null && table.situation().phase() != Phase.CLOSED) {
-        Runnable complete = () -> completion.accept(open);
+      if (answer != null && table.situation().phase() != Phase.CLOSED) {
+        Runnable complete = () -> Optional.ofNullable(answer).ifPresent(completion);
         owner.last(isOnWorker ? complete : () -> member.workers.add(complete));
       }
     }
@@ -125,14 +153,63 @@ final class ActorRequests {
     @Override
     Refusal reason(Table.@Nullable Result cause) {
       Claim claim = table.entry(actor).claim();
-      return table.situation().phase() != Phase.ACTIVE ? Refusal.NOT_IN_THIS_STATE
-          : claim == Claim.HELD ? Refusal.NO_LIVE_LEASE
-              : claim == Claim.RELEASING ? Refusal.CONFLICT : super.reason(cause);
+      if (table.situation().phase() != Phase.ACTIVE) {
+        return Refusal.NOT_IN_THIS_STATE;
+      } else if (claim == Claim.HELD) {
+        return Refusal.NO_LIVE_LEASE;
+      }
+      Refusal reason = super.reason(cause);
+      return claim == Claim.RELEASING && reason != Refusal.STORE_UNAVAILABLE ? Refusal.CONFLICT : reason;
+    }
+  }
+
+  /**
+   * Reads whether the store still places a running actor here, and stops the actor if not. No step of the protocol takes
+   * an actor from its host, but an operator's repair may.
+   */
+  private final class Confirmation extends Request<Void> {
+    private final Consumer<Throwable> whenUnread;
+
+    Confirmation(ActorId actor, Consumer<Throwable> whenUnread) {
+      super(actor, null);
+      this.whenUnread = whenUnread;
+    }
+
+    @Override
+    void begin() {
+      Entry entry = table.entry(actor);
+      if (!entry.mayWork()) {
+        dequeue();
+        return;
+      }
+      prepare(() -> member.directory.locate(actor), found -> {
+        boolean isHere =
+            found.filter(at -> at.epoch() == entry.held() && at.host().node().equals(member.self)).isPresent();
+        if (!isHere && table.entry(actor).mayWork() && table.entry(actor).held() == entry.held()) {
+          table.request(actor, Transition.DEACTIVATE);
+        } else {
+          dequeue();
+        }
+      }, thrown -> {
+        dequeue();
+        whenUnread.accept(thrown);
+      });
     }
   }
 
   void activate(ActorId actor, CompletableFuture<Long> answer) {
-    add(new Activation(actor, answer));
+    Activation activation = new Activation(actor, answer);
+    add(new Confirmation(actor, thrown -> activation.fail(
+        thrown instanceof StoreUnavailableException ? new ActorRefusedException(actor, Refusal.STORE_UNAVAILABLE)
+            : thrown)));
+    add(activation);
+  }
+
+  /** Stops a running actor if the store no longer places it here, unless requests for it wait. */
+  void confirm(ActorId actor) {
+    if (current(actor) == null) {
+      add(new Confirmation(actor, thrown -> {}));
+    }
   }
 
   /** Returns whether the current request is an activation that its caller has cancelled. */
@@ -147,12 +224,6 @@ final class ActorRequests {
         isBegun = true;
         table.request(actor, Transition.DEACTIVATE);
       }
-
-      @Override
-      @Nullable
-      Void granted(Table.@Nullable Result cause) {
-        return null;
-      }
     });
   }
 
@@ -162,22 +233,21 @@ final class ActorRequests {
       /** The target is checked first, because an actor that cannot move must run on. */
       @Override
       void begin() {
-        isBegun = true;
-        owner.later(() -> member.workers.add(() -> {
-          Optional<Throwable> obstacle = obstacle(actor, target);
-          onWorker(() -> {
-            obstacle.ifPresentOrElse(this::fail, this::ask);
-            advance(actor);
-          });
-        }));
+        prepare(
+            () -> !target.equals(member.self)
+                && !member.directory.loads(List.of(target), member.damage::found).isEmpty(),
+            this::ask, this::fail);
       }
 
-      private void ask() {
-        if (Machine.step(table.situation(), table.entry(actor), Transition.MOVE, 0).isPresent()) {
+      private void ask(boolean targetTakesActors) {
+        if (Machine.step(table.situation(), table.entry(actor), Transition.MOVE, 0).isEmpty()) {
+          fail(new ActorRefusedException(actor, Refusal.NOT_PLACED_HERE));
+        } else if (targetTakesActors) {
           aim.run();
           table.request(actor, Transition.MOVE);
         } else {
-          fail(new ActorRefusedException(actor, Refusal.NOT_PLACED_HERE));
+          fail(new ActorRefusedException(actor,
+              table.entry(actor).mayWork() ? Refusal.TARGET_NOT_ACTIVE : Refusal.NOT_PLACED_HERE));
         }
       }
 
@@ -188,22 +258,9 @@ final class ActorRequests {
     });
   }
 
-  /** Returns why the actor cannot move to this node. Not in a change: it waits for the store. */
-  private Optional<Throwable> obstacle(ActorId actor, NodeId target) {
-    try {
-      if (!target.equals(member.self) && !member.directory.loads(List.of(target), member.damage::found).isEmpty()) {
-        return Optional.empty();
-      }
-      boolean runs = table.held(actor).isPresent();
-      return Optional.of(new ActorRefusedException(actor, runs ? Refusal.TARGET_NOT_ACTIVE : Refusal.NOT_PLACED_HERE));
-    } catch (Throwable e) {
-      return Optional.of(e);
-    }
-  }
-
   /** Runs a task after the earlier requests for the actor, and after a first try to give it up if that is due. */
   void afterOthers(ActorId actor, Runnable task) {
-    add(new Request<Void>(actor, new CompletableFuture<>()) {
+    add(new Request<Void>(actor, null) {
       @Override
       void begin() {
         Entry entry = table.entry(actor);
@@ -211,12 +268,6 @@ final class ActorRequests {
           dequeue();
           owner.later(task);
         }
-      }
-
-      @Override
-      @Nullable
-      Void granted(Table.@Nullable Result cause) {
-        throw new IllegalStateException("the machine was not asked about " + actor);
       }
     });
   }

@@ -42,7 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ElectionPolicy implements Policy {
   /** When the member reads an election again for which it is a candidate. */
-  enum Next { NOW, SOON, AFTER_CONFLICT, AFTER_FAILURE, AFTER_REST }
+  enum Next {
+    NOW, SOON, AFTER_CONFLICT, AFTER_FAILURE, AFTER_REST
+  }
 
   private final MemberContext member;
   private final Owner owner;
@@ -185,7 +187,8 @@ final class ElectionPolicy implements Policy {
     Optional<ActorId> own = ofCaller();
     return owner.decide(() -> {
       table.broadcast(Transition.CLOSE);
-      return table.when(() -> table.claims() == own.filter(id -> table.entry(id).claim() != Claim.FREE).stream().count());
+      return table
+          .when(() -> table.claims() == own.filter(id -> table.entry(id).claim() != Claim.FREE).stream().count());
     });
   }
 
@@ -225,7 +228,8 @@ final class ElectionPolicy implements Policy {
         latestFailure = failure;
         failed.add(election);
         table.fire(election, Transition.YIELD);
-        owner.later(() -> member.failures.warn("service failed", " election=" + election + "; others may lead", thrown));
+        owner
+            .later(() -> member.failures.warn("service failed", " election=" + election + "; others may lead", thrown));
       }
     });
   }

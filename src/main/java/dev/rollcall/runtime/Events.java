@@ -96,7 +96,8 @@ final class Events {
         next = counting(events, enqueue(general, new Queued(added++, name, tell)));
       } else {
         int waiting = untold;
-        next = missed > 0 ? () -> {} : () -> member.log.warn("listener misses events {} waiting={}", member.logId(), waiting);
+        next = missed > 0 ? () -> {}
+            : () -> member.log.warn("listener misses events {} waiting={}", member.logId(), waiting);
         missed += events.size();
       }
     }

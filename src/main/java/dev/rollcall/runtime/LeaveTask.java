@@ -148,7 +148,8 @@ final class LeaveTask extends MemberTask {
     /** Hands over the actors that have stopped, whatever else has not. */
     boolean isReadyToLeave() {
       boolean haveAllStopped = stopped.isDone();
-      return isOverdue() || ((!member.isActive() || handover.isDone(haveAllStopped)) && haveAllStopped && resigned.isDone());
+      return isOverdue()
+          || ((!member.isActive() || handover.isDone(haveAllStopped)) && haveAllStopped && resigned.isDone());
     }
 
     boolean isDone() {

@@ -67,6 +67,7 @@ public final class MemberBuilder implements ClusterMember.Builder {
   private Journal journal = Journal.OFF;
   private Duration leaveOnClose = Duration.ZERO;
   private Supplier<CompletionStage<?>> drain = () -> CompletableFuture.completedFuture(null);
+  private boolean warmsUp = true;
   private LongSupplier clock = System::nanoTime;
   private InstantSource wallClock = InstantSource.system();
 
@@ -189,6 +190,12 @@ public final class MemberBuilder implements ClusterMember.Builder {
   }
 
   @Override
+  public MemberBuilder warmUp(boolean warmsUp) {
+    this.warmsUp = warmsUp;
+    return this;
+  }
+
+  @Override
   public MemberBuilder clock(LongSupplier clock) {
     this.clock = Objects.requireNonNull(clock, "clock");
     return this;
@@ -216,7 +223,8 @@ public final class MemberBuilder implements ClusterMember.Builder {
     MemberThread timer = new MemberThread(daemons(threadName() + "-timer"), failures);
     MemberEnvironment environment = new MemberEnvironment(listener, actorListener, metrics,
         callbackExecutor != null ? callbackExecutor : ownTellers, actorExecutor, ownServices,
-        workers != null ? workers : ownWorkers, forActors, forElections, ownWorkers, tries -> tries < MOST_TRIES, probes, placement,
+        workers != null ? workers : ownWorkers, forActors, forElections, ownWorkers, tries -> tries < MOST_TRIES,
+        probes, placement,
         rebalance.orElse(placement instanceof LeastLoaded), drain, () -> ThreadLocalRandom.current().nextDouble(),
         thread::wake, timer::wake);
     MemberDriver driver = new MemberDriver(
@@ -224,7 +232,9 @@ public final class MemberBuilder implements ClusterMember.Builder {
     ClusterMember member = new RunningMember(
         context, driver, thread, probes, leaveOnClose, daemons(threadName() + "-closing"));
     metrics.started(member);
-    Rehearsal.begin();
+    if (warmsUp) {
+      Rehearsal.begin();
+    }
     timer.start(driver::runTimers, () -> {});
     thread.start(driver::run, () -> {
       try {

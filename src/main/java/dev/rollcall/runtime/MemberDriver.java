@@ -107,7 +107,8 @@ public final class MemberDriver implements AutoCloseable {
         new BalanceTask(member, actorPolicy),
         new LeaveTask(member, viewSync, actorPolicy, elections),
         member.damage);
-    this.executors = List.of(member.workers, member.actorTransactions, member.electionTransactions, member.actorThreads, member.electionThreads, member.callbacks);
+    this.executors = List.of(member.workers, member.actorTransactions, member.electionTransactions, member.actorThreads,
+        member.electionThreads, member.callbacks);
     this.nextRun = member.clock.deadline();
   }
 
@@ -194,7 +195,8 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   private void publishLease() {
-    member.owner.publish(member.process().incarnation(), member.steps.lease(), member.goal == MemberContext.Goal.MEMBER);
+    member.owner.publish(member.process().incarnation(), member.steps.lease(),
+        member.goal == MemberContext.Goal.MEMBER);
   }
 
   private void noticePause() {

@@ -49,7 +49,8 @@ public record MemberEnvironment(
       MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
       Executor workers, Executor spare, IntPredicate triesAgain, PeerProbes probes, PlacementStrategy placement,
       boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random, Runnable wake) {
-    this(listener, actorListener, metrics, callbackExecutor, Optional.empty(), workers, workers, workers, workers, spare,
+    this(listener, actorListener, metrics, callbackExecutor, Optional.empty(), workers, workers, workers, workers,
+        spare,
         triesAgain, probes, placement, balances, drain, random, wake, wake);
   }
 }

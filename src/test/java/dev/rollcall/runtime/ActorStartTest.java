@@ -3,6 +3,7 @@ package dev.rollcall.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Complaint.Code;
@@ -103,7 +104,8 @@ class ActorStartTest {
     joined(n1, n2, n3);
     cannotStart(n2, thrown);
     n2.driver().actors().activate(A).join();
-    assertThat(n2.wantsToRun()).as("to release it").isTrue();
+    assertThat(n2.driver().actors().locate(A).join().orElseThrow().host()).as("it is released")
+        .isEqualTo(new ActorHost(n2.context().self(), n2.driver().process().incarnation()).released());
     assertThat(runs(n2)).isFalse();
     assertThat(n2.driver().actors().fence(A)).isEmpty();
     assertThat(n2.driver().actors().running()).isEmpty();

@@ -75,6 +75,9 @@ class ActorsInDoubtTest {
     actors.activate(A).join();
     withoutAnswer(() -> actors.deactivate(A));
     withoutAnswer(() -> actors.activate(A));
+    assertThat(actors.locate(A).join()).as("the activation waited for the deactivation, and was refused").isEmpty();
+    n1.pass(Duration.ofSeconds(1));
+    withoutAnswer(() -> actors.activate(A));
     assertThat(actors.locate(A).join().orElseThrow().epoch()).isEqualTo(2);
     CompletableFuture<Void> deactivated = actors.deactivate(A);
     runsWhereItIsPlaced();

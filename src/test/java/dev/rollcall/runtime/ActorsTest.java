@@ -77,9 +77,11 @@ class ActorsTest {
         n1.driver().claimNothing();
       }
     });
-    List<CompletableFuture<Long>> activations = List.of(n1.driver().actors().activate(A), n1.driver().actors().activate(A));
+    List<CompletableFuture<Long>> activations =
+        List.of(n1.driver().actors().activate(A), n1.driver().actors().activate(A));
     n1.driver().close();
-    assertThat(activations).allSatisfy(each -> assertThatThrownBy(each::join).isInstanceOf(CancellationException.class));
+    assertThat(activations)
+        .allSatisfy(each -> assertThatThrownBy(each::join).isInstanceOf(CancellationException.class));
   }
 
   @Test

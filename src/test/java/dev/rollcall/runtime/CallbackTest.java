@@ -53,6 +53,10 @@ class CallbackTest {
     }
     n1.member().close();
     Await.until("all run", () -> n2.member().actors().count() == 20);
+    for (int i = 0; i < 20; i++) {
+      n2.member().actors().activate(ActorId.of("b" + i));
+    }
+    Await.until("those that it asked for run too", () -> n2.member().actors().count() == 40);
     n2.awaitComplaint(Code.EXECUTOR_REFUSING);
     full.countDown();
     n2.awaitHealthy();
@@ -146,7 +150,7 @@ class CallbackTest {
     }
     AtomicBoolean fails = new AtomicBoolean(true);
     n2.way().onCall(call -> {
-      if (Thread.currentThread().getName().contains("-actors") && fails.getAndSet(false)) {
+      if (Thread.currentThread().getName().contains("-moves") && fails.getAndSet(false)) {
         throw new NoClassDefFoundError("a test's failure");
       }
     });

@@ -54,7 +54,8 @@ class DamagedKeysTest {
               told.add(key);
             }
           }, ActorListener.SILENT, MemberMetrics.NONE, toTell::add, Runnable::run, Runnable::run, tries -> false,
-          PeerProbes.NONE, new LeastLoaded(), false, () -> CompletableFuture.completedFuture(null), () -> 0.5, () -> {}),
+          PeerProbes.NONE, new LeastLoaded(), false, () -> CompletableFuture.completedFuture(null), () -> 0.5,
+          () -> {}),
       (Logger) Proxy.newProxyInstance(
           Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
             logged.add(method.getName());

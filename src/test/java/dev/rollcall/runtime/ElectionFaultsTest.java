@@ -62,7 +62,7 @@ class ElectionFaultsTest {
   }
 
   @Test
-  void when_a_lease_was_over_for_a_while_then_its_holder_asks_the_store_and_leads_on_in_the_same_term() {
+  void when_a_lease_was_over_for_a_while_then_its_holder_leads_again_in_the_next_term() {
     ManualMember.join(n1);
     reports(n1).listen(listener("n1", heard));
     reports(n1).campaign();
@@ -72,7 +72,7 @@ class ElectionFaultsTest {
     assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1");
     way.heal();
     n1.pass(LEASE);
-    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 1");
+    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
   }
 
   @Test
@@ -154,7 +154,7 @@ class ElectionFaultsTest {
     });
     passWithWork(LEASE, slow);
     assertThat(slow.driver().process().lapses()).isPositive();
-    assertThat(campaign).isCompletedWithValue(1L);
+    assertThat(campaign).as("the first term ended with that lease").isCompletedWithValue(2L);
   }
 
   /** Lets time pass, and does the work of the members' workers between their runs. */
@@ -437,7 +437,7 @@ class ElectionFaultsTest {
     // The wall clock is set right again.
     n1.isSuspended(LEASE.negated());
     n1.pass(LEASE);
-    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 1");
+    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
   }
 
   @Test

@@ -66,7 +66,7 @@ class MembersOnAnyStoreTest {
       Await.result(restarted.member().join());
       restarted.awaitIn(3);
       assertThat(cluster.incarnation(id)).isGreaterThan(incarnation);
-      Await.until("the closed one's threads end", () -> restarted.threads().size() <= 2);
+      Await.until("the closed one's threads end", () -> restarted.threads().size() <= 3);
     }
   }
 
@@ -77,11 +77,12 @@ class MembersOnAnyStoreTest {
       TestMember paused = cluster.primary().orElseThrow();
       String id = paused.id().toString();
       long incarnation = cluster.incarnation(id);
+      paused.heard().clear();
       paused.way().pause();
       cluster.awaitPrimaryAmong(others(members, paused));
       assertThat(paused.isPrimary()).isFalse();
       others(members, paused).forEach(other -> other.heard().await("failed " + id));
-      paused.heard().clear();
+      paused.heard().await("leaseLost");
       paused.way().resume();
       paused.heard().await("leaseRegained");
       assertThat(paused.heard().events()).containsSubsequence("leaseLost", "failed " + id, "leaseRegained");

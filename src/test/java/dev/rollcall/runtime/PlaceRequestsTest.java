@@ -1,6 +1,5 @@
 package dev.rollcall.runtime;
 
-import dev.rollcall.Complaint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Actors;
+import dev.rollcall.Complaint;
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MigrationCandidate;
@@ -130,7 +130,7 @@ class PlaceRequestsTest {
       ActorId actor = ActorId.of("meets-" + fault.kind());
       // The first transaction reads.
       meets(Fault.NONE, fault);
-      assertThat(place(actor).join()).as("%s", fault).isEqualTo(new Placement(host(n1), 1));
+      assertThat(n1.awaits(place(actor))).as("%s", fault).isEqualTo(new Placement(host(n1), 1));
       assertThat(faults).isEmpty();
     }
   }
@@ -146,7 +146,7 @@ class PlaceRequestsTest {
       n2.pass(ManualMember.SETTINGS.pollInterval());
       n2.driver().actors().deactivate(A).join();
     };
-    assertThat(place(A).join()).isEqualTo(new Placement(host(n2), 1));
+    assertThat(n1.awaits(place(A))).isEqualTo(new Placement(host(n2), 1));
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
     assertThat(n2.heard().events()).contains("deactivated a 1");
   }

@@ -38,7 +38,7 @@ public enum Condition {
       case MOVABLE -> v.claim == Claim.FREE || v.claim == Claim.ACQUIRING || v.runs();
       case MAY_YIELD -> v.isElection || v.wish == Wish.NONE;
       case UNMARKED_WISH ->
-        (v.wish == Wish.RELEASE && v.ending != Ending.VACATE) || (v.wish == Wish.MOVE && v.ending == Ending.NONE);
+          (v.wish == Wish.RELEASE && v.ending != Ending.VACATE) || (v.wish == Wish.MOVE && v.ending == Ending.NONE);
 
       case IN_FLIGHT -> v.txn != Txn.NONE;
       case ACQUISITION -> v.txn == Txn.ACQUIRE || v.txn == Txn.ADOPT;

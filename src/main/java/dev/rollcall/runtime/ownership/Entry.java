@@ -36,7 +36,9 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
   }
 
   /** How a claim ends: with the transaction of the same name, or in a batch of a member that leaves. */
-  public enum Ending { NONE, VACATE, ABANDON, MOVE, LEAVE }
+  public enum Ending {
+    NONE, VACATE, ABANDON, MOVE, LEAVE
+  }
 
   /** What the application asks for. */
   public enum Wish { NONE, ACQUIRE, RELEASE, MOVE }

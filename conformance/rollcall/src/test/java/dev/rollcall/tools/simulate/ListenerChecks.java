@@ -52,7 +52,8 @@ final class ListenerChecks implements MemberBuild {
           }
         });
     return build.start(context, settings, new MemberEnvironment(both, all.actorListener(), all.metrics(),
-        all.callbackExecutor(), all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), false, all.drain(),
+        all.callbackExecutor(), all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), false,
+        all.drain(),
         all.random(), all.wake()));
   }
 

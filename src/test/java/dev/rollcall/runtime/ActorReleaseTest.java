@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class ActorHaltsTest {
+class ActorReleaseTest {
   private static final ActorId A = ActorId.of("a");
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
@@ -169,7 +169,7 @@ class ActorHaltsTest {
     CompletableFuture<Void> deactivated = actors.deactivate(A);
     listen();
     assertThat(deactivated).isCompletedExceptionally();
-    assertThatThrownBy(() -> actors.activate(A).join()).hasMessageContaining("CONFLICT");
+    assertThatThrownBy(() -> actors.activate(A).join()).hasMessageContaining("STORE_UNAVAILABLE");
     way.heal();
     ManualMember.pass(LEASE, n1, n2);
     assertThat(actors.locate(A).join()).isEmpty();
@@ -208,7 +208,9 @@ class ActorHaltsTest {
     ManualMember host = n2.driver().actors().runs(A) ? n2 : n3;
     host.driver().actors().move(A, n1.context().self()).join();
     ManualMember.pass(LEASE, n1, n2, n3);
-    assertThat(actors.running()).containsEntry(A, 3L);
+    assertThat(actors.running()).as("its earlier work has not ended").isEmpty();
+    listen();
+    ManualMember.pass(LEASE, n1, n2, n3);
     listen();
     assertThat(moved).isCompletedExceptionally();
     assertThat(actors.running()).containsEntry(A, 3L);
