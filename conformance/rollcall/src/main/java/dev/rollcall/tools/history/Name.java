@@ -4,6 +4,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.ReadView;
 
 /** An actor or an election. */
@@ -16,9 +17,10 @@ public record Name(boolean isElection, ActorId id) {
     return new Name(true, ActorId.of(name));
   }
 
-  /** Reads where the store places it. */
+  /** Reads where the store places it. A host that is no longer Active has released it. TLA+: {@code host = "due"}. */
   public PlacementRecord read(ReadView store, Keys cluster) {
-    return new Placements(store, isElection ? cluster.elections() : cluster).placement(id);
+    PlacementRecord placement = new Placements(store, isElection ? cluster.elections() : cluster).placement(id);
+    return placement.host().filter(new Registry(store, cluster)::isActive).isPresent() ? placement : placement.released();
   }
 
   @Override

@@ -88,10 +88,12 @@ final class RequestChecker {
         && now.host().map(host -> host.node().equals(answer.host())).orElse(true));
     boolean isNoOlder = answer.epoch() >= call.stored().epoch();
     boolean isStillHere = now.epoch() == call.stored().epoch() && call.source().hosts(now);
+    boolean mayBeEmpty = !now.equals(call.stored())
+        || now.host().map(host -> host.isReleased() && request.is(Method.LEADER)).orElse(true);
     return switch (call.method()) {
       case ACTIVATE, PLACE -> wasStored && isNoOlder;
       case MOVE -> wasStored && answer.epoch() > call.stored().epoch() && !answer.host().equals(call.source().node());
-      case LOCATE, LEADER -> answer.epoch() == 0 ? !now.equals(call.stored()) || now.isVacant() : wasStored && isNoOlder;
+      case LOCATE, LEADER -> answer.epoch() == 0 ? mayBeEmpty : wasStored && isNoOlder;
       case DEACTIVATE -> !isStillHere;
       case CAMPAIGN -> wasStored && byName.get(call.name()).stream().noneMatch(other -> other.is(Method.RESIGN)
           && other.isOf(call.source()) && other.calledAt < request.calledAt && other.call.runs() >= answer.epoch());
