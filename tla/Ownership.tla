@@ -219,10 +219,11 @@ Throw ==
 -----------------------------------------------------------------------------
 (* Results of the transaction in flight. *)
 
+(* An activation that Leave has overtaken may have placed the actor, which then starts elsewhere. *)
 Acquired(e) ==
   /\ txn \in {"acquire", "adopt"}
   /\ claim' = "held" /\ txn' = "none" /\ doubt' = FALSE /\ held' = e
-  /\ request' = IfSent(IF wish = "acquire" /\ ending = "none" THEN "granted" ELSE "waiting")
+  /\ request' = IfSent(IF wish # "acquire" THEN "waiting" ELSE IF ending = "none" THEN "granted" ELSE "unknown")
   /\ UNCHANGED <<situation, ending, wish, working>>
 
 Released ==
@@ -236,11 +237,14 @@ Abandons(answer) ==
   /\ ending' = IF ending = "move" THEN "abandon" ELSE ending
   /\ UNCHANGED <<claim, held, wish>>
 
+(* An earlier try may have been applied.  An actor that it placed is still here while the lease is valid. *)
+MayBeApplied == doubt /\ (claim = "releasing" \/ (wish = "acquire" /\ ~lease))
+
 (* A refusal that no retry would change. *)
 Denied ==
   /\ txn # "none"
   /\ IF txn = "move" THEN Abandons(IfSent("refused")) /\ UNCHANGED doubt
-     ELSE Freed(IfSent(IF claim = "releasing" /\ doubt THEN "unknown" ELSE "refused"))
+     ELSE Freed(IfSent(IF MayBeApplied THEN "unknown" ELSE "refused"))
   /\ UNCHANGED <<situation, working>>
 
 (* A conflict or an outage: this try changed nothing.  Only a request, or doubt, makes *)
@@ -310,10 +314,12 @@ Leave ==
   /\ Ends(IF IsElection THEN "vacate" ELSE "leave")
   /\ UNCHANGED <<lease, claim, txn, doubt, held, asking, working>>
 
+MayPlace == wish = "acquire" /\ (txn = "acquire" \/ doubt)
+
 (* The result of a transaction in flight will be dropped. *)
 Drops ==
   Freed(IF IsElection \/ ~IsOpen THEN request
-        ELSE IF claim = "releasing" /\ request = "sent" THEN "unknown" ELSE "refused")
+        ELSE IF request = "sent" /\ (claim = "releasing" \/ MayPlace) THEN "unknown" ELSE "refused")
 
 (* The incarnation is over: the node was failed, or is about to take NodeLeave. *)
 End ==

@@ -179,14 +179,15 @@ public enum Transition {
     v.txn = Txn.NONE;
     v.doubt = false;
     v.held = v.epoch;
-    v.request = v.ifSent(v.wish == Wish.ACQUIRE && v.ending == Ending.NONE ? Request.GRANTED : Request.WAITING);
+    v.request = v.ifSent(
+        v.wish != Wish.ACQUIRE ? Request.WAITING : v.ending == Ending.NONE ? Request.GRANTED : Request.UNKNOWN);
   }
 
   private static void denied(Variables v) {
     if (v.txn == Txn.MOVE) {
       v.abandons(v.ifSent(Request.REFUSED));
     } else {
-      v.freed(v.ifSent(v.claim == Claim.RELEASING && v.doubt ? Request.UNKNOWN : Request.REFUSED));
+      v.freed(v.ifSent(v.mayBeApplied() ? Request.UNKNOWN : Request.REFUSED));
     }
   }
 

@@ -68,6 +68,10 @@ public final class Variables {
     return claim == Claim.HELD && lease && (!isElection || ending == Ending.NONE);
   }
 
+  boolean mayBeApplied() {
+    return doubt && (claim == Claim.RELEASING || (wish == Wish.ACQUIRE && !lease));
+  }
+
   Request ifSent(Request answer) {
     return request == Request.SENT ? answer : request;
   }
@@ -117,7 +121,8 @@ public final class Variables {
   }
 
   void drops() {
-    boolean mayBeReleased = claim == Claim.RELEASING && request == Request.SENT;
-    freed(isElection || !isOpen() ? request : mayBeReleased ? Request.UNKNOWN : Request.REFUSED);
+    boolean mayPlace = wish == Wish.ACQUIRE && (txn == Txn.ACQUIRE || doubt);
+    boolean isInDoubt = request == Request.SENT && (claim == Claim.RELEASING || mayPlace);
+    freed(isElection || !isOpen() ? request : isInDoubt ? Request.UNKNOWN : Request.REFUSED);
   }
 }
