@@ -1,0 +1,270 @@
+package dev.rollcall.tools.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ClusterMember;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.fdb.FdbCluster;
+import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.tools.history.Event.Answered;
+import dev.rollcall.tools.history.Event.Callback;
+import dev.rollcall.tools.history.Event.Happened;
+import dev.rollcall.tools.history.Event.Method;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Members with real threads, under random calls and store faults. Callbacks block, throw, wait for futures and close their
+ * member. The seed decides the choices of each thread, but not how the threads interleave.
+ *
+ * <p>{@code -Drollcall.soak.seconds=600} runs it for longer, {@code -Drollcall.soak.seed=N} with another seed.
+ */
+@FdbCluster.OrEmbedded
+class SoakTest {
+  private static final long SEED = Long.getLong("rollcall.soak.seed", 1);
+  private static final Duration LASTS = Duration.ofSeconds(Long.getLong("rollcall.soak.seconds", 4));
+  private static final Duration LONGEST_REST = Duration.ofSeconds(90);
+  private static final MembershipConfig CONFIG =
+      MembershipConfig.builder().leaseDuration(Duration.ofMillis(600)).build();
+  private static final MemberSettings SETTINGS =
+      MemberSettings.of(CONFIG).withDrainTimeout(Duration.ofMillis(400)).withRejoinDelay(Duration.ZERO);
+  private static final Keys KEYS = new Keys("soak");
+  private static final List<Name> ACTORS = List.of(Name.actor("a"), Name.actor("b"), Name.actor("c"));
+  private static final List<Name> ELECTIONS = List.of(Name.election("x"), Name.election("y"));
+  private static final List<NodeId> NODES = List.of(NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3"));
+  private static final List<Fault> FAULTS =
+      List.of(Fault.CONFLICT, Fault.UNAVAILABLE, Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED);
+  private static final int EVENTS_SHOWN = 300;
+
+  private final Store store;
+  private final Random random = new Random(SEED);
+  private final History history = new History(this::read, this::log);
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Map<NodeId, Process> processes = new ConcurrentHashMap<>();
+  private final Queue<Application> closedLate = new ConcurrentLinkedQueue<>();
+  private volatile boolean isCalm;
+
+  // Guarded by the history.
+  private final Deque<Event> latestEvents = new ArrayDeque<>();
+  private final Map<String, Integer> counts = new TreeMap<>();
+  private boolean isViolated;
+
+  SoakTest(FdbCluster.Place place) {
+    this.store = place.open();
+    history.onViolation((property, why) -> isViolated = true);
+  }
+
+  @AfterEach
+  void close() {
+    isCalm = true;
+    processes.values().forEach(process -> process.member.close());
+    threads.shutdownNow();
+    store.close();
+  }
+
+  @Test
+  void when_applications_call_at_random_on_real_threads_then_their_history_has_all_properties() throws Exception {
+    NODES.forEach(node -> processes.put(node, new Process(node)));
+    processes.values().forEach(process -> process.join().join());
+    List<Future<?>> users = NODES.stream().<Future<?>>map(node -> threads.submit(() -> use(node))).toList();
+    watch(LASTS, () -> !history.violations().isEmpty());
+    isCalm = true;
+    for (Future<?> user : users) {
+      user.get();
+    }
+    closedLate.forEach(Application::closed);
+    List<CompletableFuture<?>> joins = processes.values().stream().<CompletableFuture<?>>map(Process::join).toList();
+
+    AtomicReference<Map<Property, String>> violations = new AtomicReference<>();
+    watch(LONGEST_REST, () -> {
+      boolean haveJoined = joins.stream().allMatch(CompletableFuture::isDone);
+      violations.set(history.violationsAtRest());
+      return (haveJoined && violations.get().isEmpty()) || !history.violations().isEmpty();
+    });
+
+    synchronized (history) {
+      System.out.println("soak with seed " + SEED + " for " + LASTS.toSeconds() + " s: " + counts);
+      assertThat(violations.get()).as(() -> "seed " + SEED + ", after\n"
+          + latestEvents.stream().map(Event::toString).collect(Collectors.joining("\n"))).isEmpty();
+      assertThat(joins).allMatch(CompletableFuture::isDone);
+      assertThat(counts).containsKeys("GRANTED", "STARTED", "STOPPED");
+    }
+  }
+
+  private void watch(Duration atMost, BooleanSupplier isOver) throws InterruptedException {
+    long began = System.nanoTime();
+    while (!isOver.getAsBoolean() && System.nanoTime() - began < atMost.toNanos()) {
+      Thread.sleep(20);
+      history.look();
+    }
+  }
+
+  /** A job may be interrupted while its application reads. */
+  private PlacementRecord read(Name name) {
+    boolean isInterrupted = false;
+    while (true) {
+      isInterrupted |= Thread.interrupted();
+      try (Transaction transaction = store.begin()) {
+        PlacementRecord placement = name.read(transaction.snapshot(), KEYS);
+        if (isInterrupted) {
+          Thread.currentThread().interrupt();
+        }
+        return placement;
+      } catch (StoreUnavailableException e) {
+        if (threads.isShutdown()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void log(Event event) {
+    if (!isViolated && latestEvents.add(event) && latestEvents.size() > EVENTS_SHOWN) {
+      latestEvents.remove();
+    }
+    Object kind = event instanceof Answered answer ? answer.outcome()
+        : event instanceof Callback callback ? callback.stage() : event instanceof Happened it ? it.fact() : null;
+    if (kind != null) {
+      counts.merge(kind.toString(), 1, Integer::sum);
+    }
+  }
+
+  private <T> T pick(List<T> options) {
+    return options.get(random.nextInt(options.size()));
+  }
+
+  private static void sleep(long millis) {
+    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+  }
+
+  private void use(NodeId node) {
+    boolean isLast = false;
+    while (!isLast) {
+      isLast = isCalm;
+      Process process = processes.get(node);
+      if (process.isToClose.get()) {
+        process.close();
+        processes.put(node, new Process(node));
+        processes.get(node).join();
+      } else if (!isLast) {
+        process.act();
+        sleep(random.nextBoolean() ? 0 : random.nextInt(30));
+      }
+    }
+  }
+
+  private final class Process {
+    private final Application application;
+    private final ClusterMember member;
+    private final AtomicBoolean isToClose = new AtomicBoolean();
+    private volatile long outageEndNanos = System.nanoTime();
+
+    Process(NodeId node) {
+      boolean isSerial = random.nextBoolean();
+      this.application = new Application(history, node, false, isSerial, (self, name, isStart) -> during(name));
+      ClusterMember.Builder builder = ClusterMember.builder(KEYS.cluster(), node, new ScriptedStore(store, n -> fault()))
+          .config(CONFIG).settings(SETTINGS).listener(application).actorListener(application).warmUp(false);
+      this.member = (isSerial ? builder : builder.actorExecutor(threads)).start();
+      application.attach(new Host(member.actors(), member::election, System::nanoTime,
+          () -> member.leaseLeft().toNanos(), SETTINGS.drainTimeout()));
+    }
+
+    private Fault fault() {
+      return isCalm ? Fault.NONE : System.nanoTime() - outageEndNanos < 0 ? Fault.UNAVAILABLE
+          : random.nextInt(30) == 0 ? pick(FAULTS) : Fault.NONE;
+    }
+
+    CompletableFuture<MembershipView> join() {
+      return application.join(member::join);
+    }
+
+    /** If its wait for the callbacks has timed out, a callback that was decided before may still begin. */
+    void close() {
+      long began = System.nanoTime();
+      member.close();
+      if (System.nanoTime() - began < CONFIG.stepTimeout().toNanos()) {
+        application.closed();
+      } else {
+        closedLate.add(application);
+      }
+    }
+
+    void act() {
+      int choice = random.nextInt(400);
+      if (choice < 2) {
+        outageEndNanos = System.nanoTime() + (long) (random.nextDouble() * 2 * CONFIG.failureTimeout().toNanos());
+      } else if (choice < 4) {
+        application.leave(member::leave);
+        join();
+      } else if (choice < 30) {
+        application.latest().ifPresent(request -> request.future().cancel(false));
+      } else if (choice < 60) {
+        application.runJob(pick(ELECTIONS));
+      } else {
+        call(pick(random.nextInt(3) == 0 ? ELECTIONS : ACTORS));
+      }
+    }
+
+    private Application.Request call(Name name) {
+      return application.call(pick(name.isElection()
+          ? List.of(Method.CAMPAIGN, Method.SERVE, Method.RESIGN, Method.RESIGN, Method.LEADER)
+          : List.of(Method.ACTIVATE, Method.DEACTIVATE, Method.PLACE, Method.MOVE, Method.LOCATE)), name, pick(NODES));
+    }
+
+    private void during(Name name) {
+      int choice = isCalm ? Integer.MAX_VALUE : random.nextInt(200);
+      if (choice < 1) {
+        closeFromWithin();
+      } else if (choice < 3) {
+        sleep(2 * SETTINGS.drainTimeout().toMillis());
+      } else if (choice < 10) {
+        throw new Application.Failure();
+      } else if (choice < 40) {
+        try {
+          application.await(call(random.nextBoolean() ? name : pick(ACTORS)), Duration.ofMillis(200));
+        } catch (InterruptedException e) {
+          Thread.currentThread().interrupt();
+        }
+      } else if (choice < 100) {
+        sleep(random.nextInt(20));
+      }
+    }
+
+    /** Its user replaces the process, unless that has stopped looking. */
+    private void closeFromWithin() {
+      isToClose.set(true);
+      if (!isCalm) {
+        member.close();
+      }
+    }
+  }
+}
