@@ -11,7 +11,6 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Entry.Claim;
 import dev.rollcall.runtime.ownership.Entry.Wish;
-import dev.rollcall.runtime.ownership.Entry.Work;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.Policy;
@@ -276,8 +275,8 @@ final class ElectionPolicy implements Policy {
 
   @Override
   public void changed(ActorId election, Entry before, Entry after, Table.@Nullable Result cause) {
-    if (after.work() == Work.STARTING && before.work() != Work.STARTING) {
-      election(election).answerCampaigns();
+    if (after.told() > 0) {
+      election(election).changed(before, after);
     }
     boolean hasFailed = after.isIdle() && failed.remove(election);
     if (before.wish() != after.wish() || (mayTry(after) && !mayTry(before))) {

@@ -40,11 +40,15 @@ final class MemberElection implements Election {
   /** Whether a campaign has succeeded, so that this member is a candidate until it resigns. */
   private boolean hasWon;
   private final Set<Thread> jobs = new LinkedHashSet<>();
+  /** The term in which listeners may still gain the lead; 0 if there is none. */
+  private long openTerm;
   /** The first one is under way. */
   private final Deque<Runnable> callbacks = new ArrayDeque<>(2);
 
   // Only in callbacks.
   private final List<ElectionListener> listeners = new ArrayList<>();
+  /** Those that were told to have gained the current term. */
+  private final List<ElectionListener> leading = new ArrayList<>();
   /** The term that the listeners were told to have gained; 0 if there is none. */
   private long term;
 
@@ -162,7 +166,7 @@ final class MemberElection implements Election {
         listeners.add(listener);
         owner.change(() -> policy.setInUse(this, true));
         if (term > 0) {
-          invoke("gained", () -> listener.gained(term));
+          gain(listener);
         }
       });
     }
@@ -203,6 +207,17 @@ final class MemberElection implements Election {
     });
   }
 
+  /** In a change, after each step. A term that is only resigned stays open, so that all listeners hear the same. */
+  void changed(Entry before, Entry after) {
+    Situation situation = policy.table().situation();
+    if (before.told() == 0 && after.told() > 0) {
+      openTerm = after.told();
+      answerCampaigns();
+    } else if (!situation.lease() || situation.phase() == Situation.Phase.CLOSED || after.claim() != Entry.Claim.HELD) {
+      openTerm = 0;
+    }
+  }
+
   /** In a change. It waits for no callback, because one may be blocked until the jobs have ended. */
   void interruptJobs() {
     jobs.forEach(job -> owner.first(job::interrupt));
@@ -231,16 +246,25 @@ final class MemberElection implements Election {
   private void gained(long now) {
     term = now;
     member.metrics.event("gained");
-    listeners.forEach(listener -> invoke("gained", () -> listener.gained(now)));
+    listeners.forEach(this::gain);
+  }
+
+  /** The listeners before this one may have taken so long that another member leads by now. */
+  private void gain(ElectionListener listener) {
+    if (owner.decide(() -> openTerm == term)) {
+      leading.add(listener);
+      invoke("gained", () -> listener.gained(term));
+    }
   }
 
   /** The jobs were interrupted already. Listeners come first, because they may unblock what is waited for after them. */
   private void lost(long former) {
     term = 0;
     member.metrics.event("lost");
-    listeners.stream()
+    leading.stream()
         .sorted(Comparator.comparingInt(each -> each instanceof JobService ? 2 : each instanceof Service ? 1 : 0))
         .forEach(listener -> invoke("lost", () -> listener.lost(former)));
+    leading.clear();
     forgetServices();
   }
 
