@@ -87,9 +87,26 @@ final class ActorPolicy implements Policy {
     owner.change(() -> requests.move(actor, target, answer, () -> targets.put(actor, target)));
   }
 
-  /** Runs a task that does not block, after the earlier requests for the actor. */
-  void afterRequests(ActorId actor, Runnable task) {
-    owner.change(() -> requests.afterOthers(actor, task));
+  /**
+   * Has an actor placed in order with the other requests for it.
+   *
+   * @param placement begins to place it without blocking, and completes the future that it is given
+   */
+  void place(ActorId actor, CompletableFuture<Placement> answer, Consumer<CompletableFuture<Placement>> placement) {
+    owner.change(() -> requests.place(actor, () -> {
+      CompletableFuture<Placement> written = new CompletableFuture<>();
+      written.whenComplete((value, failure) -> {
+        // First, because what depends on the answer may wait for the next request.
+        owner.change(() -> requests.placed(actor));
+        if (failure == null) {
+          answer.complete(value);
+        } else {
+          answer.completeExceptionally(failure);
+        }
+      });
+      answer.whenComplete((value, failure) -> written.cancel(false));
+      placement.accept(written);
+    }));
   }
 
   /**

@@ -38,6 +38,8 @@ final class ActorRequests {
   private final Table table;
   /** The first request of each queue is the current one. */
   private final Map<ActorId, Deque<Request<?>>> queues = new HashMap<>();
+  /** How many placements of each actor are under way. They do not go through the machine. */
+  private final Map<ActorId, Integer> placing = new HashMap<>();
   /** Whether {@link #advance} is under way; a step that it takes calls it again. */
   private boolean isAdvancing;
   /** Whether the change is made by a worker, which may then run the dependent stages of a future itself. */
@@ -63,7 +65,11 @@ final class ActorRequests {
       }
     }
 
-    /** Begins, unless it has to wait for a change of the entry. Sets {@link #isBegun} or ends the request otherwise. */
+    boolean mayBegin() {
+      return !placing.containsKey(actor);
+    }
+
+    /** Sets {@link #isBegun}, or ends the request. */
     abstract void begin();
 
     /** Returns the value of the future when the machine has granted the request. */
@@ -258,18 +264,30 @@ final class ActorRequests {
     });
   }
 
-  /** Runs a task after the earlier requests for the actor, and after a first try to give it up if that is due. */
-  void afterOthers(ActorId actor, Runnable task) {
+  /**
+   * Has the actor placed after the earlier requests for it, and after a first try to give it up if that is due. Later
+   * requests wait until {@link #placed} is called, except for other placements.
+   */
+  void place(ActorId actor, Runnable placement) {
     add(new Request<Void>(actor, null) {
       @Override
-      void begin() {
+      boolean mayBegin() {
         Entry entry = table.entry(actor);
-        if (entry.ending() == Ending.NONE || entry.isPaused()) {
-          dequeue();
-          owner.later(task);
-        }
+        return entry.ending() == Ending.NONE || entry.isPaused();
+      }
+
+      @Override
+      void begin() {
+        dequeue();
+        placing.merge(actor, 1, Integer::sum);
+        owner.later(placement);
       }
     });
+  }
+
+  void placed(ActorId actor) {
+    placing.computeIfPresent(actor, (any, count) -> count == 1 ? null : count - 1);
+    advance(actor);
   }
 
   private void add(Request<?> request) {
@@ -293,9 +311,7 @@ final class ActorRequests {
     }
     isAdvancing = true;
     try {
-      Request<?> tried = null;
-      for (Request<?> next = current(actor); next != null && next != tried && !next.isBegun; next = current(actor)) {
-        tried = next;
+      for (Request<?> next = current(actor); next != null && !next.isBegun && next.mayBegin(); next = current(actor)) {
         next.begin();
       }
     } finally {

@@ -47,9 +47,7 @@ final class MemberActors implements Actors {
   public CompletableFuture<Placement> place(ActorId actor) {
     Objects.requireNonNull(actor, "actor");
     CompletableFuture<Placement> answer = opened(actor, false);
-    CompletableFuture<Placement> placed = relayedTo(answer);
-    // An actor that is about to be given up here needs another host.
-    policy.afterRequests(actor, () -> placements.place(actor, placed));
+    policy.place(actor, relayedTo(answer), written -> placements.place(actor, written));
     return answer;
   }
 

@@ -28,10 +28,12 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A member has actors placed where its strategy wants them. */
@@ -74,6 +76,28 @@ class PlaceRequestsTest {
 
   private void meets(Fault... next) {
     faults.addAll(Arrays.asList(next));
+  }
+
+  @Test
+  void when_a_running_actor_is_placed_and_then_deactivated_then_it_stays_without_a_host() {
+    Deque<Runnable> workers = new ArrayDeque<>();
+    ManualMember host =
+        new ManualMember("n1", new MemoryStore(), Runnable::run, workers::add, Runnable::run, new LeastLoaded());
+    Runnable work = () -> Stream.generate(workers::poll).takeWhile(Objects::nonNull).forEach(Runnable::run);
+    Actors own = host.driver().actors();
+    ActorId actor = ActorId.of("a");
+    ManualMember.join(host);
+    own.activate(actor);
+    work.run();
+
+    CompletableFuture<Placement> placed = own.place(actor);
+    CompletableFuture<Void> deactivated = own.deactivate(actor);
+    assertThat(own.runs(actor)).as("until the earlier request is answered").isTrue();
+    work.run();
+
+    assertThat(placed.join().epoch()).isEqualTo(1);
+    assertThat(deactivated).isCompleted();
+    assertThat(own.runs(actor)).isFalse();
   }
 
   @Test
