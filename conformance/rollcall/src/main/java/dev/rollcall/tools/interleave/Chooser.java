@@ -7,12 +7,13 @@ interface Chooser {
 
   /**
    * A point at which a run can go on in several ways. Option 0 is the default: the oldest task, no fault, no more calls.
-   * The calls follow, and then all other options.
+   * The calls follow, then the delays, the shortest first, and then faults and other tasks.
    *
    * @param calls how many options are calls of the application
+   * @param delays how many let time pass
    * @param others how many options follow those
    */
-  record Point(Kind kind, int calls, int others) {
+  record Point(Kind kind, int calls, int delays, int others) {
     /** Where a point is. */
     enum Kind {
       /** Before the run. No option counts as a deviation. */
@@ -23,7 +24,7 @@ interface Chooser {
     }
 
     int options() {
-      return 1 + calls + others;
+      return 1 + calls + delays + others;
     }
 
     boolean isCall(int option) {

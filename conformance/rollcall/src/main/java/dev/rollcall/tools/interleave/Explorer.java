@@ -20,6 +20,7 @@ import java.util.stream.Stream;
  */
 public final class Explorer {
   private static final int MOST_CALLS_OF_SEED = 8;
+  private static final int MOST_DEVIATIONS_OF_SEED = 12;
 
   private final Build build;
   private final Map<Property, Choices> failures = new EnumMap<>(Property.class);
@@ -93,27 +94,41 @@ public final class Explorer {
 
   /** Runs the interleaving of a seed, which has more calls and deviations than can be exhausted. */
   public void sample(long seed) {
-    SplittableRandom random = new SplittableRandom(seed);
-    run(new Chooser() {
-      private final int rarity = 3 << random.nextInt(4);
-      private int calls = 2 + random.nextInt(MOST_CALLS_OF_SEED - 1);
-      private int deviations = 1 + random.nextInt(12);
+    run(new Sample(new SplittableRandom(seed)));
+  }
 
-      @Override
-      public int choose(Point point) {
-        if (point.kind() == Point.Kind.SETUP) {
-          return random.nextInt(point.options());
-        } else if (calls > 0 && (point.kind() == Point.Kind.IDLE || random.nextInt(rarity) == 0)) {
-          calls--;
-          return 1 + random.nextInt(point.calls());
-        } else if (deviations > 0 && random.nextInt(rarity) == 0) {
-          deviations--;
-          // The later options are faults and other tasks, which take less time than the delays before them.
-          return 1 + point.calls() + Math.max(random.nextInt(point.others()), random.nextInt(point.others()));
-        }
-        return 0;
+  /** Each run has only some kinds of calls and delays. Otherwise {@code close} and long pauses would hide most races. */
+  private static final class Sample implements Chooser {
+    private final SplittableRandom random;
+    private final int rarity;
+    private final boolean hasLongDelays;
+    private int[] kinds;
+    private int calls;
+    private int deviations;
+
+    Sample(SplittableRandom random) {
+      this.random = random;
+      this.rarity = 2 << random.nextInt(4);
+      this.hasLongDelays = random.nextInt(3) == 0;
+      this.calls = 2 + random.nextInt(MOST_CALLS_OF_SEED - 1);
+      this.deviations = 1 + random.nextInt(MOST_DEVIATIONS_OF_SEED);
+    }
+
+    @Override
+    public int choose(Point point) {
+      if (point.kind() == Point.Kind.SETUP) {
+        return random.nextInt(point.options());
+      } else if (calls > 0 && (point.kind() == Point.Kind.IDLE || random.nextInt(2 * rarity) == 0)) {
+        calls--;
+        kinds = kinds != null ? kinds : random.ints(2 + random.nextInt(5), 0, point.calls()).toArray();
+        return 1 + kinds[random.nextInt(kinds.length)];
+      } else if (deviations > 0 && random.nextInt(rarity) == 0) {
+        deviations--;
+        return 1 + point.calls() + (point.others() > 0 && random.nextInt(3) > 0
+            ? point.delays() + random.nextInt(point.others()) : hasLongDelays ? random.nextInt(point.delays()) : 0);
       }
-    });
+      return 0;
+    }
   }
 
   public long runs() {

@@ -149,7 +149,7 @@ final class Scheduler {
 
   private int choose(Kind kind, List<String> faults, List<Task> tasks) {
     return ++points > MOST_POINTS ? 0
-        : chooser.choose(new Point(kind, calls.size(), delays.size() + faults.size() + tasks.size()));
+        : chooser.choose(new Point(kind, calls.size(), delays.size(), faults.size() + tasks.size()));
   }
 
   private void take(int option, String when, List<Task> tasks) {
