@@ -2,7 +2,7 @@ package dev.rollcall.tools.cli;
 
 import dev.rollcall.tools.interleave.Build;
 import dev.rollcall.tools.interleave.Choices;
-import dev.rollcall.tools.interleave.Explorer;
+import dev.rollcall.tools.interleave.Interleavings;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
@@ -30,6 +30,11 @@ final class InterleaveCommand implements Callable<Integer> {
   @Range("0..10")
   private int deviations;
 
+  @Option(names = "--stalls", paramLabel = "N", defaultValue = "1",
+      description = "Of which up to N outlast the lease or the drain timeout (default: ${DEFAULT-VALUE}).")
+  @Range("0..10")
+  private int stalls;
+
   @Option(names = "--seeds", paramLabel = "N", defaultValue = "20000",
       description = "Then try the runs of the seeds from 1 to N (default: ${DEFAULT-VALUE}).")
   @Range("0..1000000000")
@@ -40,24 +45,25 @@ final class InterleaveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Explorer explorer = new Explorer(Build.STANDARD);
+    Interleavings interleavings = new Interleavings(Build.STANDARD);
     if (replay != null) {
-      Explorer.Replay run = explorer.replay(choices());
+      Interleavings.Replay run = interleavings.replay(choices());
       print(run);
       System.out.println((run.violations().isEmpty() ? "ok   " : "FAIL ") + run.choices());
       return Rollcall.exitCode(run.violations().isEmpty());
     }
-    explorer.exhaust(calls, deviations);
-    long exhausted = explorer.runs();
-    LongStream.rangeClosed(1, seeds).forEach(explorer::sample);
-    explorer.failures().forEach((property, run) -> {
+    interleavings.exhaust(calls, deviations, stalls);
+    long exhausted = interleavings.runs();
+    LongStream.rangeClosed(1, seeds).forEach(interleavings::sample);
+    interleavings.failures().forEach((property, run) -> {
       System.out.println("FAIL " + property);
       print(run);
       System.out.println("     repeat with: scripts/rollcall interleave --replay " + run.choices());
     });
-    System.out.printf(Locale.ROOT, "%s %,d of %,d runs failed; %,d are all with --calls %d --deviations %d%n",
-        explorer.failed() == 0 ? "ok  " : "FAIL", explorer.failed(), explorer.runs(), exhausted, calls, deviations);
-    return Rollcall.exitCode(explorer.failed() == 0);
+    System.out.printf(Locale.ROOT, "%s %,d of %,d runs failed; %,d are all with --calls %d --deviations %d --stalls %d%n",
+        interleavings.failed() == 0 ? "ok  " : "FAIL", interleavings.failed(), interleavings.runs(), exhausted, calls, deviations,
+        stalls);
+    return Rollcall.exitCode(interleavings.failed() == 0);
   }
 
   private Choices choices() {
@@ -68,7 +74,7 @@ final class InterleaveCommand implements Callable<Integer> {
     }
   }
 
-  private static void print(Explorer.Replay run) {
+  private static void print(Interleavings.Replay run) {
     System.out.println("Timeline in s, * is a choice:");
     run.lines().forEach(System.out::println);
     run.violations().forEach((property, why) -> System.out.println("     VIOLATED " + property + ": " + why));

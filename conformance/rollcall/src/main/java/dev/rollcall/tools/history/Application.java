@@ -25,10 +25,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -49,14 +47,13 @@ public final class Application implements ActorListener, MembershipListener {
   private final Object calling = new Object();
   private final ThreadLocal<Deque<Callback>> openCallbacks = ThreadLocal.withInitial(ArrayDeque::new);
   private volatile Host host;
-  private volatile Observer observer;
+  private volatile Sampler sampler;
 
   // Guarded by the history.
   private final Map<Drained, Integer> workers = new HashMap<>();
   private int leaves;
 
   // Guarded by calling.
-  private final Set<Name> listened = new HashSet<>();
   private Request latest;
 
   /** What the application does in a callback: it may take time, call the member, or throw. */
@@ -87,8 +84,8 @@ public final class Application implements ActorListener, MembershipListener {
   /** Call it before the member joins. */
   public void attach(Host member) {
     host = member;
-    observer = new Observer(history, source, member);
-    history.add(observer);
+    sampler = new Sampler(history, source, member);
+    history.add(sampler);
   }
 
   public NodeId node() {
@@ -98,7 +95,7 @@ public final class Application implements ActorListener, MembershipListener {
   /** Notices an expiry of the lease or of a drain. Reads nothing from the store. */
   public void lookAtClocks() {
     synchronized (history) {
-      observer.lookAtClocks();
+      sampler.lookAtClocks();
     }
   }
 
@@ -139,11 +136,8 @@ public final class Application implements ActorListener, MembershipListener {
 
   private Request call(Method method, Name name, IntFunction<CompletableFuture<?>> invocation) {
     synchronized (calling) {
-      if (name.isElection() && listened.add(name)) {
-        listen(name);
-      }
       int number = history.nextNumber();
-      Seen before = observer.look(name);
+      Seen before = sampler.look(name);
       history.record(new Called(source, number, method, name, before.stored(), before.runs()));
       CompletableFuture<?> future = invocation.apply(number);
       if (method != Method.SERVE) {
@@ -161,12 +155,12 @@ public final class Application implements ActorListener, MembershipListener {
     long epoch = result instanceof Placement placement ? placement.epoch()
         : result instanceof LeaderInfo leader ? leader.term() : result instanceof Long own ? own : 0;
     if (method == Method.ACTIVATE && failure == null) {
-      observer.expectDrain(name, epoch);
+      sampler.expectDrain(name, epoch);
     }
     String detail = failure instanceof ActorRefusedException refused ? refused.reason().toString()
         : failure == null ? "" : failure.toString();
     history.record(
-        new Answered(source, number, outcome(method, failure), node, epoch, observer.look(name).stored(), detail));
+        new Answered(source, number, outcome(method, failure), node, epoch, sampler.look(name).stored(), detail));
   }
 
   private static Outcome outcome(Method method, Throwable failure) {
@@ -199,19 +193,26 @@ public final class Application implements ActorListener, MembershipListener {
       openCallbacks.get().stream().filter(open -> open.name().equals(request.name))
           .forEach(open -> history.record(new Drained(source, open.name(), open.epoch())));
     }
+    happened(Fact.WAITS);
     try {
       request.future.get(atMost.toNanos(), TimeUnit.NANOSECONDS);
     } catch (ExecutionException | TimeoutException | IllegalStateException e) {
       // The history has the outcome. A wait that could never end throws instead.
+    } finally {
+      happened(Fact.HAS_WAITED);
     }
   }
 
-  /** Does what the member does for a thread that begins to wait, but does not block: virtual time cannot pass then. */
-  public void beginToAwait(Request request) {
+  /**
+   * Does what the member does for a thread that begins to wait, but does not block: virtual time cannot pass then.
+   *
+   * @param isPatient false for a wait with a timeout of zero
+   */
+  public void beginToAwait(Request request, boolean isPatient) {
     boolean isNested = Thread.currentThread().isInterrupted();
     Thread.currentThread().interrupt();
     try {
-      await(request, Duration.ofDays(1));
+      await(request, isPatient ? Duration.ofDays(1) : Duration.ZERO);
     } catch (InterruptedException e) {
       // It would have blocked.
     }
@@ -222,7 +223,7 @@ public final class Application implements ActorListener, MembershipListener {
     }
   }
 
-  /** Adds a listener to an election. The first call about an election adds one by itself. */
+  /** Adds a listener to an election. */
   public void listen(Name election) {
     int number = history.nextNumber();
     host.election(election).listen(new ElectionListener() {
@@ -275,15 +276,15 @@ public final class Application implements ActorListener, MembershipListener {
     if (stage == Stage.STARTS) {
       synchronized (history) {
         workers.merge(new Drained(source, name, epoch), 1, Integer::sum);
-        observer.expectDrain(name, epoch);
+        sampler.expectDrain(name, epoch);
       }
     }
-    Callback event = new Callback(source, name, worker, stage, epoch, observer.look(name).stored());
+    Callback event = new Callback(source, name, worker, stage, epoch, sampler.look(name).stored());
     synchronized (history) {
       history.record(event);
       if ((stage == Stage.FAILED || stage == Stage.STOPPED)
           && workers.computeIfPresent(new Drained(source, name, epoch), (any, n) -> n == 1 ? null : n - 1) == null) {
-        observer.forgetDrain(name, epoch);
+        sampler.forgetDrain(name, epoch);
       }
     }
     return event;
@@ -301,7 +302,7 @@ public final class Application implements ActorListener, MembershipListener {
 
   private void happened(Fact fact) {
     synchronized (history) {
-      observer.lookAtClocks();
+      sampler.lookAtClocks();
       history.record(new Happened(source, fact));
     }
   }

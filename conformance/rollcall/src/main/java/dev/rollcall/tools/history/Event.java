@@ -124,6 +124,9 @@ public sealed interface Event {
     LEASE_LOST,
     /** The callback. */
     LEASE_REGAINED,
+    /** A callback begins to wait for a future. Other callbacks may then run inside it, ahead of their turn. */
+    WAITS,
+    HAS_WAITED,
     ASKED_TO_LEAVE,
     /** The future of a join has completed, and the member was not asked to leave since the call. */
     JOINED,

@@ -12,13 +12,13 @@ import java.util.function.Function;
 
 /**
  * The events of all applications of one cluster, in one order, checked as they come. Thread-safe. Its lock also guards
- * what the {@link Observer observers} remember.
+ * what the {@link Sampler samplers} remember.
  */
 public final class History {
   private final Function<Name, PlacementRecord> store;
   private final Consumer<Event> log;
   private final HistoryChecker checker = new HistoryChecker();
-  private final List<Observer> observers = new ArrayList<>();
+  private final List<Sampler> samplers = new ArrayList<>();
   private final Set<Name> names = new LinkedHashSet<>();
   private BiConsumer<Property, String> onViolation = (property, why) -> {};
   private int numbers;
@@ -37,8 +37,8 @@ public final class History {
     onViolation = report;
   }
 
-  synchronized void add(Observer observer) {
-    observers.add(observer);
+  synchronized void add(Sampler sampler) {
+    samplers.add(sampler);
   }
 
   /** Returns a number for a process, a call or a worker. */
@@ -57,21 +57,21 @@ public final class History {
     PlacementRecord placement = store.apply(name);
     synchronized (this) {
       names.add(name);
-      observers.forEach(Observer::lookAtClocks);
+      samplers.forEach(Sampler::lookAtClocks);
     }
     return placement;
   }
 
   /** Records what each member shows of each name, beside what the store says. */
   public void look() {
-    List<Observer> all;
+    List<Sampler> all;
     List<Name> known;
     synchronized (this) {
-      all = List.copyOf(observers);
+      all = List.copyOf(samplers);
       known = List.copyOf(names);
-      all.forEach(Observer::lookAtClocks);
+      all.forEach(Sampler::lookAtClocks);
     }
-    all.forEach(observer -> known.forEach(observer::look));
+    all.forEach(sampler -> known.forEach(sampler::look));
   }
 
   /** See {@link HistoryChecker#violations}. */

@@ -56,6 +56,7 @@ public final class HistoryChecker {
     boolean isLeaving;
     int askedToLeaveAt;
     boolean isClosed;
+    int waits;
 
     boolean hasLeaseSince(int position) {
       return hasLease && leaselessAt < position;
@@ -110,6 +111,8 @@ public final class HistoryChecker {
         member.isLeaving = true;
         member.askedToLeaveAt = position;
       }
+      case WAITS -> member.waits++;
+      case HAS_WAITED -> member.waits--;
       case JOINED -> member.isLeaving = false;
       case CLOSED -> member.isClosed = true;
     }
@@ -179,7 +182,7 @@ public final class HistoryChecker {
     findings.require(!source.isExact() || (member.hasLease && isPlaced(source, event.epoch(), event.stored())),
         Property.STARTS_ONLY_UNDER_LEASE,
         () -> event + (member.hasLease ? ", but it is " + Event.describe(event.stored()) : " without a lease"));
-    findings.require(!member.isToldLost || !source.isSerial() || event.name().isElection(),
+    findings.require(!member.isToldLost || !source.isSerial() || event.name().isElection() || member.waits > 0,
         Property.STARTS_ONLY_UNDER_LEASE, () -> event + " after leaseLost");
     Long before = latestEpochs.put(worker, event.epoch());
     findings.require(before == null || before < event.epoch(), Property.EPOCHS_RISE,

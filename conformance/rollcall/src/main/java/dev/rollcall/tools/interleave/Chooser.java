@@ -31,6 +31,11 @@ interface Chooser {
       return option > 0 && option <= calls;
     }
 
+    /** Returns whether the option is a delay that outlasts the lease or the drain timeout. */
+    boolean isStall(int option) {
+      return option > calls + 1 && option <= calls + delays;
+    }
+
     boolean isDeviation(int option) {
       return option > 0 && (kind == Kind.BUSY || (kind == Kind.IDLE && !isCall(option)));
     }

@@ -109,6 +109,11 @@ final class Interleaving {
     }
     lines.clear();
     log(() -> "* n1 and n2 have joined" + (name.isElection() || isSerial ? "" : ", with executors for actors"));
+    if (name.isElection()) {
+      first.application.listen(name);
+      second.application.listen(name);
+      scheduler.pass(SETTINGS.electionSlot(), task -> false);
+    }
     if (isHeld) {
       first.application.call(name.isElection() ? Method.SERVE : Method.ACTIVATE, name, second.node);
       scheduler.pass(CONFIG.longestBackoff(), task -> false);
@@ -253,7 +258,7 @@ final class Interleaving {
       } else if (conduct == 1) {
         self.latest().ifPresent(request -> {
           for (int round = 0; round < 3 && !request.future().isDone(); round++) {
-            self.beginToAwait(request);
+            self.beginToAwait(request, true);
             scheduler.pass(SETTINGS.electionSlot(), task -> false);
           }
         });

@@ -2,6 +2,7 @@ package dev.rollcall.tools.simulate;
 
 import dev.rollcall.Actors;
 import dev.rollcall.Election;
+import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Event.Method;
@@ -32,13 +33,14 @@ final class FleetApplications {
   static final Set<ScheduledAction> ACTIONS = Collections.unmodifiableSet(
       EnumSet.range(ScheduledAction.CALL_API, ScheduledAction.HEAL_CALLBACKS));
 
-  /** Few names, so that calls meet. The elections are not those of {@link FleetElections}. */
+  /** Few names, so that calls meet. The elections are not those of {@link FleetElections}; one has no listener. */
   private static final List<Name> ACTORS = List.of(Name.actor("actor1"), Name.actor("actor2"));
   private static final List<Name> ELECTIONS = List.of(Name.election("service1"), Name.election("service2"));
   private static final List<Method> ON_ACTORS = List.of(Method.ACTIVATE, Method.ACTIVATE, Method.DEACTIVATE,
       Method.PLACE, Method.MOVE, Method.LOCATE);
   private static final List<Method> ON_ELECTIONS =
       List.of(Method.CAMPAIGN, Method.SERVE, Method.RESIGN, Method.LEADER);
+  private static final int BATCH = 6;
   private static final long LONGEST_GAP_NANOS = Duration.ofSeconds(2).toNanos();
   /** Callbacks that call the member cause more callbacks. Without a pause, virtual time might never pass. */
   private static final long BETWEEN_REENTRIES_NANOS = Duration.ofMillis(10).toNanos();
@@ -62,6 +64,32 @@ final class FleetApplications {
 
   private void violated(Property property, String why) {
     violations.putIfAbsent(property.toString(), new Violation(fleet.time().now(), property.toString(), why));
+  }
+
+  /** Returns a listener that reports the lease to the application, with the faults of its other callbacks. */
+  MembershipListener ofLease(SimulatedProcess process, Application application) {
+    return new MembershipListener() {
+      @Override
+      public void leaseLost() {
+        application.leaseLost();
+        during(process, application, pick(ACTORS));
+      }
+
+      @Override
+      public void leaseRegained() {
+        application.leaseRegained();
+        during(process, application, pick(ACTORS));
+      }
+    };
+  }
+
+  /** An application may go on calling a member that is closed, and close it again. */
+  void closed(SimulatedProcess process) {
+    process.application().closed();
+    if (random.nextInt(4) == 0) {
+      callAny(process, pick(random.nextBoolean() ? ACTORS : ELECTIONS));
+      process.driver().close();
+    }
   }
 
   /** Returns the application of a new process. */
@@ -91,10 +119,11 @@ final class FleetApplications {
     List.copyOf(sleepers).forEach(Runnable::run);
   }
 
-  /** Has a process make calls, half of them right after the one before. */
+  /** Has a process make calls, half of them right after the one before and about the same name. */
   void call(SimulatedProcess process, int count) {
+    Name name = pick(random.nextBoolean() ? ACTORS : ELECTIONS);
     for (int left = count; left > 0 && !isOver && !process.isEnded(); left--) {
-      callAny(process, pick(random.nextBoolean() ? ACTORS : ELECTIONS));
+      callAny(process, name);
       if (random.nextBoolean()) {
         int later = left - 1;
         fleet.time().at(fleet.time().nowNanos() + random.nextLong(LONGEST_GAP_NANOS),
@@ -106,10 +135,16 @@ final class FleetApplications {
 
   private void callAny(SimulatedProcess process, Name name) {
     Application application = process.application();
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(16)) {
       case 0, 1 -> application.latest().ifPresent(request -> request.future().cancel(false));
-      case 2 -> application.listen(pick(ELECTIONS));
+      case 2 -> application.listen(ELECTIONS.get(0));
       case 3 -> read(process.driver(), name);
+      case 4 -> {
+        // Enough for batches, and for members to even out their numbers.
+        for (int more = random.nextInt(8) == 0 ? BATCH : 0; more > 0; more--) {
+          application.call(Method.PLACE, Name.actor("batch" + more), application.node());
+        }
+      }
       default -> application.call(pick(name.isElection() ? ON_ELECTIONS : ON_ACTORS), name,
           pick(fleet.members()).node());
     }
@@ -138,7 +173,7 @@ final class FleetApplications {
       callAny(process, random.nextBoolean() ? name : pick(ACTORS));
       Application.Request request = application.latest().orElse(null);
       for (int rounds = random.nextInt(4); rounds > 0 && request != null && !request.future().isDone(); rounds--) {
-        application.beginToAwait(request);
+        application.beginToAwait(request, random.nextInt(4) > 0);
         sleep(process, BETWEEN_REENTRIES_NANOS);
       }
     }

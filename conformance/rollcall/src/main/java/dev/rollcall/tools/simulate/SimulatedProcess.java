@@ -75,7 +75,7 @@ final class SimulatedProcess {
       if (!ended) {
         fleet.listener().heard(of, event, about);
       }
-    }, application == null ? MembershipListener.SILENT : application,
+    }, fleet.applications().map(all -> all.ofLease(this, application)).orElse(MembershipListener.SILENT),
         application == null ? ActorListener.SILENT : application);
     if (application != null) {
       Executor threads = this::inBackground;
@@ -242,9 +242,7 @@ final class SimulatedProcess {
   /** To an application this is a {@code close} without the store. */
   private void close() {
     driver.close();
-    if (application != null) {
-      application.closed();
-    }
+    fleet.applications().ifPresent(all -> all.closed(this));
   }
 
   /** Puts the events of one member into words, and passes on those that an application records. */

@@ -196,6 +196,7 @@ class SoakTest {
       this.member = (isSerial ? builder : builder.actorExecutor(threads)).start();
       application.attach(new Host(member.actors(), member::election, System::nanoTime,
           () -> member.leaseLeft().toNanos(), SETTINGS.drainTimeout()));
+      application.listen(ELECTIONS.get(0));
     }
 
     private Fault fault() {

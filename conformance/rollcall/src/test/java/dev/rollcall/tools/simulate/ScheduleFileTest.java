@@ -18,7 +18,7 @@ class ScheduleFileTest {
 
   @Test
   void a_schedule_is_read_as_it_was_written() {
-    ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.RATES);
+    ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.WITH_APPLICATIONS);
     for (long seed = 1; seed <= 200; seed++) {
       Schedule schedule = generator.generate(seed);
       String text = ScheduleFile.write(schedule);

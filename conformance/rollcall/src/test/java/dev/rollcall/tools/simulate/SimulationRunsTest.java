@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Many random schedules, as {@code scripts/rollcall simulate} runs them. */
+/** Many random schedules, as {@code scripts/rollcall simulate} runs them. Only one in ten has applications, which take time. */
 @Timeout(600)
 class SimulationRunsTest {
   private static final int SEEDS = 250;
@@ -15,9 +15,11 @@ class SimulationRunsTest {
   @Test
   void members_withstand_the_schedules_of_250_seeds() {
     ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.RATES);
+    ScheduleGenerator withApplications =
+        new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.WITH_APPLICATIONS);
     SimulationRuns runs = new SimulationRuns(MemberActions.STANDARD, false);
     runs.run(Runtime.getRuntime().availableProcessors(),
-        LongStream.rangeClosed(1, SEEDS).mapToObj(generator::generate).iterator(),
+        LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> (seed % 10 == 0 ? withApplications : generator).generate(seed)).iterator(),
         result -> assertThat(result.violations()).as("seed %d", result.schedule().seed()).isEmpty());
     assertThat(runs.done()).isEqualTo(SEEDS);
     assertThat(runs.missing()).as("asked for, but never happened").isEmpty();

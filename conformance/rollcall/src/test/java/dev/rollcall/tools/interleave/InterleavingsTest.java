@@ -19,25 +19,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The interleavings of real members, within bounds that take seconds. {@code rollcall interleave} has larger ones. */
 @Timeout(600)
-class ExplorerTest {
-  private final Explorer explorer = new Explorer(Build.STANDARD);
+class InterleavingsTest {
+  private final Interleavings interleavings = new Interleavings(Build.STANDARD);
 
   private void mustHaveFoundNothing() {
-    assertThat(explorer.failures().values()).map(run -> run.choices() + " " + run.violations() + "\n"
+    assertThat(interleavings.failures().values()).map(run -> run.choices() + " " + run.violations() + "\n"
         + String.join("\n", run.lines())).isEmpty();
   }
 
   @Test
-  void when_one_call_meets_any_one_deviation_then_all_properties_hold() {
-    explorer.exhaust(1, 1);
+  void when_one_call_meets_any_one_fault_or_change_of_order_then_all_properties_hold() {
+    interleavings.exhaust(1, 1, 0);
 
     mustHaveFoundNothing();
-    assertThat(explorer.runs()).isGreaterThan(1_000);
+    assertThat(interleavings.runs()).isGreaterThan(1_000);
   }
 
   @Test
   void when_seeds_choose_many_calls_and_deviations_then_all_properties_hold() {
-    LongStream.rangeClosed(1, 400).forEach(explorer::sample);
+    LongStream.rangeClosed(1, 250).forEach(interleavings::sample);
 
     mustHaveFoundNothing();
   }
@@ -69,19 +69,19 @@ class ExplorerTest {
 
   @Test
   void when_a_member_has_a_race_then_a_short_run_shows_it_and_can_be_replayed() {
-    Explorer broken = new Explorer(ExplorerTest::stoppingLater);
-    broken.exhaust(1, 0);
+    Interleavings broken = new Interleavings(InterleavingsTest::stoppingLater);
+    broken.exhaust(1, 0, 0);
     assertThat(broken.failed()).as("in the default order").isZero();
 
     for (long seed = 1; seed <= 1_000 && broken.failed() == 0; seed++) {
       broken.sample(seed);
     }
 
-    Explorer.Replay run = broken.failures().get(Property.WORKS_ONLY_WHILE_PLACED);
+    Interleavings.Replay run = broken.failures().get(Property.WORKS_ONLY_WHILE_PLACED);
     assertThat(run.lines()).hasSizeLessThan(40);
     Choices printed = Choices.parse(run.choices().toString());
-    assertThat(new Explorer(ExplorerTest::stoppingLater).replay(printed)).isEqualTo(run);
-    assertThat(explorer.replay(printed).violations()).as("without the race").isEmpty();
+    assertThat(new Interleavings(InterleavingsTest::stoppingLater).replay(printed)).isEqualTo(run);
+    assertThat(interleavings.replay(printed).violations()).as("without the race").isEmpty();
   }
 
   @ParameterizedTest

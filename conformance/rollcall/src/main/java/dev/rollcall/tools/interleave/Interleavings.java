@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * bounded by the number of calls and of deviations from the default order, because most races need only one or two. Not
  * thread-safe.
  */
-public final class Explorer {
+public final class Interleavings {
   private static final int MOST_CALLS_OF_SEED = 8;
   private static final int MOST_DEVIATIONS_OF_SEED = 12;
 
@@ -34,7 +34,7 @@ public final class Explorer {
    */
   public record Replay(Choices choices, List<String> lines, Map<Property, String> violations) {}
 
-  public Explorer(Build build) {
+  public Interleavings(Build build) {
     this.build = build;
   }
 
@@ -71,22 +71,27 @@ public final class Explorer {
     return recorded;
   }
 
-  /** Runs every interleaving with at most so many calls and deviations. */
-  public void exhaust(int calls, int deviations) {
-    exhaust(List.of(), calls, deviations);
+  /**
+   * Runs every interleaving within these bounds.
+   *
+   * @param stalls how many of the deviations may outlast the lease or the drain timeout; such runs take the longest
+   */
+  public void exhaust(int calls, int deviations, int stalls) {
+    exhaust(List.of(), calls, deviations, stalls);
   }
 
-  private void exhaust(List<Integer> prefix, int calls, int deviations) {
+  private void exhaust(List<Integer> prefix, int calls, int deviations, int stalls) {
     Recorded run = run(new Choices(prefix).replay());
     for (int at = prefix.size(); at < run.points.size(); at++) {
       Point point = run.points.get(at);
       for (int option = 1; option < point.options(); option++) {
         int callsLeft = calls - (point.isCall(option) ? 1 : 0);
         int deviationsLeft = deviations - (point.isDeviation(option) ? 1 : 0);
-        if (callsLeft >= 0 && deviationsLeft >= 0) {
+        int stallsLeft = stalls - (point.isStall(option) ? 1 : 0);
+        if (callsLeft >= 0 && deviationsLeft >= 0 && stallsLeft >= 0) {
           List<Integer> next = new ArrayList<>(run.options.subList(0, at));
           next.add(option);
-          exhaust(next, callsLeft, deviationsLeft);
+          exhaust(next, callsLeft, deviationsLeft, stallsLeft);
         }
       }
     }

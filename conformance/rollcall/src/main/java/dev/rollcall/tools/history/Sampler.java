@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * Turns the clock and the fences of one member into events. It tells the expiry of the lease and of a drain from the
  * clock, not from what the member reports. Where it cannot know, it excuses the member. Thread-safe.
  */
-final class Observer {
+final class Sampler {
   private final History history;
   private final Source source;
   private final Host host;
@@ -31,7 +31,7 @@ final class Observer {
   private boolean hasLease;
   private long leaseEndNanos;
 
-  Observer(History history, Source source, Host host) {
+  Sampler(History history, Source source, Host host) {
     this.history = history;
     this.source = source;
     this.host = host;

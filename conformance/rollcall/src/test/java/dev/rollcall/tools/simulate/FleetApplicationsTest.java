@@ -1,0 +1,58 @@
+package dev.rollcall.tools.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.tools.simulate.Schedule.Entry;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FleetApplicationsTest {
+  private static final Duration LASTS = Duration.ofMinutes(1);
+
+  private static Entry at(int seconds, ScheduledAction action, Object argument) {
+    return new Entry(Duration.ofSeconds(seconds), action, List.of(), argument);
+  }
+
+  private static Simulation simulation(Entry... entries) {
+    return new Simulation(
+        new Schedule(1, 3, MembershipConfig.DEFAULT, true, LASTS, List.of(entries)), MemberActions.STANDARD, true);
+  }
+
+  @Test
+  void when_callbacks_are_slow_throw_and_call_the_member_then_all_properties_hold_and_the_run_repeats() {
+    Entry[] entries = {at(5, ScheduledAction.SLOW_CALLBACKS, Duration.ofSeconds(2)),
+        at(5, ScheduledAction.FAIL_CALLBACKS, 0.3), at(5, ScheduledAction.REENTER_CALLBACKS, 0.5),
+        at(5, ScheduledAction.CALL_API, 40), at(30, ScheduledAction.HEAL_CALLBACKS, null)};
+
+    SimulationResult result = simulation(entries).run();
+
+    assertThat(result.violations()).isEmpty();
+    assertThat(result.happened()).containsOnlyKeys(FleetApplications.ACTIONS);
+    assertThat(simulation(entries).run()).isEqualTo(result);
+  }
+
+  @Test
+  void when_a_member_reports_no_expiry_of_its_lease_then_the_simulation_fails() {
+    Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 1), at(10, ScheduledAction.CUT_STORE, null));
+    MemberBuild silent = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
+        new MemberEnvironment(MembershipListener.SILENT, all.actorListener(), all.metrics(), all.callbackExecutor(),
+            all.workers(), all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(), all.drain(),
+            all.random(), all.wake()));
+    simulation.fleet().installed((node, time) -> silent);
+
+    assertThat(simulation.run().broken()).containsExactly("EveryExpiryIsReported");
+  }
+
+  @Test
+  void when_a_random_schedule_has_applications_then_its_other_faults_stay_the_same() {
+    Schedule with = new ScheduleGenerator(5, LASTS, ScheduleGenerator.WITH_APPLICATIONS).generate(1);
+
+    assertThat(with.entries()).anyMatch(entry -> entry.action() == ScheduledAction.CALL_API)
+        .filteredOn(entry -> !FleetApplications.ACTIONS.contains(entry.action()))
+        .isEqualTo(new ScheduleGenerator(5, LASTS, ScheduleGenerator.RATES).generate(1).entries());
+  }
+}
