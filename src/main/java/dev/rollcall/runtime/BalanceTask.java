@@ -71,7 +71,7 @@ final class BalanceTask extends MemberTask {
 
   @Override
   long run() {
-    if (!member.environment.balances() || !member.isActive() || member.goal == MemberContext.Goal.GONE) {
+    if (!member.environment.balances() || !member.isActive() || member.goal() instanceof Goal.Leave) {
       deadline.off();
       comparesAll = false;
       question = null;

@@ -102,7 +102,7 @@ final class ElectionTask extends MemberTask {
     for (Runnable next = news.poll(); next != null; next = news.poll()) {
       next.run();
     }
-    if (!member.isActive() || member.goal != MemberContext.Goal.MEMBER || candidacies.isEmpty()) {
+    if (!member.isActive() || !member.wantsMembership() || candidacies.isEmpty()) {
       stopWatching();
       return Deadline.NEVER;
     }

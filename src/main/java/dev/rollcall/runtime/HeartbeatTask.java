@@ -36,7 +36,7 @@ final class HeartbeatTask extends MemberTask {
 
   @Override
   long run() {
-    if (!member.process().isRunning() || member.expelled) {
+    if (!member.process().isRunning() || member.isExpelled()) {
       deadline.off();
       beaten = false;
       asking = false;
@@ -96,7 +96,7 @@ final class HeartbeatTask extends MemberTask {
       deadline.at(began, failed ? clock.upTo(interval) : interval);
       failed = false;
     } else if (outcome.isRefused(Refusal.NOT_IN_THIS_STATE)) {
-      member.expelled = true;
+      member.changeLifecycle(Lifecycle::expelled);
     } else {
       failed = true;
       deadline.in(backoff.next());

@@ -63,8 +63,8 @@ final class JoinTask extends MemberTask {
 
   @Override
   long run() {
-    boolean joins = member.goal == MemberContext.Goal.MEMBER && !member.expelled
-        && (!member.process().isRunning() || member.state == NodeState.JOINING);
+    boolean joins = member.wantsMembership()
+        && (member.lifecycle() instanceof Lifecycle.Out || member.lifecycle() instanceof Lifecycle.Joining);
     if (!joins) {
       deadline.off();
       backoff.reset();
@@ -124,7 +124,7 @@ final class JoinTask extends MemberTask {
       member.selfCheck.reset();
       status.waitsForNothing();
       boolean atOnce = member.process().view().number() > 0;
-      member.state = atOnce ? NodeState.ACTIVE : NodeState.JOINING;
+      member.changeLifecycle(lifecycle -> lifecycle.joined(atOnce));
       log.info("joining {} incarnation={} active={}", member.logId(), member.process().incarnation(), atOnce);
       deadline.now();
     } else if (outcome.isRefused(Refusal.NOT_IN_THIS_STATE)) {
@@ -142,14 +142,14 @@ final class JoinTask extends MemberTask {
 
   private void admitted(StepOutcome outcome) {
     if (outcome instanceof StepOutcome.Performed) {
-      member.state = NodeState.ACTIVE;
+      member.changeLifecycle(Lifecycle::admitted);
       viewSync.pollAgain();
     } else if (outcome.isRefused(Refusal.NO_QUORUM)) {
       lacksQuorum = true;
       deadline.in(clock.about(settings.pollInterval()));
       status.waitsForQuorum(member.electorate());
     } else if (outcome.isRefused(Refusal.NOT_IN_THIS_STATE)) {
-      member.expelled = true;
+      member.changeLifecycle(Lifecycle::expelled);
     }
   }
 

@@ -3,7 +3,6 @@ package dev.rollcall.runtime;
 import dev.rollcall.ActorHost;
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.MembershipView;
-import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.NodeLeave;
 import dev.rollcall.protocol.NodeLeaveComplete;
@@ -47,7 +46,7 @@ final class LeaveTask extends MemberTask {
 
   @Override
   long run() {
-    if (member.goal != MemberContext.Goal.GONE || member.expelled || !member.process().isRunning()) {
+    if (!(member.goal() instanceof Goal.Leave) || member.isExpelled() || !member.process().isRunning()) {
       deadline.now();
       backoff.reset();
       succession.off();
@@ -57,7 +56,7 @@ final class LeaveTask extends MemberTask {
     if (drain == null) {
       drain = new Drain();
     }
-    boolean leaving = member.state == NodeState.LEAVING;
+    boolean leaving = member.lifecycle() instanceof Lifecycle.Leaving;
     if (leaving ? !drain.isDone() : !drain.isReadyToLeave()) {
       return drain.left();
     }
@@ -99,7 +98,7 @@ final class LeaveTask extends MemberTask {
         viewSync.lostOffice();
         succession.in(settings.electionSlot());
       }
-      member.state = NodeState.LEAVING;
+      member.changeLifecycle(Lifecycle::leaving);
     } else {
       gone(outcome, view);
     }
@@ -107,11 +106,11 @@ final class LeaveTask extends MemberTask {
 
   private void gone(StepOutcome outcome, MembershipView view) {
     if (outcome instanceof StepOutcome.Performed) {
-      member.state = NodeState.LEFT;
+      member.changeLifecycle(Lifecycle::left);
       log.info("left {}", member.logId());
       member.events.tell("left", listener -> listener.left(member.self, view));
     } else if (outcome.isRefused(Refusal.NOT_IN_THIS_STATE)) {
-      member.expelled = true;
+      member.changeLifecycle(Lifecycle::expelled);
     }
   }
 
@@ -169,7 +168,8 @@ final class LeaveTask extends MemberTask {
 
     /** Returns the nanoseconds until the next check, unless something wakes the member earlier. */
     long left() {
-      long next = member.state != NodeState.LEAVING ? handover.left() : actorsMoved ? Deadline.NEVER : count.left();
+      long next = !(member.lifecycle() instanceof Lifecycle.Leaving) ? handover.left()
+          : actorsMoved ? Deadline.NEVER : count.left();
       return Math.min(limit.left(), next);
     }
 

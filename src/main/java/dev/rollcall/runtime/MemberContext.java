@@ -1,13 +1,11 @@
 package dev.rollcall.runtime;
 
-import dev.rollcall.Complaint;
 import dev.rollcall.Electorate;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
-import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.ActorDirectory;
@@ -27,17 +25,15 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
  * The state that the tasks of one member share: its parts, and its own membership. Not thread-safe, except for
- * {@link #state}, {@link #outForGood} and the parts that say so.
+ * {@link #state} and the parts that say so.
  */
 final class MemberContext {
-  /** The state that the application wants for this member. */
-  enum Goal { NOTHING, MEMBER, GONE }
-
   final NodeContext node;
   final NodeId self;
   final MembershipConfig config;
@@ -70,15 +66,7 @@ final class MemberContext {
   final DamagedKeys damage;
   final HeartbeatWatch heartbeats;
   final RejoinDelay rejoinDelay;
-  /** The state of the node's record, as last known to this process. */
-  volatile NodeState state = NodeState.LEFT;
-  Goal goal = Goal.NOTHING;
-  /** Whether the application has asked this member to give up the office of primary. */
-  boolean resigning;
-  /** Why the member is out for good, or will be; null if it is not, or if the application wants it. */
-  volatile @Nullable Complaint outForGood;
-  /** Whether the store said that the record no longer belongs to this process. */
-  boolean expelled;
+  private volatile MemberState state = MemberState.INITIAL;
   /**
    * How often this process learned of a change that may give it a quorum: a vote, a failed node, a new view or primary.
    */
@@ -87,7 +75,7 @@ final class MemberContext {
   MemberContext(
       NodeContext node, Protocol protocol, ActorActions actorActions, MemberSettings settings,
       MemberEnvironment environment, Logger log) {
-    this.reachability = new ProbedReachability(node.self(), environment.probes(), this::silent);
+    this.reachability = new ProbedReachability(node.self(), environment.probes(), this::silent, () -> role().isProbing());
     this.node = node.withReachability(reachability);
     this.self = node.self();
     this.config = node.config();
@@ -180,6 +168,43 @@ final class MemberContext {
     return "cluster=" + node.keys().cluster() + " node=" + node.self();
   }
 
+  /** Thread-safe. */
+  MemberState state() {
+    return state;
+  }
+
+  Lifecycle lifecycle() {
+    return state.lifecycle();
+  }
+
+  Goal goal() {
+    return state.goal();
+  }
+
+  Role role() {
+    return state.role();
+  }
+
+  void changeLifecycle(UnaryOperator<Lifecycle> transition) {
+    state = new MemberState(transition.apply(lifecycle()), goal(), role());
+  }
+
+  void changeGoal(UnaryOperator<Goal> transition) {
+    state = new MemberState(lifecycle(), transition.apply(goal()), role());
+  }
+
+  void changeRole(UnaryOperator<Role> transition) {
+    state = new MemberState(lifecycle(), goal(), transition.apply(role()));
+  }
+
+  boolean wantsMembership() {
+    return goal() instanceof Goal.Member;
+  }
+
+  boolean isExpelled() {
+    return lifecycle() instanceof Lifecycle.Expelled;
+  }
+
   ProcessState process() {
     return steps.process();
   }
@@ -190,12 +215,12 @@ final class MemberContext {
 
   /** Returns whether the node is Active under a live lease, as far as this process knows. */
   boolean isActive() {
-    return state == NodeState.ACTIVE && !expelled && hasLease();
+    return lifecycle() instanceof Lifecycle.Active && hasLease();
   }
 
   /** Returns whether the node may suspect others and fail them, as far as this process knows. */
   boolean isVoter() {
-    return state.isVoter() && !expelled && hasLease();
+    return (lifecycle() instanceof Lifecycle.Active || lifecycle() instanceof Lifecycle.Joining) && hasLease();
   }
 
   /**
@@ -211,7 +236,7 @@ final class MemberContext {
       @Nullable BiConsumer<ClockReading, ReadView> along, Consumer<StepOutcome> then) {
     steps.take(action, target, along, outcome -> {
       if (outcome.isRefused(Refusal.FENCED)) {
-        expelled = true;
+        changeLifecycle(Lifecycle::expelled);
       }
       if (outcome.isRefused(Refusal.NO_QUORUM)) {
         heartbeats.widen();

@@ -113,7 +113,6 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Joins from the next run on. The future completes as the future of {@link ClusterMember#join} does. */
   public CompletableFuture<MembershipView> join() {
-    member.outForGood = null;
     isTerminal = false;
     expectJoin();
     return requests.toJoin();
@@ -151,9 +150,9 @@ public final class MemberDriver implements AutoCloseable {
     }
     noticePause();
     long wait = runTasks();
-    if (viewSync.isEvicted() && member.goal == MemberContext.Goal.MEMBER) {
+    if (viewSync.isEvicted() && member.wantsMembership()) {
       member.log.warn("evicted {} incarnation={}", member.logId(), member.process().incarnation());
-      member.outForGood = RecoverTask.evicted(member.self);
+      member.changeGoal(goal -> goal.mustLeave(RecoverTask.evicted(member.self)));
       member.events.tell("evicted", MembershipListener::evicted);
       requests.toLeave();
       wait = 0;
@@ -186,7 +185,7 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   private void noticeTerminalState() {
-    Complaint why = member.outForGood;
+    Complaint why = member.goal().terminal().orElse(null);
     if (why != null && !isTerminal) {
       isTerminal = true;
       elections.setTerminal(why);
@@ -194,7 +193,7 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   private void publishLease() {
-    member.owner.publish(member.process().incarnation(), member.steps.lease(), member.goal == MemberContext.Goal.MEMBER);
+    member.owner.publish(member.process().incarnation(), member.steps.lease(), member.wantsMembership());
   }
 
   private void noticePause() {
@@ -315,7 +314,7 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Returns the state of the node's record, as last known to the member. Thread-safe. */
   public NodeState state() {
-    return member.state;
+    return member.state().lifecycle().nodeState();
   }
 
   /**
@@ -342,12 +341,13 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Returns the health of the member. Thread-safe. */
   public MemberHealth health() {
-    NodeState state = member.state;
+    MemberState now = member.state();
+    NodeState state = now.lifecycle().nodeState();
     Duration left = Duration.ofNanos(process().lease().leftNanos(member.node.reading()));
     Optional<Complaint> trouble = member.steps.complaint();
     boolean settled = member.steps.isSettled();
     List<Complaint> complaints = new ArrayList<>();
-    Stream.of(Optional.ofNullable(member.outForGood), trouble, member.events.complaint())
+    Stream.of(now.goal().terminal(), trouble, member.events.complaint())
         .forEach(complaint -> complaint.ifPresent(complaints::add));
     Stream.concat(actors.complaints(), elections.complaints()).forEach(complaints::add);
     if (!settled) {

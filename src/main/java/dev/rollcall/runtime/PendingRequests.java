@@ -28,32 +28,29 @@ final class PendingRequests {
   }
 
   CompletableFuture<MembershipView> toJoin() {
-    CompletableFuture<MembershipView> join = toJoin.ask();
-    if (!toLeave.isOpen()) {
-      member.goal = MemberContext.Goal.MEMBER;
-    }
-    return join;
+    member.changeGoal(Goal::askedToJoin);
+    return toJoin.ask();
   }
 
   CompletableFuture<Void> toLeave() {
-    member.goal = MemberContext.Goal.GONE;
-    failJoins(new CancellationException(member.self + " was asked to leave before it had joined"));
+    member.changeGoal(Goal::askedToLeave);
     CompletableFuture<Void> leave = toLeave.ask();
+    failJoins(new CancellationException(member.self + " was asked to leave before it had joined"));
     // Completes leaves first, because the new request may be to join again.
     completeLeaves();
     return leave;
   }
 
   CompletableFuture<Void> toResign() {
-    member.resigning = true;
+    member.changeRole(Role::askedToResign);
     CompletableFuture<Void> resign = toResign.ask();
     completeResignations();
     return resign;
   }
 
   private void completeResignations() {
-    if (member.resigning && !member.process().believesPrimary() && member.steps.isSettled()) {
-      member.resigning = false;
+    if (member.role() instanceof Role.Resigning && !member.process().believesPrimary() && member.steps.isSettled()) {
+      member.changeRole(Role::resigned);
       toResign.end(resign -> resign.complete(null));
     }
   }
@@ -69,15 +66,15 @@ final class PendingRequests {
     if (toJoin.isOpen() && !toLeave.isOpen() && member.isActive() && member.steps.isSettled()
         && view.contains(member.self)) {
       toJoin.end(join -> join.complete(view));
-    } else if (member.goal == MemberContext.Goal.NOTHING) {
+    } else if (member.goal() instanceof Goal.Terminal) {
       failJoins(new IllegalStateException(member.self + " was failed or superseded while it joined"));
     }
     return completeLeaves();
   }
 
   private boolean completeLeaves() {
-    if (toLeave.isOpen() && !member.process().isRunning() && member.steps.isSettled()) {
-      member.goal = toJoin.isOpen() ? MemberContext.Goal.MEMBER : MemberContext.Goal.NOTHING;
+    if (member.goal() instanceof Goal.Leave && !member.process().isRunning() && member.steps.isSettled()) {
+      member.changeGoal(goal -> goal.left(toJoin.isOpen()));
       toLeave.end(leave -> leave.complete(null));
       return true;
     }
@@ -96,13 +93,15 @@ final class PendingRequests {
         member.steps.isSettled() && toJoin.isOpen() && (!begun || reason instanceof DamagedValueException);
     if (givesUp) {
       String text = Objects.requireNonNullElse(reason.getMessage(), reason.toString());
-      member.goal = begun ? MemberContext.Goal.GONE : MemberContext.Goal.NOTHING;
-      if (begun) {
+      Complaint why = new Complaint(Code.JOIN_FAILED, "the join was given up: " + text);
+      if (begun || toLeave.isOpen()) {
+        member.changeGoal(goal -> goal.mustLeave(why));
         // Another join waits for the end of this incarnation, which has stopped its actors and elections for good.
         toLeave.ask();
+      } else {
+        member.changeGoal(goal -> goal.mustStayOut(why));
       }
       member.log.warn("join given up {} because=\"{}\"", member.logId(), text);
-      member.outForGood = new Complaint(Code.JOIN_FAILED, "the join was given up: " + text);
       failJoins(reason);
     }
     return givesUp;

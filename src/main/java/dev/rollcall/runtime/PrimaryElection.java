@@ -13,7 +13,6 @@ import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -57,8 +56,6 @@ final class PrimaryElection extends MemberTask {
   private final Deadline rest;
   /** The latest holder that this member knows of. If the office is vacant, its turn is the last: it left or resigned. */
   private Optional<NodeId> latestHolder = Optional.empty();
-  /** Whether this candidate has had a turn already. Only the first may come at once, because tries may conflict. */
-  private boolean hasHadTurn;
   /** Read at most once while the candidate waits for answers, unless something changes. */
   private Optional<Electorate> electorate = Optional.empty();
   private long checkedView;
@@ -101,7 +98,7 @@ final class PrimaryElection extends MemberTask {
   /** Returns whether another member that seems to live had this office, and its successor need not probe first. */
   private boolean mayBeGivenUp(PrimaryRecord office) {
     if (office.holder().isEmpty() || office.isHeldBy(member.self) || member.process().believesPrimary()
-        || !member.isActive() || member.goal != MemberContext.Goal.MEMBER || reachability.hasProbes()) {
+        || !member.isActive() || !member.wantsMembership() || reachability.hasProbes()) {
       return false;
     }
     latestHolder = office.holder().map(PrimaryRecord.Holder::node);
@@ -125,8 +122,12 @@ final class PrimaryElection extends MemberTask {
   @Override
   long run() {
     if (member.process().believesPrimary()) {
-      withdraw();
-      return member.resigning && member.hasLease() && member.steps.isStoreReachable() ? resign() : hold();
+      candidacy.off();
+      member.changeRole(Role::leads);
+      return isResigning() && member.hasLease() && member.steps.isStoreReachable() ? resign() : hold();
+    }
+    if (member.role() instanceof Role.Primary) {
+      member.changeRole(Role::follows);
     }
     restIfAsked();
     complaint = Optional.empty();
@@ -173,6 +174,10 @@ final class PrimaryElection extends MemberTask {
     return member.process().view().members().stream().allMatch(reachability::reaches);
   }
 
+  private boolean isResigning() {
+    return member.role() instanceof Role.Resigning;
+  }
+
   private long resign() {
     if (!deadline.isAhead()) {
       member.take(PrimaryResign.class, this::resigned);
@@ -193,7 +198,7 @@ final class PrimaryElection extends MemberTask {
 
   /** The request to resign is complete, however this member lost the office. */
   private void restIfAsked() {
-    if (member.resigning) {
+    if (isResigning()) {
       rest.in(member.config.leaseDuration());
       viewSync.lostOffice();
     }
@@ -216,18 +221,23 @@ final class PrimaryElection extends MemberTask {
     }
     boolean maySeek = member.isActive() && member.steps.isStoreReachable();
     if (!maySeek || office == null || office.holder().filter(holder -> !isSuspected(holder.node())).isPresent()) {
-      withdraw();
+      candidacy.off();
+      member.changeRole(Role::follows);
       return Deadline.NEVER;
     }
-    if (rest.isAhead()) {
+    if (rest.isAhead() || isResigning()) {
       return rest.left();
     }
     if (!candidacy.isSet() || lacksQuorum && member.changes != changesAtTry) {
       lacksQuorum = false;
       boolean found =
           office.holder().filter(holder -> member.heartbeats.suspected().contains(holder.node())).isPresent();
-      candidacy.in(found && !hasHadTurn ? Duration.ZERO : turn(office.term()));
-      hasHadTurn = true;
+      // Only the first turn may come at once, because tries may conflict.
+      boolean isFirst = member.role() instanceof Role.Follower;
+      candidacy.in(found && isFirst ? Duration.ZERO : turn(office.term(), isFirst));
+      if (isFirst) {
+        member.changeRole(Role::campaigns);
+      }
     }
     if (candidacy.isDue()) {
       stand();
@@ -238,12 +248,6 @@ final class PrimaryElection extends MemberTask {
   /** Returns whether the office may be vacant although it has a holder. The store decides. */
   private boolean isSuspected(NodeId holder) {
     return member.heartbeats.suspected().contains(holder) || member.heartbeats.doomed().contains(holder);
-  }
-
-  private void withdraw() {
-    hasHadTurn = false;
-    candidacy.off();
-    reachability.candidate(false);
   }
 
   /**
@@ -261,7 +265,7 @@ final class PrimaryElection extends MemberTask {
     lacksQuorum = false;
     switch (stage(hasQuorum)) {
       case PROBING -> {
-        reachability.candidate(true);
+        member.changeRole(Role::probes);
         // Nodes that do not answer may be dead, and no member may watch them.
         member.heartbeats.widen();
         answers.in(settings.pollInterval());
@@ -281,7 +285,7 @@ final class PrimaryElection extends MemberTask {
   }
 
   private Stage stage(boolean hasQuorum) {
-    if (!reachability.isCandidate()) {
+    if (!member.role().isProbing()) {
       return hasQuorum && reachability.hasProbes() ? Stage.PROBING : Stage.TRYING;
     }
     return hasQuorum || answers.isDue() || reachability.knowsAll(member.process().view().members())
@@ -311,11 +315,11 @@ final class PrimaryElection extends MemberTask {
   }
 
   /** Returns how long to wait for the members before this node. */
-  private Duration turn(long term) {
+  private Duration turn(long term, boolean isFirst) {
     int turn = place(term);
     double slots = turn < IN_ORDER ? turn
         : IN_ORDER + clock.random().getAsDouble() * member.process().view().size() / IN_ORDER;
-    double jitter = turn == 0 && !hasHadTurn ? 0 : clock.random().getAsDouble() / 2;
+    double jitter = turn == 0 && isFirst ? 0 : clock.random().getAsDouble() / 2;
     return Duration.ofNanos((long) (settings.electionSlot().toNanos() * (slots + jitter)));
   }
 

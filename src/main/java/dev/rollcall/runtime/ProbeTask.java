@@ -46,7 +46,7 @@ final class ProbeTask extends MemberTask {
       probes.probe(Map.of());
       return Deadline.NEVER;
     }
-    boolean all = member.process().believesPrimary() || member.reachability.isCandidate();
+    boolean all = member.process().believesPrimary() || member.role().isProbing();
     if (all != probesAll) {
       probesAll = all;
       deadline.now();

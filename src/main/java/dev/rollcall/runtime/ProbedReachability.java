@@ -7,6 +7,7 @@ import dev.rollcall.Reachability;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -24,29 +25,22 @@ final class ProbedReachability implements Reachability {
   private final NodeId self;
   private final PeerProbes probes;
   private final Supplier<Set<NodeId>> silent;
-  private boolean candidate;
+  private final BooleanSupplier isCandidate;
 
-  /** @param silent returns the nodes that the process calls silent now; none if its own lease is over */
-  ProbedReachability(NodeId self, PeerProbes probes, Supplier<Set<NodeId>> silent) {
+  /**
+   * @param silent returns the nodes that the process calls silent now; none if its own lease is over
+   * @param isCandidate whether the member is a candidate that probes all Active nodes
+   */
+  ProbedReachability(NodeId self, PeerProbes probes, Supplier<Set<NodeId>> silent, BooleanSupplier isCandidate) {
     this.self = self;
     this.probes = probes;
     this.silent = silent;
+    this.isCandidate = isCandidate;
   }
 
   /** Returns whether there are probes, which say more than heartbeats. */
   boolean hasProbes() {
     return probes.asks();
-  }
-
-  /**
-   * Returns whether the member is a candidate. A candidate probes all Active nodes and counts only those that answered.
-   */
-  boolean isCandidate() {
-    return candidate;
-  }
-
-  void candidate(boolean is) {
-    candidate = is && hasProbes();
   }
 
   /** Returns whether it is known which of these nodes answer. */
@@ -56,7 +50,7 @@ final class ProbedReachability implements Reachability {
 
   @Override
   public boolean reaches(NodeId node) {
-    return node.equals(self) || probes.answered(node).orElseGet(() -> !candidate && !silent.get().contains(node));
+    return node.equals(self) || probes.answered(node).orElseGet(() -> !isCandidate.getAsBoolean() && !silent.get().contains(node));
   }
 
   /** Describes how many nodes of its council the member reaches, and names others. */

@@ -5,7 +5,6 @@ import dev.rollcall.Complaint.Code;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
-import dev.rollcall.NodeState;
 import dev.rollcall.protocol.NodeRecover;
 import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.protocol.schema.NodeRecord;
@@ -40,7 +39,7 @@ final class RecoverTask extends MemberTask {
 
   @Override
   long run() {
-    if (!member.expelled) {
+    if (!member.isExpelled()) {
       deadline.now();
       backoff.reset();
       return Deadline.NEVER;
@@ -55,8 +54,7 @@ final class RecoverTask extends MemberTask {
       boolean isAlive = record != null && record.incarnation() == incarnation && record.state().isAlive();
       if (record != null && isAlive && !own.cloned) {
         // The record has another state than this process assumed, but still belongs to it.
-        member.expelled = false;
-        member.state = record.state();
+        member.changeLifecycle(lifecycle -> lifecycle.corrected(record.state()));
         viewSync.pollAgain();
         return 0;
       }
@@ -75,8 +73,7 @@ final class RecoverTask extends MemberTask {
     if (!(outcome instanceof StepOutcome.Performed)) {
       return;
     }
-    member.expelled = false;
-    member.state = NodeState.LEFT;
+    member.changeLifecycle(Lifecycle::recovered);
     log.warn("expelled {} incarnation={} reason={}", member.logId(), incarnation,
         superseded ? "superseded" : "failed");
     if (superseded) {
@@ -84,11 +81,8 @@ final class RecoverTask extends MemberTask {
     } else {
       member.events.tell("failed", listener -> listener.failed(member.self, view));
     }
-    if (member.goal != MemberContext.Goal.MEMBER) {
+    if (!member.wantsMembership()) {
       return;
-    }
-    if (evicted) {
-      member.events.tell("evicted", MembershipListener::evicted);
     }
     if (superseded) {
       staysOut(new Complaint(Code.SUPERSEDED, "another process runs as " + member.self
@@ -98,11 +92,13 @@ final class RecoverTask extends MemberTask {
     } else if (!settings.rejoin()) {
       staysOut(new Complaint(Code.REJOIN_OFF, member.self + " was failed, and stays out because rejoin is off"));
     }
+    if (evicted) {
+      member.events.tell("evicted", MembershipListener::evicted);
+    }
   }
 
   private void staysOut(Complaint why) {
-    member.goal = MemberContext.Goal.NOTHING;
-    member.outForGood = why;
+    member.changeGoal(goal -> goal.mustStayOut(why));
   }
 
   static Complaint evicted(NodeId node) {

@@ -84,7 +84,7 @@ final class ViewSync extends MemberTask {
   @Override
   Stream<Complaint> complaints() {
     return Stream.concat(signal.complaint().stream(), Stream.ofNullable(vacancy)
-        .filter(found -> member.state == NodeState.ACTIVE
+        .filter(found -> member.state().lifecycle().nodeState() == NodeState.ACTIVE
             && clock.since(found.sinceNanos).compareTo(settings.pollInterval()) > 0)
         .map(found -> new Complaint(
             Code.NO_PRIMARY, "no primary since " + found.since.truncatedTo(ChronoUnit.MILLIS))));
@@ -170,7 +170,7 @@ final class ViewSync extends MemberTask {
     primaryChanges = seen.primaryMayHaveChanged();
     signal.polled(learn(seen), seen.mayHaveChanged());
     events.begin();
-    if (member.state.isMember() && seen.viewNumber() > member.process().view().number()) {
+    if (member.lifecycle().nodeState().isMember() && seen.viewNumber() > member.process().view().number()) {
       member.take(SyncViews.class, outcome -> synced(outcome, seen));
     } else {
       upToDate(seen);

@@ -27,8 +27,8 @@ class ClonedMemberTest {
     ManualMember machine = new ManualMember("n1", store);
     MemberContext clone = machine.core();
     clone.steps.observe(fresh -> original.driver().process());
-    clone.state = NodeState.ACTIVE;
-    clone.goal = MemberContext.Goal.MEMBER;
+    clone.changeLifecycle(lifecycle -> lifecycle.joined(true));
+    clone.changeGoal(Goal::askedToJoin);
     RecoverTask recoverTask = new RecoverTask(clone, new ViewSync(clone));
     recoverTask.run();
     original.pass(ManualMember.SETTINGS.heartbeatInterval().multipliedBy(2));
@@ -38,7 +38,7 @@ class ClonedMemberTest {
     recoverTask.run();
 
     assertThat(clone.process().isRunning()).isFalse();
-    assertThat(clone.goal).isEqualTo(MemberContext.Goal.NOTHING);
+    assertThat(clone.goal()).isInstanceOf(Goal.Terminal.class);
     assertThat(machine.heard().events()).containsExactly("superseded");
     assertThat(store.snapshot()).isEqualTo(contents);
     original.pass(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
