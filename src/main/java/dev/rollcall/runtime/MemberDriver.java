@@ -107,7 +107,8 @@ public final class MemberDriver implements AutoCloseable {
         new BalanceTask(member, actorPolicy),
         new LeaveTask(member, viewSync, actorPolicy, elections),
         member.damage);
-    this.executors = List.of(member.workers, member.actorTransactions, member.electionTransactions, member.actorThreads, member.electionThreads, member.callbacks);
+    this.executors = List.of(member.workers, member.actorTransactions, member.electionTransactions, member.actorThreads,
+        member.electionThreads, member.callbacks);
     this.nextRun = member.clock.deadline();
   }
 
