@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ActorCalls {
   private final MemberContext member;
+  private final ActorContext context;
   private final Owner owner;
   private final Table table;
   private final ActorListener listener;
@@ -38,24 +39,25 @@ final class ActorCalls {
   private final Set<ActorId> notStarted = new HashSet<>();
   private @Nullable ThrownFor latestFailure;
 
-  ActorCalls(MemberContext member, Table table) {
+  ActorCalls(MemberContext member, Table table, ActorContext context, ActorListener listener, boolean areParallel) {
     this.member = member;
-    this.owner = member.owner;
+    this.context = context;
+    this.owner = context.dispatcher.owner;
     this.table = table;
-    this.listener = member.node.hosting() != Hosting.NONE ? member.environment.actorListener() : new ActorListener() {
+    this.listener = member.node.hosting() != Hosting.NONE ? listener : new ActorListener() {
       @Override
       public void activated(ActorId actor, long epoch) {
         // A primary of an earlier build may move it here.
         throw new IllegalStateException(member.self + " hosts no actors");
       }
     };
-    this.areParallel = member.environment.actorExecutor().isPresent();
-    this.open = new OpenCalls(member);
+    this.areParallel = areParallel;
+    this.open = new OpenCalls(member, owner);
   }
 
   /** In a change. */
   void submit(Table.Call call) {
-    owner.later(areParallel ? () -> member.actorThreads.add(() -> invoke(call))
+    owner.later(areParallel ? () -> context.dispatcher.actorThreads.add(() -> invoke(call))
         : member.events.enqueueForActor(name(call), () -> invoke(call)));
   }
 
@@ -90,7 +92,7 @@ final class ActorCalls {
   }
 
   private void failedToStart(Table.Call call, Throwable thrown) {
-    ThrownFor failure = ThrownFor.now(member, call.name(), thrown);
+    ThrownFor failure = ThrownFor.now(owner, call.name(), thrown);
     owner.change(() -> {
       latestFailure = failure;
       notStarted.add(call.name());
@@ -146,7 +148,7 @@ final class ActorCalls {
     } else if (isRelease) {
       return owner.decide(() -> table.fire(actor, Transition.DRAIN_TIMEOUT));
     } else if (!table.entry(actor).mayWork()) {
-      throw member.futures.waitsForItself();
+      throw context.dispatcher.futures.waitsForItself();
     }
     return false;
   }

@@ -4,11 +4,8 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ActorLocation;
 import dev.rollcall.MemberInfo;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.protocol.schema.NodeRecord;
-import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.ObserverDriver.Known;
-import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.util.Map;
@@ -70,21 +67,10 @@ final class ActorLocations {
     return lives && clock.getAsLong() - found.readNanos <= ObserverDriver.REFRESH.toNanos();
   }
 
-  /** Returns where the store says that an actor runs; empty if its host is gone. */
-  static Optional<ActorLocation> read(ReadView reads, Keys keys, ActorId actor) {
-    Registry registry = new Registry(reads, keys);
-    return new Placements(reads, keys).placement(actor).placement()
-        .filter(placement -> registry.isActive(placement.host())).map(placement -> {
-          NodeRecord host = registry.existingRecord(placement.host().node());
-          return new ActorLocation(actor, new MemberInfo(
-              placement.host().node(), host.incarnation(), host.address(), host.applicationTags()), placement.epoch());
-        });
-  }
-
   private Optional<ActorLocation> read(ActorId actor) {
     long began = clock.getAsLong();
     try (Transaction transaction = store.begin(ObserverDriver.TIMEOUT)) {
-      Optional<ActorLocation> location = read(transaction.snapshot(), keys, actor);
+      Optional<ActorLocation> location = Locations.read(transaction.snapshot(), keys, actor);
       if (known.size() >= MOST) {
         known.clear();
       }

@@ -1,10 +1,12 @@
 package dev.rollcall.runtime;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
 import dev.rollcall.Fence;
 import dev.rollcall.NodeId;
 import dev.rollcall.Placement;
 import dev.rollcall.Refusal;
+import dev.rollcall.migration.ActorDirectory;
 import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.runtime.ownership.Entry;
@@ -39,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ActorPolicy implements Policy {
   private final MemberContext member;
+  private final ActorContext context;
   private final Owner owner;
   private final Table table;
   private final Transactions transactions;
@@ -54,17 +57,32 @@ final class ActorPolicy implements Policy {
   /** The actors of a leaving member that have stopped, and were not handed over yet. */
   private final NavigableSet<ActorId> stopped = new TreeSet<>();
 
-  ActorPolicy(MemberContext member) {
+  /** @param areParallel whether the callbacks run on the executor for actors, and not in order with all events */
+  ActorPolicy(MemberContext member, ActorContext context, Table.Timing timing, ActorListener listener, boolean areParallel) {
     this.member = member;
-    this.owner = member.owner;
-    this.table = new Table(owner, false, this, member.timing());
-    this.transactions = new Transactions(member, member.node, member.actorActions);
-    this.calls = new ActorCalls(member, table);
-    this.requests = new ActorRequests(member, table);
+    this.context = context;
+    this.owner = context.dispatcher.owner;
+    this.table = new Table(owner, false, this, timing);
+    this.transactions = new Transactions(member, member.node, context.actions);
+    this.calls = new ActorCalls(member, table, context, listener, areParallel);
+    this.requests = new ActorRequests(member, table, context);
   }
 
   Table table() {
     return table;
+  }
+
+  ActorContext context() {
+    return context;
+  }
+
+  ActorDirectory directory() {
+    return context.directory;
+  }
+
+  /** Returns whether the calling thread is in a callback of an actor. */
+  boolean isInCallback() {
+    return calls.isCaller();
   }
 
   ActorCalls calls() {
@@ -163,11 +181,11 @@ final class ActorPolicy implements Policy {
   public void transact(Table.Try attempt) {
     boolean isRequested = attempt.entry().request() == Entry.Request.SENT;
     if (isRequested) {
-      owner.later(() -> member.workers.add(() -> perform(List.of(attempt), requests::onWorker)));
+      owner.later(() -> context.dispatcher.workers.add(() -> perform(List.of(attempt), requests::onWorker)));
     } else if (attempt.entry().txn() != Txn.MOVE) {
-      owner.later(() -> member.actorTransactions.add(() -> perform(List.of(attempt), owner::change)));
+      owner.later(() -> context.dispatcher.actorTransactions.add(() -> perform(List.of(attempt), owner::change)));
     } else if (dueMoves.add(attempt) && dueMoves.size() == 1) {
-      owner.later(() -> member.actorTransactions.add(this::performDueMoves));
+      owner.later(() -> context.dispatcher.actorTransactions.add(this::performDueMoves));
     }
   }
 
@@ -216,7 +234,7 @@ final class ActorPolicy implements Policy {
   @Override
   public void handOver(ActorId actor) {
     if (stopped.add(actor) && stopped.size() == 1) {
-      owner.later(member.environment.wake());
+      owner.later(member.wake);
     }
   }
 
@@ -230,7 +248,7 @@ final class ActorPolicy implements Policy {
     boolean isMoved = after.ending() == Ending.MOVE || after.txn() == Txn.MOVE
         || (after.wish() == Wish.MOVE && after.ending() == Ending.NONE);
     if (!isMoved && targets.remove(actor) != null && targets.isEmpty()) {
-      owner.later(member.environment.wake());
+      owner.later(member.wake);
     }
     if (cause != null || after.claim() == Claim.FREE) {
       Optional.ofNullable(arriving.remove(actor))

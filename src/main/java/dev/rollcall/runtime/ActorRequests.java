@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ActorRequests {
   private final MemberContext member;
+  private final ActorContext context;
   private final Owner owner;
   private final Table table;
   /** The first request of each queue is the current one. */
@@ -43,9 +44,10 @@ final class ActorRequests {
   /** Whether the change is made by a worker, which may then run the dependent stages of a future itself. */
   private boolean isOnWorker;
 
-  ActorRequests(MemberContext member, Table table) {
+  ActorRequests(MemberContext member, Table table, ActorContext context) {
     this.member = member;
-    this.owner = member.owner;
+    this.context = context;
+    this.owner = context.dispatcher.owner;
     this.table = table;
   }
 
@@ -75,7 +77,7 @@ final class ActorRequests {
     /** Has a worker read from the store, and goes on in a change. The next requests wait meanwhile. */
     final <R> void prepare(Supplier<R> read, Consumer<R> then, Consumer<Throwable> otherwise) {
       isBegun = true;
-      owner.later(() -> member.workers.add(() -> {
+      owner.later(() -> context.dispatcher.workers.add(() -> {
         Runnable next = tryTo(read, then, otherwise);
         onWorker(() -> {
           next.run();
@@ -121,7 +123,7 @@ final class ActorRequests {
       dequeue();
       if (answer != null && table.situation().phase() != Phase.CLOSED) {
         Runnable complete = () -> Optional.ofNullable(answer).ifPresent(completion);
-        owner.last(isOnWorker ? complete : () -> member.workers.add(complete));
+        owner.last(isOnWorker ? complete : () -> context.dispatcher.workers.add(complete));
       }
     }
 
@@ -182,7 +184,7 @@ final class ActorRequests {
         dequeue();
         return;
       }
-      prepare(() -> member.directory.locate(actor), found -> {
+      prepare(() -> context.directory.locate(actor), found -> {
         boolean isHere =
             found.filter(at -> at.epoch() == entry.held() && at.host().node().equals(member.self)).isPresent();
         if (!isHere && table.entry(actor).mayWork() && table.entry(actor).held() == entry.held()) {
@@ -235,7 +237,7 @@ final class ActorRequests {
       void begin() {
         prepare(
             () -> !target.equals(member.self)
-                && !member.directory.loads(List.of(target), member.damage::found).isEmpty(),
+                && !context.directory.loads(List.of(target), member.damage::found).isEmpty(),
             this::ask, this::fail);
       }
 

@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,8 @@ final class BalanceTask extends MemberTask {
   /** Actors move this often in a lease. */
   private static final int ROUNDS = 10;
 
+  private final Supplier<Set<NodeId>> maybeDead;
+  private final boolean balances;
   private final ActorPolicy actors;
   private final PlacementCall placement;
   private long view;
@@ -63,15 +67,17 @@ final class BalanceTask extends MemberTask {
    */
   private record Question(List<MigrationCandidate> actors, SortedMap<NodeId, NodeLoad> loads) {}
 
-  BalanceTask(MemberContext member, ActorPolicy actors) {
+  BalanceTask(MemberContext member, ActorPolicy actors, Supplier<Set<NodeId>> maybeDead, boolean balances) {
     super(member);
+    this.maybeDead = maybeDead;
+    this.balances = balances;
     this.actors = actors;
-    this.placement = new PlacementCall(member);
+    this.placement = new PlacementCall(member, actors.context());
   }
 
   @Override
   long run() {
-    if (!member.environment.balances() || !member.isActive() || member.goal() instanceof Goal.Leave) {
+    if (!balances || !member.isActive() || member.goal() instanceof Goal.Leave) {
       deadline.off();
       comparesAll = false;
       question = null;
@@ -120,7 +126,7 @@ final class BalanceTask extends MemberTask {
         .map(actor -> new MigrationCandidate(actor, here)).toList();
     SortedMap<NodeId, NodeLoad> loads =
         some.isEmpty() ? new TreeMap<>()
-            : comparesAll ? allLoads() : member.directory.loads(nodes(), member.damage::found);
+            : comparesAll ? allLoads() : actors.directory().loads(nodes(), member.damage::found);
     // A node that takes actors is left out if its data cannot be read. It must not look as if it took none.
     boolean isKnown = loads.containsKey(member.self) || member.node.hosting() != Hosting.ANY;
     if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
@@ -142,8 +148,8 @@ final class BalanceTask extends MemberTask {
   }
 
   private SortedMap<NodeId, NodeLoad> allLoads() {
-    SortedMap<NodeId, NodeLoad> loads = member.directory.loads(member.damage::found);
-    loads.keySet().removeAll(member.heartbeats.maybeDead());
+    SortedMap<NodeId, NodeLoad> loads = actors.directory().loads(member.damage::found);
+    loads.keySet().removeAll(maybeDead.get());
     return loads;
   }
 
@@ -151,7 +157,7 @@ final class BalanceTask extends MemberTask {
   private List<NodeId> nodes() {
     List<NodeId> others = new ArrayList<>(member.process().view().members());
     others.remove(member.self);
-    others.removeAll(member.heartbeats.maybeDead());
+    others.removeAll(maybeDead.get());
     Collections.rotate(others, (int) (clock.random().getAsDouble() * others.size()));
     List<NodeId> some = new ArrayList<>(others.subList(0, Math.min(MOST_NODES, others.size())));
     some.add(member.self);

@@ -63,14 +63,14 @@ final class CleanupTask extends MemberTask {
   private Queue<Runnable> removals = new ArrayDeque<>();
 
   /** @param clear takes an election, and gives it up unless this member is a candidate */
-  CleanupTask(MemberContext member, Consumer<ActorId> clear) {
+  CleanupTask(MemberContext member, Consumer<ActorId> clear, ActorActions actorActions) {
     super(member);
     this.clear = clear;
     this.forgetAfter = settings.forgetAfter();
     this.keepLeft = longer(forgetAfter, settings.rejoinDelay().multipliedBy(2));
     this.pause = longer(settings.pollInterval(), forgetAfter.dividedBy(READS));
     this.vacant = new VacantActors(
-        member.node, member.actorActions.action(ForgetActors.class), member.damage::found);
+        member.node, actorActions.action(ForgetActors.class), member.damage::found);
     this.ofElections = member.node.forElections();
     this.vacantElections = new VacantActors(
         ofElections, ActorActions.OF_ELECTIONS.action(ForgetActors.class), member.damage::found);

@@ -44,7 +44,7 @@ final class DamagedKeys extends MemberTask {
     if (isNews(e)) {
       String path = Keys.describe(e.key());
       member.events.tell("damaged", listener -> listener.damaged(path, e.problem()));
-      member.environment.wake().run();
+      member.wake.run();
     }
   }
 

@@ -47,6 +47,7 @@ final class ElectionPolicy implements Policy {
   }
 
   private final MemberContext member;
+  private final Dispatcher dispatcher;
   private final Owner owner;
   private final NodeContext node;
   private final Table table;
@@ -68,28 +69,20 @@ final class ElectionPolicy implements Policy {
   private @Nullable Complaint terminal;
 
   /** @param candidacyChanged called when the member may try to lead an election, or is no longer a candidate */
-  ElectionPolicy(MemberContext member, BiConsumer<ActorId, Next> candidacyChanged) {
+  ElectionPolicy(MemberContext member, BiConsumer<ActorId, Next> candidacyChanged, Dispatcher dispatcher, Table.Timing timing) {
     this.member = member;
-    this.owner = member.owner;
+    this.dispatcher = dispatcher;
+    this.owner = dispatcher.owner;
     this.node = member.node.forElections();
-    this.table = new Table(owner, true, this, member.timing());
+    this.table = new Table(owner, true, this, timing);
     this.transactions = new Transactions(member, node, ActorActions.OF_ELECTIONS);
     this.candidacyChanged = candidacyChanged;
-    this.calls = new OpenCalls(member);
-    this.jobs = new OpenCalls(member);
-  }
-
-  /** Elections have names of the same form as actors. */
-  static ActorId id(String name) {
-    try {
-      return ActorId.of(name);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(String.valueOf(e.getMessage()).replaceFirst("actor id", "election"), e);
-    }
+    this.calls = new OpenCalls(member, owner);
+    this.jobs = new OpenCalls(member, owner);
   }
 
   Election election(String name) {
-    ActorId id = id(name);
+    ActorId id = Locations.electionId(name);
     return owner.decide(() -> election(id));
   }
 
@@ -97,7 +90,7 @@ final class ElectionPolicy implements Policy {
     WeakReference<MemberElection> reference = elections.get(id);
     MemberElection election = reference == null ? null : reference.get();
     if (election == null) {
-      election = new MemberElection(member, this, id);
+      election = new MemberElection(member, this, id, dispatcher);
       // Its key must not be one that only an earlier election refers to.
       elections.remove(id);
       elections.put(id, new WeakReference<>(election));
@@ -129,7 +122,7 @@ final class ElectionPolicy implements Policy {
   /** Reads the leader from the store. */
   Optional<LeaderInfo> leader(ActorId election) {
     try (Transaction transaction = node.begin()) {
-      return ActorLocations.read(transaction.snapshot(), node.keys(), election)
+      return Locations.read(transaction.snapshot(), node.keys(), election)
           .map(location -> new LeaderInfo(location.host(), location.epoch()));
     }
   }
@@ -222,7 +215,7 @@ final class ElectionPolicy implements Policy {
 
   /** Lets others lead for the time of a lease, because a job has thrown. Does nothing if that term is over. */
   void jobFailed(ActorId election, long term, Throwable thrown) {
-    ThrownFor failure = ThrownFor.now(member, election, thrown);
+    ThrownFor failure = ThrownFor.now(owner, election, thrown);
     owner.change(() -> {
       if (table.entry(election).mayWork() && table.entry(election).held() == term) {
         latestFailure = failure;
@@ -246,7 +239,7 @@ final class ElectionPolicy implements Policy {
 
   @Override
   public void transact(Table.Try attempt) {
-    owner.later(() -> member.electionTransactions.add(() -> {
+    owner.later(() -> dispatcher.electionTransactions.add(() -> {
       if (owner.decide(attempt::isAwaited)) {
         Table.Result result = transactions.perform(attempt);
         owner.change(() -> attempt.conclude(result));
@@ -269,7 +262,7 @@ final class ElectionPolicy implements Policy {
   public void answer(ActorId election, Machine.Effect answer, Table.@Nullable Result cause) {
     if (table.situation().phase() != Situation.Phase.CLOSED) {
       for (CompletableFuture<Void> resigned : Objects.requireNonNull(resignations.remove(election))) {
-        owner.last(() -> member.electionThreads.add(() -> resigned.complete(null)));
+        owner.last(() -> dispatcher.electionThreads.add(() -> resigned.complete(null)));
       }
     }
   }

@@ -11,6 +11,7 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.schema.ActorKeys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.ownership.Table;
 import dev.rollcall.store.Backoff;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.StoreUnavailableException;
@@ -39,6 +40,7 @@ final class ElectionTask extends MemberTask {
   /** How many elections are read at once. */
   static final int BATCH = 500;
 
+  private final Dispatcher dispatcher;
   private final NodeContext node;
   private final ElectionPolicy policy;
   private final WatchSignal signal;
@@ -67,13 +69,14 @@ final class ElectionTask extends MemberTask {
    */
   private record Seen(List<ActorId> free, Map<ActorId, ActorHost> led, List<ActorId> damaged, long viewNumber) {}
 
-  ElectionTask(MemberContext member) {
+  ElectionTask(MemberContext member, Dispatcher dispatcher, Table.Timing timing, HeartbeatWatch heartbeats) {
     super(member);
+    this.dispatcher = dispatcher;
     this.node = member.node.forElections();
-    this.policy = new ElectionPolicy(member, (election, next) -> tell(() -> changed(election, next)));
+    this.policy = new ElectionPolicy(member, (election, next) -> tell(() -> changed(election, next)), dispatcher, timing);
     this.signal = new WatchSignal(member);
     this.turns = new ElectionTurns(member);
-    this.leaders = new OtherLeaders(member, node, turns, this::tell);
+    this.leaders = new OtherLeaders(member, node, turns, this::tell, heartbeats, dispatcher.electionTransactions);
     this.conflicts = clock.backoff(settings.electionSlot());
   }
 
@@ -84,7 +87,7 @@ final class ElectionTask extends MemberTask {
   /** Thread-safe. */
   private void tell(Runnable toDriver) {
     news.add(toDriver);
-    member.environment.wake().run();
+    member.wake.run();
   }
 
   void close() {
@@ -201,7 +204,7 @@ final class ElectionTask extends MemberTask {
       }
       isReading = true;
       List<Long> before = vacancies;
-      member.electionTransactions.add(() -> read(due, before));
+      dispatcher.electionTransactions.add(() -> read(due, before));
     }
     return Deadline.NEVER;
   }

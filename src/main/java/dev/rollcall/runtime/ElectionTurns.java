@@ -11,6 +11,8 @@ import java.util.PriorityQueue;
 
 /** When this member reads which election next, to lead it if no member does. Not thread-safe. */
 final class ElectionTurns {
+  /** How many candidates wait in strict order. The others wait for a random time. */
+  private static final int IN_ORDER = 16;
   /** How many candidates take their turns in a slot. */
   private static final int IN_SLOT = 4;
 
@@ -44,8 +46,8 @@ final class ElectionTurns {
     for (NodeId other : member.process().view().members()) {
       before += !other.equals(former) && !other.equals(member.self) && order(election, other) < own ? 1 : 0;
     }
-    double turn = before < PrimaryElection.IN_ORDER
-        ? before : PrimaryElection.IN_ORDER * (1 + member.clock.random().getAsDouble());
+    double turn = before < IN_ORDER
+        ? before : IN_ORDER * (1 + member.clock.random().getAsDouble());
     add(election, Duration.ofNanos((long) (member.settings.electionSlot().toNanos() * turn / IN_SLOT)));
   }
 

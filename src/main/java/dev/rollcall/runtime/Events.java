@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +27,10 @@ final class Events {
    */
   static final int MOST_WAITING = 1_000;
 
-  private final MemberContext member;
+  private final MemberBasics member;
   private final ReliableExecutor executor;
   private final MembershipListener listener;
+  private final LongSupplier nanos;
   private final Begun begun = new Begun();
   private volatile @Nullable Call call;
 
@@ -49,10 +51,17 @@ final class Events {
   /** A call to the application that has not returned. */
   private record Call(Thread thread, String name, long sinceNanos) {}
 
-  Events(MemberContext member, ReliableExecutor executor) {
+  /** @param nanos the monotonic clock; must not throw */
+  Events(MemberBasics member, MembershipListener listener, ReliableExecutor executor, LongSupplier nanos) {
     this.member = member;
     this.executor = executor;
-    this.listener = member.environment.listener();
+    this.listener = listener;
+    this.nanos = nanos;
+  }
+
+  /** Returns whether the application listens. If not, events that take long to make are not needed. */
+  boolean hasListener() {
+    return listener != MembershipListener.SILENT;
   }
 
   /** A call of the listener, and the name of its method. */
@@ -80,7 +89,7 @@ final class Events {
   void tell(List<Event> events) {
     offer(events.stream().map(Event::name).toList(), "viewChanged", () -> events.forEach(event -> {
       // A silent listener needs no view of each change, which may take long to make.
-      if (listener != MembershipListener.SILENT) {
+      if (hasListener()) {
         guarded(event.name, () -> event.call.accept(listener));
       }
     }));
@@ -200,7 +209,7 @@ final class Events {
   private void guarded(String name, Runnable action) {
     Call outer = call;
     try {
-      call = new Call(Thread.currentThread(), name, member.owner.nanos());
+      call = new Call(Thread.currentThread(), name, nanos.getAsLong());
       action.run();
     } catch (Throwable e) {
       member.failures.warn("listener failed", " event=" + name, e);

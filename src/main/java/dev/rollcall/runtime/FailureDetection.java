@@ -38,7 +38,10 @@ final class FailureDetection extends MemberTask {
   /** A poll that is late by more than this fraction of its interval follows an outage or a pause. */
   private static final int IN_TIME = 8;
 
-  private final ViewSync viewSync;
+  private final HeartbeatWatch heartbeats;
+  private final SelfCheck selfCheck;
+  private final Supplier<Optional<PrimaryInfo>> primary;
+  private final Runnable viewChanged;
   private final Queue<NodeId> toSuspect = new ArrayDeque<>();
   /**
    * Nodes to fail after all votes are cast. Each vote may make a dead node doomed, and so give this node its quorum.
@@ -60,9 +63,16 @@ final class FailureDetection extends MemberTask {
 
   private record SilentPrimary(NodeId holder, long sinceNanos) {}
 
-  FailureDetection(MemberContext member, ViewSync viewSync) {
+  /**
+   * @param primary returns the primary, as last read
+   * @param viewChanged called when this member has failed a node
+   */
+  FailureDetection(MemberContext member, Supplier<Optional<PrimaryInfo>> primary, Runnable viewChanged, HeartbeatWatch heartbeats, SelfCheck selfCheck) {
     super(member);
-    this.viewSync = viewSync;
+    this.heartbeats = heartbeats;
+    this.selfCheck = selfCheck;
+    this.primary = primary;
+    this.viewChanged = viewChanged;
     this.delayToSuspect = new AccusationDelay(member);
     this.delayToFail = new AccusationDelay(member);
   }
@@ -70,10 +80,10 @@ final class FailureDetection extends MemberTask {
   /** Polls with each heartbeat, so that others are needed only when a node may be silent. */
   @Override
   Runnable readAlong(ClockReading began, ReadView snapshot) {
-    if (!member.isVoter() || !deadline.isSet() || member.heartbeats.isWide()) {
+    if (!member.isVoter() || !deadline.isSet() || heartbeats.isWide()) {
       return NOTHING_READ;
     }
-    Supplier<Set<NodeId>> read = member.heartbeats.readAlong(began, snapshot);
+    Supplier<Set<NodeId>> read = heartbeats.readAlong(began, snapshot);
     return () -> {
       poll(read);
       deadline.at(began.nanos(), nextPoll(began.nanos()));
@@ -90,20 +100,20 @@ final class FailureDetection extends MemberTask {
       return Deadline.NEVER;
     }
     boolean begins = !deadline.isSet();
-    if (begins || lacksQuorum && member.changes != changesAtPoll) {
+    if (begins || lacksQuorum && member.changes() != changesAtPoll) {
       deadline.now();
     }
     if (deadline.isDue()) {
       Duration interval = settings.pollInterval();
       boolean resumes = deadline.past().compareTo(interval.dividedBy(IN_TIME)) > 0;
       long began = clock.now();
-      poll(member.heartbeats::poll);
+      poll(heartbeats::poll);
       Duration next = nextPoll(began);
       Duration any = begins || resumes ? clock.upTo(interval) : next;
       deadline.at(began, any.compareTo(next) < 0 ? any : next);
     }
     boolean wasVacant = isVacant;
-    isVacant = viewSync.primary().filter(holder -> member.heartbeats.doomed().contains(holder.node())).isPresent();
+    isVacant = primary.get().filter(holder -> heartbeats.doomed().contains(holder.node())).isPresent();
     if (!toSuspect.isEmpty()) {
       suspect(toSuspect.remove());
       // The office of the suspected node may be vacant now.
@@ -119,27 +129,27 @@ final class FailureDetection extends MemberTask {
     long timeout = member.config.failureTimeout().toNanos();
     long untilFailed = silentSince.values().stream().mapToLong(since -> since + timeout - now)
         .filter(left -> left > 0).min().orElse(Long.MAX_VALUE);
-    Duration next = member.heartbeats.nextPoll(beganNanos);
+    Duration next = heartbeats.nextPoll(beganNanos);
     long nextNanos = now - beganNanos + untilFailed;
     return untilFailed != Long.MAX_VALUE && nextNanos < next.toNanos() ? Duration.ofNanos(nextNanos) : next;
   }
 
   private void poll(Supplier<Set<NodeId>> read) {
-    changesAtPoll = member.changes;
+    changesAtPoll = member.changes();
     lacksQuorum = false;
     toSuspect.clear();
     toFail.clear();
     Set<NodeId> silent = read.get();
     note(silent);
     Set<NodeId> dead = new TreeSet<>(silent);
-    dead.addAll(member.heartbeats.doomed());
+    dead.addAll(heartbeats.doomed());
     delayToSuspect.keepTo(dead);
     delayToFail.keepTo(dead);
     silentSince.keySet().retainAll(dead);
     heldBack.retainAll(dead);
     dead.forEach(node -> silentSince.computeIfAbsent(node, this::latestHeartbeat));
     allPatient = Optional.empty();
-    if (member.selfCheck.isFit()) {
+    if (selfCheck.isFit()) {
       dead.forEach(this::accuse);
     }
   }
@@ -147,7 +157,7 @@ final class FailureDetection extends MemberTask {
   private void accuse(NodeId node) {
     // A vote stays valid. Voting again at each poll would conflict with the decisions of other nodes, and take the time
     // for them.
-    boolean wantsVote = !member.heartbeats.suspected().contains(node) && !member.heartbeats.doomed().contains(node);
+    boolean wantsVote = !heartbeats.suspected().contains(node) && !heartbeats.doomed().contains(node);
     if (wantsVote && !heldBack.contains(node)) {
       if (!delayToSuspect.isOverFor(node)) {
         return;
@@ -186,7 +196,7 @@ final class FailureDetection extends MemberTask {
 
   private void note(Set<NodeId> silent) {
     SilentPrimary before = silentPrimary;
-    silentPrimary = viewSync.primary().map(PrimaryInfo::node).filter(silent::contains)
+    silentPrimary = primary.get().map(PrimaryInfo::node).filter(silent::contains)
         .map(holder -> before != null && before.holder.equals(holder) ? before
             : new SilentPrimary(holder, clock.now()))
         .orElse(null);
@@ -208,12 +218,12 @@ final class FailureDetection extends MemberTask {
     member.take(DetectFailure.class, target, outcome -> {
       soonerIfConflicting(outcome);
       if (outcome instanceof StepOutcome.Performed) {
-        member.heartbeats.suspects(target);
+        heartbeats.suspects(target);
         if (mayFail(target)) {
           toFail.add(target);
         }
         // A member without a quorum polls again at once: once this node is doomed, it watches the next ones.
-        member.changes++;
+        member.noteChange();
         log.info("suspects {} target={}", member.logId(), target);
         member.events.tell("suspected", listener -> listener.suspected(target));
       }
@@ -226,8 +236,8 @@ final class FailureDetection extends MemberTask {
       lacksQuorum |= outcome.isRefused(Refusal.NO_QUORUM);
       if (outcome instanceof StepOutcome.Performed) {
         log.info("fails {} target={}", member.logId(), target);
-        member.changes++;
-        viewSync.pollAgain();
+        member.noteChange();
+        viewChanged.run();
       }
     });
   }

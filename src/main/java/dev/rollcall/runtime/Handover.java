@@ -13,6 +13,7 @@ import dev.rollcall.store.StoreUnavailableException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,7 @@ final class Handover {
   private static final int MOST_FAILURES = 3;
 
   private final MemberContext member;
+  private final Supplier<Set<NodeId>> maybeDead;
   private final ActorPolicy actors;
   private final PlacementCall placement;
   /** When a member that does not get on leaves all the same. Not set while it waits for actors to stop. */
@@ -42,10 +44,11 @@ final class Handover {
   private int failures;
   private boolean done;
 
-  Handover(MemberContext member, ActorPolicy actors) {
+  Handover(MemberContext member, ActorPolicy actors, Supplier<Set<NodeId>> maybeDead) {
     this.member = member;
+    this.maybeDead = maybeDead;
     this.actors = actors;
-    this.placement = new PlacementCall(member);
+    this.placement = new PlacementCall(member, actors.context());
     this.limit = member.clock.deadline();
     this.done = !actors.hasClaims();
   }
@@ -89,7 +92,7 @@ final class Handover {
     HandoverBatch chosen = batch;
     if (chosen == null) {
       ActorHost host = new ActorHost(member.self, member.process().incarnation());
-      Set<NodeId> silent = member.heartbeats.maybeDead();
+      Set<NodeId> silent = maybeDead.get();
       batch = stopped.isEmpty() ? HandoverBatch.read(member.node, host, after, silent, member.damage::found)
           : HandoverBatch.of(member.node, host, stopped, silent, member.damage::found);
       done = batch.candidates().isEmpty() || batch.loads().isEmpty();
@@ -118,7 +121,7 @@ final class Handover {
   private ActorOutcome handOver(Map<ActorId, NodeId> moves) {
     long began = member.clock.now();
     ActorOutcome outcome =
-        member.actorActions.action(HandOverActors.class).perform(member.node, member.process(), moves);
+        actors.context().actions.action(HandOverActors.class).perform(member.node, member.process(), moves);
     boolean performed = outcome instanceof ActorOutcome.Performed;
     member.metrics.step(HandOverActors.class.getSimpleName(), performed ? "performed"
         : outcome instanceof ActorOutcome.Refused refused ? Steps.result(refused.reason()) : "unknown",

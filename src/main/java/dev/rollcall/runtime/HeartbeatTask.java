@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * heartbeat that succeeds ends the outage for all other tasks too. TLA+: {@code SendHeartbeat}.
  */
 final class HeartbeatTask extends MemberTask {
+  private final SelfCheck selfCheck;
   private final ViewSync viewSync;
   /** The tasks that read along with a heartbeat. */
   private final List<MemberTask> readers;
@@ -23,8 +24,9 @@ final class HeartbeatTask extends MemberTask {
   private boolean hadLease;
   private long lastNanos;
 
-  HeartbeatTask(MemberContext member, ViewSync viewSync, List<MemberTask> readers) {
+  HeartbeatTask(MemberContext member, ViewSync viewSync, List<MemberTask> readers, SelfCheck selfCheck) {
     super(member);
+    this.selfCheck = selfCheck;
     this.viewSync = viewSync;
     this.readers = readers;
   }
@@ -81,13 +83,13 @@ final class HeartbeatTask extends MemberTask {
 
   @Override
   Stream<Complaint> complaints() {
-    return member.selfCheck.complaints().stream();
+    return selfCheck.complaints().stream();
   }
 
   private void ended(long began, StepOutcome outcome) {
     if (outcome instanceof StepOutcome.Performed) {
       Duration took = clock.since(began);
-      member.selfCheck.beat(beaten ? Duration.ofNanos(began - lastNanos) : Duration.ZERO, took);
+      selfCheck.beat(beaten ? Duration.ofNanos(began - lastNanos) : Duration.ZERO, took);
       beaten = true;
       asking = false;
       lastNanos = began;

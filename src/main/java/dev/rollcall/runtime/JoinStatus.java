@@ -22,6 +22,7 @@ final class JoinStatus {
   private enum Kind { NOTHING, STORE, DELAY, SETTINGS, OTHER_PROCESS, QUORUM }
 
   private final MemberContext member;
+  private final ProbedReachability reachability;
   private final Deadline quiet;
   private volatile Optional<Complaint> reason = Optional.empty();
   private Kind logged = Kind.NOTHING;
@@ -31,8 +32,9 @@ final class JoinStatus {
   private Duration lastWatched = Duration.ZERO;
   private Instant since = Instant.EPOCH;
 
-  JoinStatus(MemberContext member) {
+  JoinStatus(MemberContext member, ProbedReachability reachability) {
     this.member = member;
+    this.reachability = reachability;
     this.quiet = member.clock.deadline();
   }
 
@@ -60,7 +62,7 @@ final class JoinStatus {
   }
 
   void waitsForQuorum(Electorate electorate) {
-    String council = member.reachability.describe(electorate);
+    String council = reachability.describe(electorate);
     waits(Kind.QUORUM, council, "a quorum: it " + council);
   }
 

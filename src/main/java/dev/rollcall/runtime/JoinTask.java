@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <p>TLA+: {@code NodeJoin}, {@code NodeJoinComplete}, {@code TakeOver}, {@code NodeRecover}.
  */
 final class JoinTask extends MemberTask {
+  private final HeartbeatWatch heartbeats;
+  private final SelfCheck selfCheck;
+  private final RejoinDelay rejoinDelay;
   private final ViewSync viewSync;
   private final PendingRequests requests;
   private final JoinStatus status;
@@ -37,11 +40,14 @@ final class JoinTask extends MemberTask {
   private boolean lacksQuorum;
   private int changesAtTry;
 
-  JoinTask(MemberContext member, ViewSync viewSync, PendingRequests requests) {
+  JoinTask(MemberContext member, ViewSync viewSync, PendingRequests requests, HeartbeatWatch heartbeats, ProbedReachability reachability, SelfCheck selfCheck, RejoinDelay rejoinDelay) {
     super(member);
+    this.heartbeats = heartbeats;
+    this.selfCheck = selfCheck;
+    this.rejoinDelay = rejoinDelay;
     this.viewSync = viewSync;
     this.requests = requests;
-    this.status = new JoinStatus(member);
+    this.status = new JoinStatus(member, reachability);
   }
 
   @Override
@@ -78,7 +84,7 @@ final class JoinTask extends MemberTask {
       deadline.now();
       return 0;
     }
-    if (lacksQuorum && member.changes != changesAtTry) {
+    if (lacksQuorum && member.changes() != changesAtTry) {
       lacksQuorum = false;
       deadline.in(backoff.next());
     }
@@ -100,7 +106,7 @@ final class JoinTask extends MemberTask {
 
   private void step() {
     if (member.process().isRunning()) {
-      changesAtTry = member.changes;
+      changesAtTry = member.changes();
       member.take(NodeJoinComplete.class, this::admitted);
     } else if (waitingForOldRecord) {
       dealWithOldRecord();
@@ -110,7 +116,7 @@ final class JoinTask extends MemberTask {
   }
 
   private boolean isDelayed() {
-    Optional<String> reason = member.rejoinDelay.reason();
+    Optional<String> reason = rejoinDelay.reason();
     reason.ifPresent(text -> {
       member.steps.storeAnswered(true);
       deadline.in(settings.pollInterval());
@@ -121,7 +127,7 @@ final class JoinTask extends MemberTask {
 
   private void begun(StepOutcome outcome) {
     if (outcome instanceof StepOutcome.Performed) {
-      member.selfCheck.reset();
+      selfCheck.reset();
       status.waitsForNothing();
       boolean atOnce = member.process().view().number() > 0;
       member.changeLifecycle(lifecycle -> lifecycle.joined(atOnce));
@@ -164,15 +170,15 @@ final class JoinTask extends MemberTask {
       deadline.now();
     } else if (record.state() != NodeState.FAILED) {
       watch(record, old.heartbeat);
-    } else if (member.rejoinDelay.count(record.incarnation())) {
+    } else if (rejoinDelay.count(record.incarnation())) {
       member.take(NodeRecover.class, this::closed);
     }
   }
 
   private void watch(NodeRecord old, Optional<Heartbeat> last) {
     long began = clock.now();
-    boolean silent = member.heartbeats.poll().contains(member.self);
-    deadline.at(began, member.heartbeats.nextPoll(began));
+    boolean silent = heartbeats.poll().contains(member.self);
+    deadline.at(began, heartbeats.nextPoll(began));
     last.ifPresentOrElse(heartbeat -> showWatch(old, heartbeat), () -> status.waitsForUnwatchable(old));
     if (silent) {
       log.info("takeover {} incarnation={} reason=silent", member.logId(), old.incarnation());

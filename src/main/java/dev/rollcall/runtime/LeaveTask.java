@@ -3,6 +3,7 @@ package dev.rollcall.runtime;
 import dev.rollcall.ActorHost;
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.NodeLeave;
 import dev.rollcall.protocol.NodeLeaveComplete;
@@ -11,9 +12,12 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * TLA+: {@code NodeLeave}, {@code NodeLeaveComplete}.
  */
 final class LeaveTask extends MemberTask {
+  private final Supplier<Set<NodeId>> maybeDead;
+  private final Supplier<CompletionStage<?>> drainApplication;
   private final ViewSync viewSync;
   private final ActorPolicy actors;
   private final ElectionPolicy elections;
@@ -31,8 +37,10 @@ final class LeaveTask extends MemberTask {
   private final Deadline succession;
   private @Nullable Drain drain;
 
-  LeaveTask(MemberContext member, ViewSync viewSync, ActorPolicy actors, ElectionPolicy elections) {
+  LeaveTask(MemberContext member, ViewSync viewSync, ActorPolicy actors, ElectionPolicy elections, Supplier<Set<NodeId>> maybeDead, Supplier<CompletionStage<?>> drainApplication) {
     super(member);
+    this.maybeDead = maybeDead;
+    this.drainApplication = drainApplication;
     this.viewSync = viewSync;
     this.actors = actors;
     this.elections = elections;
@@ -126,7 +134,7 @@ final class LeaveTask extends MemberTask {
 
     private final Deadline limit = clock.deadline();
     private final Deadline count = clock.deadline();
-    private final Handover handover = new Handover(member, actors);
+    private final Handover handover = new Handover(member, actors, maybeDead);
     private final CompletableFuture<Void> resigned;
     private final CompletableFuture<Void> stopped;
     private final AtomicBoolean applicationDone = new AtomicBoolean();
@@ -140,8 +148,8 @@ final class LeaveTask extends MemberTask {
       limit.in(settings.drainTimeout());
       resigned = elections.leave();
       stopped = actors.leave();
-      resigned.thenRun(member.environment.wake());
-      stopped.thenRun(member.environment.wake());
+      resigned.thenRun(member.wake);
+      stopped.thenRun(member.wake);
     }
 
     /** Hands over the actors that have stopped, whatever else has not. */
@@ -161,7 +169,7 @@ final class LeaveTask extends MemberTask {
         count.in(nextPause());
         ActorHost host = new ActorHost(member.self, member.process().incarnation());
         // If no node takes the actors, they move when one joins that does.
-        actorsMoved = holds(() -> member.directory.load(host) == 0)
+        actorsMoved = holds(() -> actors.directory().load(host) == 0)
             || holds(() -> member.read(Registry::takers).isEmpty());
       }
       return actorsMoved && applicationDone.get() || isOverdue();
@@ -207,7 +215,7 @@ final class LeaveTask extends MemberTask {
     /** Calls the application on another thread. The member leaves even if the call throws. */
     private void askApplication() {
       try {
-        member.environment.drain().get().whenComplete((result, failure) -> applicationDone(failure));
+        drainApplication.get().whenComplete((result, failure) -> applicationDone(failure));
       } catch (Throwable e) {
         applicationDone(e);
       }
@@ -218,7 +226,7 @@ final class LeaveTask extends MemberTask {
         log.warn("drain failed {}", member.logId(), failure);
       }
       applicationDone.set(true);
-      member.environment.wake().run();
+      member.wake.run();
     }
   }
 }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 /** The actors of a member, as the application sees them. Thread-safe. */
 final class MemberActors implements Actors {
   private final MemberContext member;
+  private final ActorContext context;
   private final ActorPolicy policy;
   private final PlaceRequests placements;
   private final BooleanSupplier closed;
@@ -26,8 +27,9 @@ final class MemberActors implements Actors {
   /** @param process returns what the process knows and may claim now */
   MemberActors(MemberContext member, ActorPolicy policy, Supplier<ProcessState> process, BooleanSupplier closed) {
     this.member = member;
+    this.context = policy.context();
     this.policy = policy;
-    this.placements = new PlaceRequests(member, process);
+    this.placements = new PlaceRequests(member, process, context);
     this.closed = closed;
   }
 
@@ -73,22 +75,22 @@ final class MemberActors implements Actors {
   @Override
   public CompletableFuture<Optional<Placement>> locate(ActorId actor) {
     Objects.requireNonNull(actor, "actor");
-    CompletableFuture<Optional<Placement>> answer = member.futures.toldAnywhere();
+    CompletableFuture<Optional<Placement>> answer = context.dispatcher.futures.toldAnywhere();
     CompletableFuture<Optional<Placement>> located = relayedTo(answer);
     Runnable read = () -> {
       try {
         if (!located.isDone()) {
-          located.complete(member.directory.locate(actor));
+          located.complete(context.directory.locate(actor));
         }
       } catch (Throwable e) {
         located.completeExceptionally(e);
       }
     };
     if (!answer.isDone()) {
-      member.workers.add(read);
+      context.dispatcher.workers.add(read);
       located.whenComplete((value, failure) -> {
         if (located.isCancelled() && !closed.getAsBoolean()) {
-          member.workers.remove(read);
+          context.dispatcher.workers.remove(read);
         }
       });
     }
@@ -96,7 +98,7 @@ final class MemberActors implements Actors {
   }
 
   private <T> CompletableFuture<T> opened(ActorId actor, boolean isRelease) {
-    return member.futures.servedBy((answer, nanos) -> policy.calls().serveUntil(answer, nanos, actor, isRelease));
+    return context.dispatcher.futures.servedBy((answer, nanos) -> policy.calls().serveUntil(answer, nanos, actor, isRelease));
   }
 
   /**
@@ -108,7 +110,7 @@ final class MemberActors implements Actors {
     result.whenComplete((value, failure) -> {
       if (closed.getAsBoolean()) {
         // A refusal would be misleading, because the member was closed meanwhile.
-        member.futures.cancel(answer);
+        context.dispatcher.futures.cancel(answer);
       } else if (failure == null) {
         answer.complete(value);
       } else {

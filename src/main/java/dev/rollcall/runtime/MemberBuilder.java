@@ -218,7 +218,7 @@ public final class MemberBuilder implements ClusterMember.Builder {
     // Their listeners may block for long, so none may wait for another.
     ThreadPoolExecutor ownServices = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
         new SynchronousQueue<>(), work -> daemons(threadName() + "-elections").newThread(work));
-    FailureLog failures = new FailureLog(LoggerFactory.getLogger(ClusterMember.class), MemberContext.logId(context));
+    FailureLog failures = new FailureLog(LoggerFactory.getLogger(ClusterMember.class), MemberBasics.logId(context));
     MemberThread thread = new MemberThread(daemons(threadName()), failures);
     MemberThread timer = new MemberThread(daemons(threadName() + "-timer"), failures);
     MemberEnvironment environment = new MemberEnvironment(listener, actorListener, metrics,

@@ -1,14 +1,8 @@
 package dev.rollcall.runtime;
 
 import dev.rollcall.Electorate;
-import dev.rollcall.MemberMetrics;
-import dev.rollcall.MemberSettings;
-import dev.rollcall.MembershipConfig;
-import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.Refusal;
-import dev.rollcall.migration.ActorActions;
-import dev.rollcall.migration.ActorDirectory;
 import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
@@ -16,156 +10,35 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.runtime.ownership.Owner;
-import dev.rollcall.runtime.ownership.Table;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
-import java.time.Duration;
-import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
 
 /**
- * The state that the tasks of one member share: its parts, and its own membership. Not thread-safe, except for
- * {@link #state} and the parts that say so.
+ * What the tasks of one member share: its steps in the store, its state, and its events. Whatever else a task needs is
+ * a parameter of its constructor. Not thread-safe, except for {@link #state} and the parts that say so.
  */
-final class MemberContext {
+final class MemberContext extends MemberBasics {
   final NodeContext node;
-  final NodeId self;
-  final MembershipConfig config;
-  final ActorActions actorActions;
-  final ActorDirectory directory;
-  final MemberSettings settings;
-  final MemberEnvironment environment;
-  final Logger log;
-  final MemberClock clock;
-  final FailureLog failures;
-  final MemberMetrics metrics;
-  final ProbedReachability reachability;
   final Steps steps;
-  /** Runs the calls of {@link #events}. */
-  final ReliableExecutor callbacks;
-  /** Runs the application's requests, which wait for the store, and the dependent stages of their futures. */
-  final ReliableExecutor workers;
-  final ReliableExecutor actorTransactions;
-  final ReliableExecutor electionTransactions;
-  /** Runs the callbacks of actors, if the application wants them in parallel. */
-  final ReliableExecutor actorThreads;
-  /** Runs code of the application that may block for long, such as the callbacks of elections. */
-  final ReliableExecutor electionThreads;
   final Events events;
-  final Owner owner;
-  final OpenFutures futures;
-  /** Held while the placement strategy chooses, because it is called once at a time. */
-  final Object placing = new Object();
-  final SelfCheck selfCheck;
   final DamagedKeys damage;
-  final HeartbeatWatch heartbeats;
-  final RejoinDelay rejoinDelay;
+  private final Runnable onNoQuorum;
   private volatile MemberState state = MemberState.INITIAL;
-  /**
-   * How often this process learned of a change that may give it a quorum: a vote, a failed node, a new view or primary.
-   */
-  int changes;
+  private int changes;
 
-  MemberContext(
-      NodeContext node, Protocol protocol, ActorActions actorActions, MemberSettings settings,
-      MemberEnvironment environment, Logger log) {
-    this.reachability = new ProbedReachability(node.self(), environment.probes(), this::silent, () -> role().isProbing());
-    this.node = node.withReachability(reachability);
-    this.self = node.self();
-    this.config = node.config();
-    this.actorActions = actorActions;
-    this.directory = new ActorDirectory(node.store(), node.keys(), config.stepTimeout());
-    this.settings = settings;
-    this.environment = environment;
-    this.log = log;
-    this.clock = new MemberClock(node.clock(), config.longestBackoff(), environment.random());
-    this.failures = new FailureLog(log, logId());
-    this.metrics = new GuardedMetrics(environment.metrics(), failures);
-    this.steps = new Steps(this.node, protocol, metrics, clock.backoff());
-    this.callbacks = new ReliableExecutor(this, "listener's executor", environment.callbackExecutor());
-    this.workers = new ReliableExecutor(this, "workers' executor", environment.workers());
-    this.actorThreads =
-        new ReliableExecutor(this, "actors' executor", environment.actorExecutor().orElse(environment.workers()));
-    this.events = new Events(this, callbacks);
-    this.actorTransactions = new ReliableExecutor(this, "actors' threads", environment.actorTransactions());
-    this.electionTransactions = new ReliableExecutor(this, "elections' threads", environment.electionTransactions());
-    this.electionThreads = new ReliableExecutor(this, "elections' threads", environment.electionExecutor());
-    this.owner = new Owner(node::reading, environment.wakeTimer(), new LeaseEvents(),
-        thrown -> failures.error("task failed", "", thrown));
-    this.futures = new OpenFutures(self.value());
-    this.selfCheck = new SelfCheck(settings);
+  /** @param onNoQuorum called when a step is refused for lack of a quorum */
+  MemberContext(MemberBasics basics, NodeContext node, Protocol protocol, Events events, Runnable onNoQuorum) {
+    super(basics);
+    this.node = node;
+    this.steps = new Steps(node, protocol, metrics, clock.backoff());
+    this.events = events;
+    this.onNoQuorum = onNoQuorum;
     this.damage = new DamagedKeys(this);
-    this.heartbeats = new HeartbeatWatch(this);
-    this.rejoinDelay = new RejoinDelay(this);
-  }
-
-  /** Calls the application's metrics. Their exceptions must not prevent the member from recording a step that it took. */
-  record GuardedMetrics(MemberMetrics metrics, FailureLog failures) implements MemberMetrics {
-    @Override
-    public void step(String action, String result, Duration took) {
-      guarded(() -> metrics.step(action, result, took));
-    }
-
-    @Override
-    public void event(String name) {
-      guarded(() -> metrics.event(name));
-    }
-
-    @Override
-    public void paused(Duration late) {
-      guarded(() -> metrics.paused(late));
-    }
-
-    @Override
-    public void closed() {
-      guarded(metrics::closed);
-    }
-
-    private void guarded(Runnable call) {
-      try {
-        call.run();
-      } catch (Throwable e) {
-        failures.warn("metrics failed", "", e);
-      }
-    }
-  }
-
-  private Set<NodeId> silent() {
-    return heartbeats.silent();
-  }
-
-  /** Reports the lease as the owner sees it. */
-  private final class LeaseEvents implements Owner.LeaseListener {
-    @Override
-    public void lost() {
-      owner.later(() -> log.warn("lease lost {}", logId()));
-      owner.later(events.enqueueForLease("leaseLost", MembershipListener::leaseLost));
-    }
-
-    @Override
-    public void regained() {
-      owner.later(() -> log.info("lease regained {}", logId()));
-      owner.later(events.enqueueForLease("leaseRegained", MembershipListener::leaseRegained));
-    }
-  }
-
-  Table.Timing timing() {
-    return new Table.Timing(settings.drainTimeout(), clock::backoff, environment.triesAgain());
-  }
-
-  /** Returns the cluster and the node, which follow the event in each line that a member logs. */
-  String logId() {
-    return logId(node);
-  }
-
-  static String logId(NodeContext node) {
-    return "cluster=" + node.keys().cluster() + " node=" + node.self();
   }
 
   /** Thread-safe. */
@@ -205,6 +78,16 @@ final class MemberContext {
     return lifecycle() instanceof Lifecycle.Expelled;
   }
 
+  /** Records a change that may give this process a quorum: a vote, a failed node, a new view or primary. */
+  void noteChange() {
+    changes++;
+  }
+
+  /** Returns how often {@link #noteChange} was called. */
+  int changes() {
+    return changes;
+  }
+
   ProcessState process() {
     return steps.process();
   }
@@ -239,7 +122,7 @@ final class MemberContext {
         changeLifecycle(Lifecycle::expelled);
       }
       if (outcome.isRefused(Refusal.NO_QUORUM)) {
-        heartbeats.widen();
+        onNoQuorum.run();
       }
       then.accept(outcome);
     });

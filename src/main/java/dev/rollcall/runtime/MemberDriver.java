@@ -38,6 +38,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberDriver implements AutoCloseable {
   private final MemberContext member;
+  private final Dispatcher dispatcher;
+  private final SelfCheck selfCheck;
   private final ViewSync viewSync;
   private final ActivationTask activationTask;
   private final MigrationTask migrationTask;
@@ -48,7 +50,6 @@ public final class MemberDriver implements AutoCloseable {
   private final PendingRequests requests;
   /** Settles a step with an unknown outcome, before any other task runs. */
   private final MemberTask settlement;
-  private final List<ReliableExecutor> executors;
   /** In the order in which they run. */
   private final List<MemberTask> tasks;
   private final Deadline nextRun;
@@ -72,43 +73,50 @@ public final class MemberDriver implements AutoCloseable {
 
   MemberDriver(NodeContext context, Protocol protocol, ActorActions actorActions, MemberSettings settings,
       MemberEnvironment environment, Logger log) {
-    this.member = new MemberContext(
-        context, protocol, actorActions, settings.checkedAgainst(context.config()), environment, log);
+    MemberParts parts =
+        new MemberParts(context, protocol, actorActions, settings.checkedAgainst(context.config()), environment, log);
+    HeartbeatWatch heartbeats = parts.heartbeats;
+    this.member = parts.member;
+    this.dispatcher = parts.dispatcher;
+    this.selfCheck = new SelfCheck(member.settings);
+    Table.Timing timing =
+        new Table.Timing(member.settings.drainTimeout(), member.clock::backoff, environment.triesAgain());
     // Elections first: when the lease expires, their jobs are interrupted first.
-    this.electionTask = new ElectionTask(member);
+    this.electionTask = new ElectionTask(member, dispatcher, timing, heartbeats);
     this.elections = electionTask.policy();
-    this.actorPolicy = new ActorPolicy(member);
+    this.actorPolicy = new ActorPolicy(
+        member, parts.actors, timing, environment.actorListener(), environment.actorExecutor().isPresent());
     this.activationTask = new ActivationTask(member, actorPolicy);
     this.actors = new MemberActors(member, actorPolicy, this::process, () -> closed);
     this.requests = new PendingRequests(member);
     this.viewSync = new ViewSync(member);
-    FailureDetection detection = new FailureDetection(member, viewSync);
-    this.migrationTask = new MigrationTask(member);
+    FailureDetection detection =
+        new FailureDetection(member, viewSync::primary, viewSync::pollAgain, heartbeats, selfCheck);
+    this.migrationTask = new MigrationTask(member, parts.actors);
     this.settlement = new MemberTask(member) {
       @Override
       long run() {
         return member.steps.settle();
       }
     };
-    PrimaryElection election = new PrimaryElection(member, viewSync);
+    PrimaryElection election = new PrimaryElection(member, viewSync, heartbeats, parts.reachability);
+    RejoinDelay rejoinDelay = new RejoinDelay(member);
     this.tasks = List.of(
-        new HeartbeatTask(member, viewSync, List.of(detection, viewSync, activationTask, migrationTask, electionTask)),
-        new RecoverTask(member, viewSync),
-        new JoinTask(member, viewSync, requests),
-        new ProbeTask(member),
+        new HeartbeatTask(member, viewSync, List.of(detection, viewSync, activationTask, migrationTask, electionTask), selfCheck),
+        new RecoverTask(member, viewSync, rejoinDelay),
+        new JoinTask(member, viewSync, requests, heartbeats, parts.reachability, selfCheck, rejoinDelay),
+        new ProbeTask(member, environment.probes()),
         election.succession(),
         viewSync,
         election,
         detection,
         activationTask,
         migrationTask,
-        new CleanupTask(member, elections::clear),
+        new CleanupTask(member, elections::clear, actorActions),
         electionTask,
-        new BalanceTask(member, actorPolicy),
-        new LeaveTask(member, viewSync, actorPolicy, elections),
+        new BalanceTask(member, actorPolicy, heartbeats::maybeDead, environment.balances()),
+        new LeaveTask(member, viewSync, actorPolicy, elections, heartbeats::maybeDead, environment.drain()),
         member.damage);
-    this.executors = List.of(member.workers, member.actorTransactions, member.electionTransactions, member.actorThreads,
-        member.electionThreads, member.callbacks);
     this.nextRun = member.clock.deadline();
   }
 
@@ -182,7 +190,7 @@ public final class MemberDriver implements AutoCloseable {
    * @return as {@link #run}
    */
   public long runTimers() {
-    return closed ? Deadline.NEVER : member.owner.runTimers();
+    return closed ? Deadline.NEVER : dispatcher.owner.runTimers();
   }
 
   private void noticeTerminalState() {
@@ -194,7 +202,7 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   private void publishLease() {
-    member.owner.publish(member.process().incarnation(), member.steps.lease(), member.wantsMembership());
+    dispatcher.owner.publish(member.process().incarnation(), member.steps.lease(), member.wantsMembership());
   }
 
   private void noticePause() {
@@ -202,7 +210,7 @@ public final class MemberDriver implements AutoCloseable {
       Duration late = nextRun.past();
       // If this run fails, the next one must not report the same pause again.
       nextRun.off();
-      if (member.selfCheck.woke(late)) {
+      if (selfCheck.woke(late)) {
         member.log.warn("paused {} for={}", member.logId(), late);
         member.metrics.paused(late);
       }
@@ -211,10 +219,7 @@ public final class MemberDriver implements AutoCloseable {
 
   private long runTasks() {
     publishLease();
-    long wait = Deadline.NEVER;
-    for (ReliableExecutor executor : executors) {
-      wait = Math.min(wait, executor.run());
-    }
+    long wait = dispatcher.run();
     for (MemberTask task : tasks) {
       if (!member.steps.isSettled()) {
         wait = Math.min(wait, settlement.runGuarded());
@@ -233,7 +238,7 @@ public final class MemberDriver implements AutoCloseable {
   /** Makes the member claim nothing from now on, although it continues until it is closed. Thread-safe. */
   void claimNothing() {
     closed = true;
-    member.owner.close();
+    dispatcher.owner.close();
   }
 
   /** Stops forever. The member then claims nothing, and the node's record stays unchanged. */
@@ -247,8 +252,8 @@ public final class MemberDriver implements AutoCloseable {
     electionTask.close();
     requests.close();
     member.events.end();
-    whenAllIsTold(member.futures::close);
-    executors.forEach(ReliableExecutor::close);
+    whenAllIsTold(dispatcher.futures::close);
+    dispatcher.close();
     member.metrics.closed();
   }
 
@@ -259,7 +264,7 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Returns the open futures of the application. Thread-safe. */
   OpenFutures futures() {
-    return member.futures;
+    return dispatcher.futures;
   }
 
   /**
@@ -272,7 +277,7 @@ public final class MemberDriver implements AutoCloseable {
     CountDownLatch told = new CountDownLatch(1);
     member.events.end();
     whenAllIsTold(() -> {
-      member.futures.close();
+      dispatcher.futures.close();
       told.countDown();
     });
     return told;
@@ -284,7 +289,7 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   private CompletableFuture<Void> whenStopped(Table table) {
-    return member.owner.decide(() -> table.when(() -> table.working() == 0));
+    return dispatcher.owner.decide(() -> table.when(() -> table.working() == 0));
   }
 
   /**
@@ -300,7 +305,7 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Returns whether the calling thread is in a call to a listener. Thread-safe. */
   boolean isInCallback() {
-    return member.events.isTelling() || actorPolicy.calls().isCaller() || elections.calls().ofCaller().isPresent();
+    return member.events.isTelling() || actorPolicy.isInCallback() || elections.calls().ofCaller().isPresent();
   }
 
   /** Returns whether the calling thread is in a call to a listener, or in a job, which delays later calls. Thread-safe. */
@@ -357,9 +362,9 @@ public final class MemberDriver implements AutoCloseable {
     if (state.isAlive() && left.isZero()) {
       complaints.add(new Complaint(Code.LEASE_OVER, "the lease is over"));
     }
-    Stream.concat(executors.stream(), tasks.stream())
+    Stream.concat(dispatcher.complaints(), tasks.stream().flatMap(MemberTask::complaints))
         // Two watches of the store may fail for the same reason.
-        .flatMap(MemberTask::complaints).distinct().forEach(complaints::add);
+        .distinct().forEach(complaints::add);
     complaints.sort(Comparator.comparing(Complaint::code));
     return new MemberHealth(state, left, trouble.isEmpty(), settled, complaints);
   }

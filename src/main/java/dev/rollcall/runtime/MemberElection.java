@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MemberElection implements Election {
   private final MemberContext member;
+  private final Dispatcher dispatcher;
   private final Owner owner;
   private final ElectionPolicy policy;
   private final ActorId id;
@@ -48,9 +49,10 @@ final class MemberElection implements Election {
   /** The term that the listeners were told to have gained; 0 if there is none. */
   private long term;
 
-  MemberElection(MemberContext member, ElectionPolicy policy, ActorId id) {
+  MemberElection(MemberContext member, ElectionPolicy policy, ActorId id, Dispatcher dispatcher) {
     this.member = member;
-    this.owner = member.owner;
+    this.dispatcher = dispatcher;
+    this.owner = dispatcher.owner;
     this.policy = policy;
     this.id = id;
   }
@@ -62,7 +64,7 @@ final class MemberElection implements Election {
 
   /** Returns a future that no callback or job of this election may wait for, because it completes only later. */
   private <T> CompletableFuture<T> answer() {
-    return member.futures.toldAfter(() -> policy.ofCaller().equals(Optional.of(id)));
+    return dispatcher.futures.toldAfter(() -> policy.ofCaller().equals(Optional.of(id)));
   }
 
   @Override
@@ -95,7 +97,7 @@ final class MemberElection implements Election {
 
   /** What depends on a campaign may take as long as this member leads. */
   private void onOwnThread(Runnable completion) {
-    owner.later(() -> member.electionThreads.add(completion));
+    owner.later(() -> dispatcher.electionThreads.add(completion));
   }
 
   @SuppressWarnings("CollectionUndefinedEquality") // The set compares futures by identity, which is intended.
@@ -139,8 +141,8 @@ final class MemberElection implements Election {
 
   @Override
   public CompletableFuture<Optional<LeaderInfo>> leader() {
-    CompletableFuture<Optional<LeaderInfo>> answer = member.futures.toldAnywhere();
-    member.workers.add(() -> {
+    CompletableFuture<Optional<LeaderInfo>> answer = dispatcher.futures.toldAnywhere();
+    dispatcher.workers.add(() -> {
       try {
         answer.complete(policy.leader(id));
       } catch (Throwable e) {
@@ -211,7 +213,7 @@ final class MemberElection implements Election {
   private void enqueue(Runnable callback) {
     callbacks.add(callback);
     if (callbacks.size() == 1) {
-      owner.later(() -> member.electionThreads.add(this::runFirstCallback));
+      owner.later(() -> dispatcher.electionThreads.add(this::runFirstCallback));
     }
   }
 
@@ -222,7 +224,7 @@ final class MemberElection implements Election {
       owner.change(() -> {
         callbacks.remove();
         if (!callbacks.isEmpty()) {
-          owner.later(() -> member.electionThreads.add(this::runFirstCallback));
+          owner.later(() -> dispatcher.electionThreads.add(this::runFirstCallback));
         }
       });
     }

@@ -34,7 +34,8 @@ final class MigrationTask extends MemberTask {
   /** The most members whose records a heartbeat reads along. */
   private static final int FEW_NODES = 100;
 
-  private final PlacementCall placement = new PlacementCall(member);
+  private final ActorContext context;
+  private final PlacementCall placement;
   private final WaitingActors waiting;
   private final RestartDelay restartDelay;
   private MigrationQueue queue;
@@ -48,15 +49,17 @@ final class MigrationTask extends MemberTask {
   private String logged = "";
   private volatile Optional<MigrationProgress> progress = Optional.empty();
 
-  MigrationTask(MemberContext member) {
+  MigrationTask(MemberContext member, ActorContext context) {
     super(member);
+    this.context = context;
+    this.placement = new PlacementCall(member, context);
     this.waiting = new WaitingActors(member, "moved");
     this.restartDelay = new RestartDelay(member);
     this.queue = newQueue();
   }
 
   private MigrationQueue newQueue() {
-    return new MigrationQueue(member.node, member.actorActions.action(MigrateActors.class), MigrationQueue.BATCH,
+    return new MigrationQueue(member.node, context.actions.action(MigrateActors.class), MigrationQueue.BATCH,
         member.damage::found);
   }
 

@@ -2,6 +2,7 @@ package dev.rollcall.runtime;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Complaint;
+import dev.rollcall.runtime.ownership.Owner;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The callbacks and jobs of actors, or of elections, that have not returned. Thread-safe. */
 final class OpenCalls {
-  private final MemberContext member;
+  private final MemberBasics member;
+  private final Owner owner;
   /** The innermost call of each thread. */
   private final Map<Thread, Call> calls = new ConcurrentHashMap<>();
 
@@ -22,8 +24,9 @@ final class OpenCalls {
     void run() throws Exception;
   }
 
-  OpenCalls(MemberContext member) {
+  OpenCalls(MemberBasics member, Owner owner) {
     this.member = member;
+    this.owner = owner;
   }
 
   /**
@@ -37,7 +40,7 @@ final class OpenCalls {
     Thread thread = Thread.currentThread();
     Call outer = calls.get(thread);
     try {
-      calls.put(thread, new Call(name, subject, member.owner.nanos(), outer));
+      calls.put(thread, new Call(name, subject, owner.nanos(), outer));
       code.run();
       return null;
     } catch (Throwable e) {

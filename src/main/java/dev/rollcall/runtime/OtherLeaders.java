@@ -25,6 +25,8 @@ final class OtherLeaders {
   private static final int CHECKS_IN_SLOT = 4;
 
   private final MemberContext member;
+  private final HeartbeatWatch heartbeats;
+  private final ReliableExecutor reads;
   private final NodeContext node;
   private final ElectionTurns turns;
   private final Consumer<Runnable> toDriver;
@@ -47,8 +49,10 @@ final class OtherLeaders {
   }
 
   /** @param toDriver has the driver run what a worker has found out */
-  OtherLeaders(MemberContext member, NodeContext node, ElectionTurns turns, Consumer<Runnable> toDriver) {
+  OtherLeaders(MemberContext member, NodeContext node, ElectionTurns turns, Consumer<Runnable> toDriver, HeartbeatWatch heartbeats, ReliableExecutor reads) {
     this.member = member;
+    this.heartbeats = heartbeats;
+    this.reads = reads;
     this.node = node;
     this.turns = turns;
     this.toDriver = toDriver;
@@ -70,7 +74,7 @@ final class OtherLeaders {
   /** Has the member read the heartbeats of those that it follows now. */
   void watchHeartbeats() {
     leaders.values().removeIf(leader -> leader.elections.isEmpty());
-    member.heartbeats.watchAlso(leaders.keySet().stream().map(ActorHost::node).toList());
+    heartbeats.watchAlso(leaders.keySet().stream().map(ActorHost::node).toList());
   }
 
   void forget(ActorId election) {
@@ -102,7 +106,7 @@ final class OtherLeaders {
    */
   long check() {
     noticeDepartures();
-    Set<NodeId> maybeDead = member.heartbeats.maybeDead();
+    Set<NodeId> maybeDead = heartbeats.maybeDead();
     long next = Deadline.NEVER;
     for (Map.Entry<ActorHost, Leader> entry : leaders.entrySet()) {
       Leader leader = entry.getValue();
@@ -119,7 +123,7 @@ final class OtherLeaders {
         // All whose votes are needed find it silent within a poll interval. Later it is not urgent any more.
         leader.check.in(leader.suspected.isDue()
             ? member.settings.pollInterval() : member.settings.electionSlot().dividedBy(CHECKS_IN_SLOT));
-        member.electionTransactions.add(() -> ask(entry.getKey()));
+        reads.add(() -> ask(entry.getKey()));
       }
       next = Math.min(next, leader.check.left());
     }

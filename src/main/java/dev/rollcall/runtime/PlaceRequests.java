@@ -47,15 +47,17 @@ final class PlaceRequests {
       EnumSet.of(Refusal.TARGET_NOT_ACTIVE, Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE);
 
   private final MemberContext member;
+  private final ActorContext context;
   private final Supplier<ProcessState> process;
   private final PlacementCall placement;
   private final Queue<Request> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean busy = new AtomicBoolean();
 
-  PlaceRequests(MemberContext member, Supplier<ProcessState> process) {
+  PlaceRequests(MemberContext member, Supplier<ProcessState> process, ActorContext context) {
     this.member = member;
+    this.context = context;
     this.process = process;
-    this.placement = new PlacementCall(member);
+    this.placement = new PlacementCall(member, context);
   }
 
   /** One thread at a time uses it. */
@@ -100,7 +102,7 @@ final class PlaceRequests {
 
   private void begin() {
     if (!waiting.isEmpty() && busy.compareAndSet(false, true)) {
-      member.workers.add(this::placeBatch);
+      context.dispatcher.workers.add(this::placeBatch);
     }
   }
 
@@ -152,7 +154,7 @@ final class PlaceRequests {
       } catch (Throwable e) {
         request.fail(e);
       }
-    }, member.workers::add)).toArray(CompletableFuture<?>[]::new);
+    }, context.dispatcher.workers::add)).toArray(CompletableFuture<?>[]::new);
   }
 
   /**
@@ -161,14 +163,14 @@ final class PlaceRequests {
    */
   private void write(Request request, @Nullable PlacementRecord found, @Nullable NodeId target) {
     Optional<Placement> placed =
-        found == null ? member.directory.locate(request.actor) : placement(found, request.ifApplied);
+        found == null ? context.directory.locate(request.actor) : placement(found, request.ifApplied);
     request.ifApplied = null;
     if (placed.isPresent()) {
       request.answer.complete(placed.get());
     } else if (target == null) {
       request.refuse(Refusal.TARGET_NOT_ACTIVE);
     } else {
-      ActorOutcome outcome = member.actorActions.action(PlaceActor.class).perform(
+      ActorOutcome outcome = context.actions.action(PlaceActor.class).perform(
           member.node, process.get(), request.actor, target);
       if (outcome instanceof ActorOutcome.Performed performed) {
         request.answer.complete(performed.placement(request.actor));
@@ -192,9 +194,9 @@ final class PlaceRequests {
     request.tries++;
     if (why == Refusal.NOT_VACANT && request.tries < MOST_TRIES) {
       waiting.add(request);
-    } else if (PASSING.contains(why) && member.environment.triesAgain().test(request.tries)) {
+    } else if (PASSING.contains(why) && context.triesAgain.test(request.tries)) {
       Duration pause = request.backoff.next();
-      member.owner.change(() -> member.owner.after(pause, () -> member.owner.later(() -> add(request))));
+      context.dispatcher.owner.change(() -> context.dispatcher.owner.after(pause, () -> context.dispatcher.owner.later(() -> add(request))));
     } else {
       request.refuse(why);
     }

@@ -7,7 +7,6 @@ import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,12 +17,14 @@ import java.util.concurrent.CompletionException;
 
 /** Asks the application's strategy for the new nodes of actors, one call at a time. */
 final class PlacementCall {
-  private final MemberContext member;
+  private final MemberBasics member;
+  private final ActorContext context;
   private volatile Call call = new Call(0, 0, CompletableFuture.completedFuture(Map.of()));
   private volatile String failure = "";
 
-  PlacementCall(MemberContext member) {
+  PlacementCall(MemberBasics member, ActorContext context) {
     this.member = member;
+    this.context = context;
   }
 
   private record Call(int actors, long sinceNanos, CompletableFuture<Map<ActorId, NodeId>> answer) {}
@@ -35,9 +36,9 @@ final class PlacementCall {
   void begin(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
     CompletableFuture<Map<ActorId, NodeId>> answer = new CompletableFuture<>();
     call = new Call(candidates.size(), member.clock.now(), answer);
-    member.electionThreads.add(() -> choose(candidates, loads, answer));
+    context.dispatcher.electionThreads.add(() -> choose(candidates, loads, answer));
     if (isUnderWay()) {
-      answer.whenComplete((chosen, failed) -> member.environment.wake().run());
+      answer.whenComplete((chosen, failed) -> member.wake.run());
     }
   }
 
@@ -56,11 +57,7 @@ final class PlacementCall {
   private void choose(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads,
       CompletableFuture<Map<ActorId, NodeId>> answer) {
     try {
-      synchronized (member.placing) {
-        // Copies the map, because its methods are also code of the application.
-        answer.complete(
-            new HashMap<>(member.environment.placement().chooseAmong(candidates, List.copyOf(loads.values()))));
-      }
+      answer.complete(context.choose(candidates, List.copyOf(loads.values())));
     } catch (Throwable e) {
       answer.completeExceptionally(e);
     }

@@ -47,6 +47,7 @@ final class PrimaryElection extends MemberTask {
     TRYING
   }
 
+  private final HeartbeatWatch heartbeats;
   private final ViewSync viewSync;
   private final ProbedReachability reachability;
   private final Deadline candidacy;
@@ -63,9 +64,10 @@ final class PrimaryElection extends MemberTask {
   private int changesAtTry;
   private volatile Optional<Complaint> complaint = Optional.empty();
 
-  PrimaryElection(MemberContext member, ViewSync viewSync) {
+  PrimaryElection(MemberContext member, ViewSync viewSync, HeartbeatWatch heartbeats, ProbedReachability reachability) {
     super(member);
-    this.reachability = member.reachability;
+    this.heartbeats = heartbeats;
+    this.reachability = reachability;
     this.viewSync = viewSync;
     this.candidacy = clock.deadline();
     this.check = clock.deadline();
@@ -102,7 +104,7 @@ final class PrimaryElection extends MemberTask {
       return false;
     }
     latestHolder = office.holder().map(PrimaryRecord.Holder::node);
-    return !member.heartbeats.maybeDead().contains(latestHolder.get());
+    return !heartbeats.maybeDead().contains(latestHolder.get());
   }
 
   private boolean isFirstSuccessor(long term) {
@@ -157,7 +159,7 @@ final class PrimaryElection extends MemberTask {
   private boolean mayStay() {
     if (!reachesAll()) {
       // A node that was found silent may have a new process since then.
-      member.heartbeats.poll();
+      heartbeats.poll();
     }
     if (reachesAll()) {
       complaint = Optional.empty();
@@ -228,10 +230,10 @@ final class PrimaryElection extends MemberTask {
     if (rest.isAhead() || isResigning()) {
       return rest.left();
     }
-    if (!candidacy.isSet() || lacksQuorum && member.changes != changesAtTry) {
+    if (!candidacy.isSet() || lacksQuorum && member.changes() != changesAtTry) {
       lacksQuorum = false;
       boolean found =
-          office.holder().filter(holder -> member.heartbeats.suspected().contains(holder.node())).isPresent();
+          office.holder().filter(holder -> heartbeats.suspected().contains(holder.node())).isPresent();
       // Only the first turn may come at once, because tries may conflict.
       boolean isFirst = member.role() instanceof Role.Follower;
       candidacy.in(found && isFirst ? Duration.ZERO : turn(office.term(), isFirst));
@@ -247,7 +249,7 @@ final class PrimaryElection extends MemberTask {
 
   /** Returns whether the office may be vacant although it has a holder. The store decides. */
   private boolean isSuspected(NodeId holder) {
-    return member.heartbeats.suspected().contains(holder) || member.heartbeats.doomed().contains(holder);
+    return heartbeats.suspected().contains(holder) || heartbeats.doomed().contains(holder);
   }
 
   /**
@@ -257,17 +259,17 @@ final class PrimaryElection extends MemberTask {
    * nodes of the other side.
    */
   private void stand() {
-    if (member.changes != changesAtTry) {
+    if (member.changes() != changesAtTry) {
       electorate = Optional.empty();
     }
-    changesAtTry = member.changes;
+    changesAtTry = member.changes();
     boolean hasQuorum = seemsToHaveQuorum();
     lacksQuorum = false;
     switch (stage(hasQuorum)) {
       case PROBING -> {
         member.changeRole(Role::probes);
         // Nodes that do not answer may be dead, and no member may watch them.
-        member.heartbeats.widen();
+        heartbeats.widen();
         answers.in(settings.pollInterval());
       }
       case WAITING -> candidacy.in(settings.electionSlot().dividedBy(LOOKS_FOR_ANSWERS));
@@ -278,7 +280,7 @@ final class PrimaryElection extends MemberTask {
           member.take(ElectPrimary.class, this::tried);
         } else {
           lacksQuorum = true;
-          member.heartbeats.widen();
+          heartbeats.widen();
         }
       }
     }

@@ -27,9 +27,9 @@ final class ProbeTask extends MemberTask {
   private long viewOfActive = -1;
   private Map<NodeId, String> active = Map.of();
 
-  ProbeTask(MemberContext member) {
+  ProbeTask(MemberContext member, PeerProbes probes) {
     super(member);
-    this.probes = member.environment.probes();
+    this.probes = probes;
   }
 
   @Override

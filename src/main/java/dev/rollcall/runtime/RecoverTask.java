@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  * NodeRecover}.
  */
 final class RecoverTask extends MemberTask {
+  private final RejoinDelay rejoinDelay;
   private final ViewSync viewSync;
 
-  RecoverTask(MemberContext member, ViewSync viewSync) {
+  RecoverTask(MemberContext member, ViewSync viewSync, RejoinDelay rejoinDelay) {
     super(member);
+    this.rejoinDelay = rejoinDelay;
     this.viewSync = viewSync;
   }
 
@@ -59,7 +61,7 @@ final class RecoverTask extends MemberTask {
         return 0;
       }
       boolean superseded = isAlive || record != null && record.incarnation() > incarnation;
-      if (!superseded && !member.rejoinDelay.count(incarnation)) {
+      if (!superseded && !rejoinDelay.count(incarnation)) {
         return deadline.left();
       }
       MembershipView view = member.process().view();

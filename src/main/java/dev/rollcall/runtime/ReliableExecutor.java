@@ -2,6 +2,7 @@ package dev.rollcall.runtime;
 
 import dev.rollcall.Complaint;
 import dev.rollcall.Complaint.Code;
+import dev.rollcall.store.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,14 +21,18 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe, except for {@link #run}, which only the member's driver calls.
  */
-final class ReliableExecutor extends MemberTask {
+final class ReliableExecutor {
   /** The pause before an order is repeated doubles up to about 1,000 times the first pause. */
   private static final int DOUBLINGS = 10;
 
+  private final MemberBasics member;
   private final String name;
   private final Executor executor;
+  private final Executor spare;
   private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
   private final AtomicLong begun = new AtomicLong();
+  private final Deadline deadline;
+  private final Backoff backoff;
   private final Deadline asksAgain;
   private volatile @Nullable Throwable refusal;
   private volatile boolean refusedByAll;
@@ -37,11 +42,14 @@ final class ReliableExecutor extends MemberTask {
   private long begunBefore;
   private int inVain;
 
-  ReliableExecutor(MemberContext member, String name, Executor executor) {
-    super(member);
+  ReliableExecutor(MemberBasics member, String name, Executor executor, Executor spare) {
+    this.member = member;
     this.name = name;
     this.executor = executor;
-    this.asksAgain = clock.deadline();
+    this.spare = spare;
+    this.deadline = member.clock.deadline();
+    this.backoff = member.clock.backoff();
+    this.asksAgain = member.clock.deadline();
   }
 
   /** Runs a task soon. If the member is closed and no executor accepts the task, the caller runs it. */
@@ -51,7 +59,7 @@ final class ReliableExecutor extends MemberTask {
       if (closed) {
         doAll();
       } else {
-        member.environment.wake().run();
+        member.wake.run();
       }
     }
   }
@@ -66,7 +74,7 @@ final class ReliableExecutor extends MemberTask {
     if (refused != null && refusal == null && !closed) {
       member.failures.warn("executor refuses", " executor=\"" + name + "\"", refused);
     }
-    boolean taken = refused == null || offer(member.environment.spare()) == null;
+    boolean taken = refused == null || offer(spare) == null;
     refusal = refused;
     refusedByAll = !taken;
     return taken;
@@ -97,7 +105,6 @@ final class ReliableExecutor extends MemberTask {
    * Repeats orders that were refused or have not started for a long time. If no task is pending, sometimes checks
    * whether an executor that refused still refuses.
    */
-  @Override
   long run() {
     boolean goesOn = begun.get() != begunBefore;
     begunBefore = begun.get();
@@ -128,16 +135,16 @@ final class ReliableExecutor extends MemberTask {
       return Deadline.NEVER;
     }
     if (!asksAgain.isSet()) {
-      asksAgain.in(settings.pollInterval());
+      asksAgain.in(member.settings.pollInterval());
     } else if (asksAgain.isDue()) {
       refusal = offer(executor);
-      asksAgain.in(settings.pollInterval());
+      asksAgain.in(member.settings.pollInterval());
     }
     return asksAgain.left();
   }
 
   private Duration pause() {
-    return retrying ? backoff.next() : settings.pollInterval().multipliedBy(1L << inVain);
+    return retrying ? backoff.next() : member.settings.pollInterval().multipliedBy(1L << inVain);
   }
 
   /** Stops repeating orders. Gives the pending tasks to the executor once more, or runs them on the calling thread. */
@@ -148,7 +155,6 @@ final class ReliableExecutor extends MemberTask {
     }
   }
 
-  @Override
   Stream<Complaint> complaints() {
     List<Complaint> complaints = new ArrayList<>();
     Throwable refused = refusal;
@@ -158,7 +164,7 @@ final class ReliableExecutor extends MemberTask {
     }
     if (stalled) {
       complaints.add(new Complaint(Code.EXECUTOR_STALLED, "the " + name + " has accepted tasks, but has started none "
-          + "for more than " + settings.pollInterval().toMillis() + " ms"));
+          + "for more than " + member.settings.pollInterval().toMillis() + " ms"));
     }
     return complaints.stream();
   }

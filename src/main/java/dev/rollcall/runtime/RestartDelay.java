@@ -28,7 +28,7 @@ final class RestartDelay {
 
   private static final int MOST_DOUBLINGS = 20;
 
-  private final MemberContext member;
+  private final MemberBasics member;
   private final Map<ActorId, Restart> restarts = new HashMap<>();
   private volatile Optional<Complaint> complaint = Optional.empty();
 
@@ -43,7 +43,7 @@ final class RestartDelay {
    */
   private record Restart(Set<NodeId> failedAt, int failures, long atNanos, long seenNanos, boolean moved) {}
 
-  RestartDelay(MemberContext member) {
+  RestartDelay(MemberBasics member) {
     this.member = member;
   }
 

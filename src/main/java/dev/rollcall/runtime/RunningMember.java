@@ -214,7 +214,7 @@ final class RunningMember implements ClusterMember {
     CountDownLatch left = new CountDownLatch(1);
     leave().whenComplete((done, failure) -> left.countDown());
     if (!await(nanos -> left.await(nanos, TimeUnit.NANOSECONDS), leaveOnClose)) {
-      LOG.warn("not left {} after={}; closes, and the others will fail the node", MemberContext.logId(context),
+      LOG.warn("not left {} after={}; closes, and the others will fail the node", MemberBasics.logId(context),
           leaveOnClose);
     }
     closeNow();

@@ -84,7 +84,7 @@ public final class RunningObserver implements ClusterObserver {
 
   @Override
   public Optional<LeaderInfo> leader(String election) {
-    return leaders.locate(ElectionPolicy.id(election)).map(found -> new LeaderInfo(found.host(), found.epoch()));
+    return leaders.locate(Locations.electionId(election)).map(found -> new LeaderInfo(found.host(), found.epoch()));
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.rollcall.runtime;
 
 import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipChange.Kind;
-import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.protocol.ChangeWatch;
 import java.util.List;
@@ -91,7 +90,7 @@ final class ViewEvents {
   /** Tells the differences between the last view that was told and this one. */
   private void compareWith(MembershipView after) {
     long recent = member.node.wallClock().millis() - member.settings.forgetAfter().toMillis();
-    boolean isHeard = member.environment.listener() != MembershipListener.SILENT;
+    boolean isHeard = member.events.hasListener();
     List<MembershipChange> changes =
         member.readLenient(registry -> new ViewComparison(registry, recent, isHeard).changes(told, after));
     member.events.tell(ChangeEvents.together(told, changes, after));

@@ -181,7 +181,7 @@ final class ViewSync extends MemberTask {
   private boolean learn(ChangeWatch.Seen seen) {
     boolean news = seen.viewNumber() != seenView || !seen.primary().equals(office);
     if (news) {
-      member.changes++;
+      member.noteChange();
     }
     seenView = seen.viewNumber();
     office = seen.primary();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Only the member's driver writes it; {@link #complaint} is thread-safe.
  */
 final class WaitingActors {
-  private final MemberContext member;
+  private final MemberBasics member;
   private final String waitFor;
   private final Duration tooLong;
   private volatile @Nullable Waiting first;
@@ -26,7 +26,7 @@ final class WaitingActors {
   private record Waiting(ActorId actor, long sinceNanos, String why) {}
 
   /** @param waitFor what the actors wait for, in words */
-  WaitingActors(MemberContext member, String waitFor) {
+  WaitingActors(MemberBasics member, String waitFor) {
     this.member = member;
     this.waitFor = waitFor;
     this.tooLong = Duration.ofNanos(TimeUnit.NANOSECONDS.convert(member.settings.drainTimeout()))

@@ -25,8 +25,8 @@ final class WatchSignal {
   private long polledNanos;
   private Duration pause = Duration.ZERO;
 
-  WatchSignal(MemberContext member) {
-    this(member.clock, member.settings.pollInterval(), member.environment.wake());
+  WatchSignal(MemberBasics member) {
+    this(member.clock, member.settings.pollInterval(), member.wake);
   }
 
   /**

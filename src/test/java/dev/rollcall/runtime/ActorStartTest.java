@@ -323,7 +323,7 @@ class ActorStartTest {
     n1.pass(POLL.multipliedBy(8));
     assertThat(n1.driver().health().complaints()).anyMatch(complaint -> complaint.code() == Code.ACTOR_START_FAILED
         && complaint.text().contains("(" + many + ")"));
-    assertThat(n1.driver().migration().orElseThrow().results())
+    assertThat(n1.migration().orElseThrow().results())
         .noneMatch(result -> result instanceof MigrationResult.NoCapacity);
   }
 

@@ -74,7 +74,7 @@ class ActorsTest {
     ManualMember n1 = joined(new ManualMember("n1", way));
     way.onCall(call -> {
       if (call.name().equals("tryCommit")) {
-        n1.driver().claimNothing();
+        n1.claimsNothing();
       }
     });
     List<CompletableFuture<Long>> activations =

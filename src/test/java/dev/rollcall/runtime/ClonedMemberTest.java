@@ -29,7 +29,7 @@ class ClonedMemberTest {
     clone.steps.observe(fresh -> original.driver().process());
     clone.changeLifecycle(lifecycle -> lifecycle.joined(true));
     clone.changeGoal(Goal::askedToJoin);
-    RecoverTask recoverTask = new RecoverTask(clone, new ViewSync(clone));
+    RecoverTask recoverTask = new RecoverTask(clone, new ViewSync(clone), new RejoinDelay(clone));
     recoverTask.run();
     original.pass(ManualMember.SETTINGS.heartbeatInterval().multipliedBy(2));
     MemorySnapshot contents = store.snapshot();

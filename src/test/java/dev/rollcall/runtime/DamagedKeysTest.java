@@ -3,17 +3,13 @@ package dev.rollcall.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.Complaint;
-import dev.rollcall.LeastLoaded;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
-import dev.rollcall.PeerProbes;
 import dev.rollcall.Tags;
-import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
@@ -28,8 +24,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
@@ -44,23 +40,25 @@ class DamagedKeysTest {
   private final List<String> logged = new ArrayList<>();
   private final List<Runnable> toTell = new ArrayList<>();
   private long nowNanos;
-  private final MemberContext context = new MemberContext(
-      new NodeContext(NodeId.of("n1"), "n1:1", Tags.NONE, keys, store, () -> nowNanos,
-          () -> Instant.EPOCH.plusNanos(nowNanos), peer -> true, CONFIG, UUID::randomUUID, Journal.OFF),
-      Protocol.standard(), ActorActions.STANDARD, MemberSettings.of(CONFIG), new MemberEnvironment(
-          new MembershipListener() {
-            @Override
-            public void damaged(String key, String problem) {
-              told.add(key);
-            }
-          }, ActorListener.SILENT, MemberMetrics.NONE, toTell::add, Runnable::run, Runnable::run, tries -> false,
-          PeerProbes.NONE, new LeastLoaded(), false, () -> CompletableFuture.completedFuture(null), () -> 0.5,
-          () -> {}),
-      (Logger) Proxy.newProxyInstance(
-          Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
-            logged.add(method.getName());
-            return null;
-          }));
+  private final NodeContext node = new NodeContext(NodeId.of("n1"), "n1:1", Tags.NONE, keys, store, () -> nowNanos,
+      () -> Instant.EPOCH.plusNanos(nowNanos), peer -> true, CONFIG, UUID::randomUUID, Journal.OFF);
+  private final MemberBasics basics =
+      new MemberBasics(node, MemberSettings.of(CONFIG), MemberMetrics.NONE, () -> 0.5, () -> {},
+          (Logger) Proxy.newProxyInstance(
+              Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
+                logged.add(method.getName());
+                return null;
+              }));
+  private final MembershipListener listener = new MembershipListener() {
+    @Override
+    public void damaged(String key, String problem) {
+      told.add(key);
+    }
+  };
+  private final Dispatcher.Threads threads = new Dispatcher.Threads(
+      toTell::add, Optional.empty(), Runnable::run, Runnable::run, Runnable::run, Runnable::run, Runnable::run);
+  private final MemberContext context = new MemberContext(basics, node, Protocol.standard(),
+      new Dispatcher(basics, listener, threads, node::reading, () -> {}).events, () -> {});
   private final DamagedKeys damaged = context.damage;
 
   private Bytes placement(int number) {

@@ -36,7 +36,7 @@ class EndOfEventsTest {
 
   @Test
   void when_the_members_thread_does_not_end_then_the_thread_that_closes_it_tells_the_end() {
-    n1.driver().claimNothing();
+    n1.claimsNothing();
     assertThat(n1.driver().tellEnd().getCount()).isZero();
     assertThat(n1.heard().events()).containsExactly(ALL);
     n1.driver().close();
@@ -50,7 +50,7 @@ class EndOfEventsTest {
     way.onCall(call -> {
       if (late.isEmpty()) {
         late.add(() -> {});
-        n1.driver().claimNothing();
+        n1.claimsNothing();
         n1.driver().tellEnd();
         n1.heard().clear();
       }

@@ -18,12 +18,13 @@ class JoinStatusTest {
 
   private final ManualMember n1 = new ManualMember("n1", new MemoryStore());
   private final List<String> logged = new ArrayList<>();
-  private final JoinStatus status = new JoinStatus(n1.core(
+  private final JoinStatus status = n1.part(
       (Logger) Proxy.newProxyInstance(
           Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
             logged.add(arguments[2].toString());
             return null;
-          })));
+          }),
+      (member, reachability, actors) -> new JoinStatus(member, reachability));
 
   private void waitsForIncarnation(long incarnation) {
     status.waitsForUnwatchable(new NodeRecord(NodeState.ACTIVE, incarnation, ""));

@@ -13,6 +13,7 @@ import dev.rollcall.PeerProbes;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.Tags;
 import dev.rollcall.migration.ActorActions;
+import dev.rollcall.migration.MigrationProgress;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -151,7 +153,41 @@ final class ManualMember {
   }
 
   MemberContext core(Logger log) {
-    return new MemberContext(context, Protocol.standard(), ActorActions.STANDARD, SETTINGS, environment, log);
+    return parts(log).member;
+  }
+
+  /** Creates one part from new shared parts. */
+  <T> T part(Logger log, Part<T> part) {
+    MemberParts parts = parts(log);
+    return part.create(parts.member, parts.reachability, parts.actors);
+  }
+
+  interface Part<T> {
+    T create(MemberContext member, ProbedReachability reachability, ActorContext actors);
+  }
+
+  private MemberParts parts(Logger log) {
+    return new MemberParts(context, Protocol.standard(), ActorActions.STANDARD, SETTINGS, environment, log);
+  }
+
+  /** Does what closing a running member does first: it claims nothing, although its driver still runs. */
+  void claimsNothing() {
+    driver.claimNothing();
+  }
+
+  /** Runs an action where its listener is called, after all events so far. */
+  void afterEvents(Runnable action) {
+    driver.then(action);
+  }
+
+  /** Returns a future such as that of a join, for which its listener must not wait. */
+  <T> CompletableFuture<T> openFuture() {
+    return driver.futures().toldAfter(driver::isInCallback);
+  }
+
+  /** The result of its latest batch of moved actors. */
+  Optional<MigrationProgress> migration() {
+    return driver.migration();
   }
 
   MemberDriver driver() {

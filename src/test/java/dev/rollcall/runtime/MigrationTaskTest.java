@@ -144,7 +144,7 @@ class MigrationTaskTest {
     losesTheHostOf(A);
     n1.pass(TOO_LONG.minus(POLL));
     assertThat(n1.driver().health().isHealthy()).isTrue();
-    assertThat(n1.driver().migration().orElseThrow().results()).singleElement()
+    assertThat(n1.migration().orElseThrow().results()).singleElement()
         .isInstanceOf(MigrationResult.NoCapacity.class);
     n1.pass(POLL.multipliedBy(2));
     assertThat(n1.driver().health().complaints()).singleElement().asString().matches(
@@ -237,7 +237,7 @@ class MigrationTaskTest {
         .allMatch(line -> line.matches("MigrateActors performed \\d"));
     n1.pass(POLL);
     assertThat(n1.driver().actors().count()).isEqualTo(actors.length);
-    assertThat(n1.driver().migration().orElseThrow().left()).hasValue(0);
+    assertThat(n1.migration().orElseThrow().left()).hasValue(0);
   }
 
   @Test
@@ -253,21 +253,24 @@ class MigrationTaskTest {
         .anyMatch(text -> text.startsWith("MIGRATION_STUCK: actors wait to be moved (2)"));
     n1.driver().leave();
     n1.pass(POLL);
-    assertThat(n1.driver().migration()).isEmpty();
+    assertThat(n1.migration()).isEmpty();
     assertThat(n1.driver().health().complaints()).isEmpty();
   }
 
   @Test
   void when_the_store_is_away_then_the_log_says_that_the_number_of_actors_left_is_unknown() {
     List<Object> logged = new ArrayList<>();
-    MemberContext context = n1.core((Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(),
+    Logger log = (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(),
         new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
           logged.addAll(Arrays.asList((Object[]) arguments[1]));
           return null;
-        }));
-    context.take(NodeJoin.class, outcome -> {});
+        });
+    MigrationTask task = n1.part(log, (member, reachability, actors) -> {
+      member.take(NodeJoin.class, outcome -> {});
+      return new MigrationTask(member, actors);
+    });
     way.cut();
-    new MigrationTask(context).run();
-    assertThat(logged).containsExactly(context.logId(), 0L, "unknown", "store_unavailable");
+    task.run();
+    assertThat(logged).containsExactly("cluster=test node=n1", 0L, "unknown", "store_unavailable");
   }
 }

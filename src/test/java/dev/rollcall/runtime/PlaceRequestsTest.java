@@ -211,7 +211,7 @@ class PlaceRequestsTest {
   void when_the_member_is_closed_meanwhile_then_the_request_ends_as_closed() {
     ManualMember.join(n1);
     strategy = (candidates, loads) -> {
-      n1.driver().claimNothing();
+      n1.claimsNothing();
       return new LeastLoaded().choose(candidates, loads);
     };
     assertThatThrownBy(() -> place(A).join()).isInstanceOf(CancellationException.class);

@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import dev.rollcall.MembershipListener;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -22,7 +23,8 @@ public class ReliableExecutorSchedulesTest {
   private final AtomicInteger inside = new AtomicInteger();
   private final AtomicInteger told = new AtomicInteger();
   private volatile boolean together;
-  private final Events events = new Events(MEMBER, new ReliableExecutor(MEMBER, "test's executor", orders::add));
+  private final Events events = new Events(MEMBER, MembershipListener.SILENT,
+      new ReliableExecutor(MEMBER, "test's executor", orders::add, Runnable::run), () -> 0);
 
   @Test
   void when_threads_meet_then_each_task_runs_once_and_one_at_a_time() {

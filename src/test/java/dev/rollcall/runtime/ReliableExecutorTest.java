@@ -141,7 +141,7 @@ class ReliableExecutorTest {
   void when_all_executors_refuse_again_later_then_the_first_pause_is_short_again() {
     Moody moody = new Moody();
     ManualMember n1 = member(moody, moody, moody);
-    ReliableExecutor executor = new ReliableExecutor(n1.core(), "executor", moody);
+    ReliableExecutor executor = new ReliableExecutor(n1.core(), "executor", moody, n1.environment().spare());
     for (int i = 0; i < 2; i++) {
       moody.refusal = new RejectedExecutionException("a test's failure");
       executor.add(() -> {});
@@ -165,7 +165,7 @@ class ReliableExecutorTest {
     Moody losing = new Moody();
     losing.loses = true;
     ManualMember n1 = member(losing, losing, losing);
-    ReliableExecutor executor = new ReliableExecutor(n1.core(), "executor", losing);
+    ReliableExecutor executor = new ReliableExecutor(n1.core(), "executor", losing, n1.environment().spare());
     executor.add(() -> {});
     n1.pauses(Duration.ofNanos(executor.run()));
     executor.run();
@@ -191,7 +191,7 @@ class ReliableExecutorTest {
     assertThat(activated).isDone();
     assertThat(n1.heard().events()).contains("joined n1");
     CompletableFuture<Void> later = new CompletableFuture<>();
-    n1.driver().then(() -> later.complete(null));
+    n1.afterEvents(() -> later.complete(null));
     assertThat(later).isCompleted();
   }
 
@@ -244,7 +244,7 @@ class ReliableExecutorTest {
     List<Throwable> thrown = new ArrayList<>();
     n1.heard().onEvent(event -> {
       try {
-        n1.driver().futures().toldAfter(n1.driver()::isInCallback).get(0, TimeUnit.SECONDS);
+        n1.openFuture().get(0, TimeUnit.SECONDS);
       } catch (Exception e) {
         thrown.add(e);
       }
@@ -252,7 +252,7 @@ class ReliableExecutorTest {
     n1.driver().join();
     n1.pass(Duration.ofMillis(1));
     assertThat(thrown).isNotEmpty().hasOnlyElementsOfType(IllegalStateException.class);
-    CompletableFuture<?> elsewhere = n1.driver().futures().toldAfter(n1.driver()::isInCallback);
+    CompletableFuture<?> elsewhere = n1.openFuture();
     assertThatThrownBy(() -> elsewhere.get(0, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
   }
 }

@@ -1,0 +1,47 @@
+package dev.rollcall.runtime;
+
+import dev.rollcall.MemberSettings;
+import dev.rollcall.NodeId;
+import dev.rollcall.migration.ActorActions;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.Protocol;
+import java.util.Set;
+import org.slf4j.Logger;
+
+/** Builds the parts of a member that several of its tasks share. */
+final class MemberParts {
+  final Dispatcher dispatcher;
+  final ProbedReachability reachability;
+  final MemberContext member;
+  final HeartbeatWatch heartbeats;
+  final ActorContext actors;
+
+  MemberParts(NodeContext node, Protocol protocol, ActorActions actorActions, MemberSettings settings,
+      MemberEnvironment environment, Logger log) {
+    MemberBasics basics =
+        new MemberBasics(node, settings, environment.metrics(), environment.random(), environment.wake(), log);
+    Dispatcher.Threads threads = new Dispatcher.Threads(environment.callbackExecutor(), environment.actorExecutor(),
+        environment.electionExecutor(), environment.workers(), environment.actorTransactions(),
+        environment.electionTransactions(), environment.spare());
+    this.dispatcher = new Dispatcher(basics, environment.listener(), threads, node::reading, environment.wakeTimer());
+    this.reachability = new ProbedReachability(node.self(), environment.probes(), this::silent, this::isProbing);
+    this.member =
+        new MemberContext(basics, node.withReachability(reachability), protocol, dispatcher.events, this::widenWatch);
+    this.heartbeats = new HeartbeatWatch(member);
+    this.actors = new ActorContext(node, dispatcher, actorActions, environment.placement(), environment.triesAgain());
+  }
+
+  // Steps depend on failure detection, which takes steps itself. These methods close that circle.
+
+  private Set<NodeId> silent() {
+    return heartbeats.silent();
+  }
+
+  private boolean isProbing() {
+    return member.role().isProbing();
+  }
+
+  private void widenWatch() {
+    heartbeats.widen();
+  }
+}
