@@ -1,6 +1,6 @@
 package dev.rollcall;
 
-import dev.rollcall.runtime.RunningObserver;
+import dev.rollcall.runtime.observer.RunningObserver;
 import dev.rollcall.store.Store;
 import java.util.Optional;
 import java.util.SortedMap;

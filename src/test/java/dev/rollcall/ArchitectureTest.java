@@ -22,7 +22,7 @@ import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.runtime.MemberBuilder;
-import dev.rollcall.runtime.RunningObserver;
+import dev.rollcall.runtime.observer.RunningObserver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -17,7 +17,33 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.actors.ActivationTask;
+import dev.rollcall.runtime.actors.ActorPolicy;
+import dev.rollcall.runtime.actors.BalanceTask;
+import dev.rollcall.runtime.actors.MemberActors;
+import dev.rollcall.runtime.actors.MigrationTask;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberState;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.detect.FailureDetection;
+import dev.rollcall.runtime.detect.HeartbeatWatch;
+import dev.rollcall.runtime.detect.ProbeTask;
+import dev.rollcall.runtime.detect.SelfCheck;
+import dev.rollcall.runtime.dispatch.Dispatcher;
+import dev.rollcall.runtime.dispatch.OpenFutures;
+import dev.rollcall.runtime.election.ElectionPolicy;
+import dev.rollcall.runtime.election.ElectionTask;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.membership.HeartbeatTask;
+import dev.rollcall.runtime.membership.JoinTask;
+import dev.rollcall.runtime.membership.LeaveTask;
+import dev.rollcall.runtime.membership.PendingRequests;
+import dev.rollcall.runtime.membership.RecoverTask;
+import dev.rollcall.runtime.membership.RejoinDelay;
 import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.primary.CleanupTask;
+import dev.rollcall.runtime.primary.PrimaryElection;
+import dev.rollcall.runtime.view.ViewSync;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -95,7 +121,7 @@ public final class MemberDriver implements AutoCloseable {
     this.migrationTask = new MigrationTask(member, parts.actors);
     this.settlement = new MemberTask(member) {
       @Override
-      long run() {
+      protected long run() {
         return member.steps.settle();
       }
     };

@@ -5,6 +5,12 @@ import dev.rollcall.NodeId;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
+import dev.rollcall.runtime.actors.ActorContext;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.detect.HeartbeatWatch;
+import dev.rollcall.runtime.detect.ProbedReachability;
+import dev.rollcall.runtime.dispatch.Dispatcher;
+import dev.rollcall.runtime.loop.MemberBasics;
 import java.util.Set;
 import org.slf4j.Logger;
 

@@ -11,7 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Waits for what must come to hold, however busy the machine is. */
-final class Await {
+public final class Await {
   /** Nothing that works takes so long. */
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -19,19 +19,19 @@ final class Await {
 
   private Await() {}
 
-  static void until(String what, BooleanSupplier holds) {
+  public static void until(String what, BooleanSupplier holds) {
     until(() -> what, holds);
   }
 
   /**
    * @param what is waited for, put into words only if it does not come
    */
-  static void until(Supplier<String> what, BooleanSupplier holds) {
+  public static void until(Supplier<String> what, BooleanSupplier holds) {
     within(PATIENCE, what, holds);
   }
 
   /** As {@link #until}, for what comes by itself after a longer time too. */
-  static void within(Duration limit, Supplier<String> what, BooleanSupplier holds) {
+  public static void within(Duration limit, Supplier<String> what, BooleanSupplier holds) {
     long end = System.nanoTime() + limit.toNanos();
     while (!holds.getAsBoolean()) {
       if (System.nanoTime() - end > 0) {
@@ -47,12 +47,12 @@ final class Await {
     until("a clock goes on", () -> System.nanoTime() - end >= 0);
   }
 
-  static <T> T result(CompletableFuture<T> future) throws Exception {
+  public static <T> T result(CompletableFuture<T> future) throws Exception {
     return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Waits without failing on an interrupt: the thread that waits is not the test's. */
-  static void opened(CountDownLatch latch) {
+  public static void opened(CountDownLatch latch) {
     try {
       assertThat(latch.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as("opened in time").isTrue();
     } catch (InterruptedException e) {

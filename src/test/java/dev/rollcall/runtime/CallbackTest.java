@@ -9,6 +9,7 @@ import dev.rollcall.Complaint.Code;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeState;
 import dev.rollcall.PeerProbes;
+import dev.rollcall.runtime.loop.MemberThread;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;

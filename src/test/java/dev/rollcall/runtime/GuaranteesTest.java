@@ -12,6 +12,8 @@ import dev.rollcall.Placement;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritablePlacements;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.dispatch.Events;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;

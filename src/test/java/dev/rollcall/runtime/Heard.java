@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Writes down what listeners are told, as {@code event about}, and whether they were ever told two things at once. */
-final class Heard implements MembershipListener, ActorListener {
+public final class Heard implements MembershipListener, ActorListener {
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final List<MembershipChange> changes = new CopyOnWriteArrayList<>();
   private final List<String> threads = new CopyOnWriteArrayList<>();
@@ -23,38 +23,38 @@ final class Heard implements MembershipListener, ActorListener {
   private volatile MembershipListener next = MembershipListener.SILENT;
 
   /** Has something done within each call. */
-  void onEvent(Consumer<String> hook) {
+  public void onEvent(Consumer<String> hook) {
     onEvent = hook;
   }
 
   /** Has another listener hear of joined nodes and views, too. */
-  void forwardTo(MembershipListener listener) {
+  public void forwardTo(MembershipListener listener) {
     next = listener;
   }
 
-  List<String> events() {
+  public List<String> events() {
     return List.copyOf(events);
   }
 
   /** The changes of members that it was told, besides the events. */
-  List<MembershipChange> changes() {
+  public List<MembershipChange> changes() {
     return List.copyOf(changes);
   }
 
   /** The names of the threads it was called on, one an event. */
-  List<String> threads() {
+  public List<String> threads() {
     return List.copyOf(threads);
   }
 
-  boolean wasToldTwoThingsAtOnce() {
+  public boolean wasToldTwoThingsAtOnce() {
     return concurrent;
   }
 
-  void await(String event) {
+  public void await(String event) {
     Await.until(() -> event + " is heard, besides " + events, () -> events.contains(event));
   }
 
-  void clear() {
+  public void clear() {
     events.clear();
     changes.clear();
   }

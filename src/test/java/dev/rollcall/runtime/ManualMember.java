@@ -21,6 +21,9 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.runtime.actors.ActorContext;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.detect.ProbedReachability;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreFixture;
 import java.time.Duration;
@@ -39,10 +42,10 @@ import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
 /** One member without a thread, in a time that a test moves; its executors are the test's. */
-final class ManualMember {
-  static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
+public final class ManualMember {
+  public static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
 
-  static final MemberSettings SETTINGS = settings(CONFIG);
+  public static final MemberSettings SETTINGS = settings(CONFIG);
 
   private static final Keys KEYS = new Keys("test");
 
@@ -85,7 +88,7 @@ final class ManualMember {
   private int runs;
   private boolean triesAgain;
 
-  ManualMember(String id, Store store, Executor callbackExecutor, Executor workers, Executor spare,
+  public ManualMember(String id, Store store, Executor callbackExecutor, Executor workers, Executor spare,
       PlacementStrategy placement) {
     this(KEYS, id, store, callbackExecutor, workers, spare, placement, CONFIG, SETTINGS, PeerProbes.NONE,
         () -> CompletableFuture.completedFuture(null));
@@ -103,26 +106,26 @@ final class ManualMember {
   }
 
   /** One whose executors do at once what they are given. */
-  ManualMember(String id, Store store) {
+  public ManualMember(String id, Store store) {
     this(id, store, SETTINGS);
   }
 
-  ManualMember(String id, Store store, MemberSettings settings) {
+  public ManualMember(String id, Store store, MemberSettings settings) {
     this(id, store, settings, PeerProbes.NONE);
   }
 
-  ManualMember(String id, Store store, MemberSettings settings, PeerProbes probes) {
+  public ManualMember(String id, Store store, MemberSettings settings, PeerProbes probes) {
     this(id, store, settings, probes, () -> CompletableFuture.completedFuture(null));
   }
 
-  ManualMember(String id, Store store, MemberSettings settings, PeerProbes probes,
+  public ManualMember(String id, Store store, MemberSettings settings, PeerProbes probes,
       Supplier<CompletionStage<?>> drain) {
     this(KEYS, id, store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded(), CONFIG, settings, probes,
         drain);
   }
 
   /** One of a cluster with this configuration. */
-  ManualMember(String id, Store store, MembershipConfig config) {
+  public ManualMember(String id, Store store, MembershipConfig config) {
     this(KEYS, id, store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded(), config,
         settings(config), PeerProbes.NONE, () -> CompletableFuture.completedFuture(null));
   }
@@ -139,16 +142,16 @@ final class ManualMember {
     return MemberSettings.of(config).withHeartbeatInterval(quarter).withPollInterval(quarter);
   }
 
-  NodeContext context() {
+  public NodeContext context() {
     return context;
   }
 
-  MemberEnvironment environment() {
+  public MemberEnvironment environment() {
     return environment;
   }
 
   /** What the parts of a member share, for a test of one part without the others. */
-  MemberContext core() {
+  public MemberContext core() {
     return core(NOPLogger.NOP_LOGGER);
   }
 
@@ -157,12 +160,12 @@ final class ManualMember {
   }
 
   /** Creates one part from new shared parts. */
-  <T> T part(Logger log, Part<T> part) {
+  public <T> T part(Logger log, Part<T> part) {
     MemberParts parts = parts(log);
     return part.create(parts.member, parts.reachability, parts.actors);
   }
 
-  interface Part<T> {
+  public interface Part<T> {
     T create(MemberContext member, ProbedReachability reachability, ActorContext actors);
   }
 
@@ -171,35 +174,35 @@ final class ManualMember {
   }
 
   /** Does what closing a running member does first: it claims nothing, although its driver still runs. */
-  void claimsNothing() {
+  public void claimsNothing() {
     driver.claimNothing();
   }
 
   /** Runs an action where its listener is called, after all events so far. */
-  void afterEvents(Runnable action) {
+  public void afterEvents(Runnable action) {
     driver.then(action);
   }
 
   /** Returns a future such as that of a join, for which its listener must not wait. */
-  <T> CompletableFuture<T> openFuture() {
+  public <T> CompletableFuture<T> openFuture() {
     return driver.futures().toldAfter(driver::isInCallback);
   }
 
   /** The result of its latest batch of moved actors. */
-  Optional<MigrationProgress> migration() {
+  public Optional<MigrationProgress> migration() {
     return driver.migration();
   }
 
-  MemberDriver driver() {
+  public MemberDriver driver() {
     return driver;
   }
 
-  Heard heard() {
+  public Heard heard() {
     return heard;
   }
 
   /** What its metrics were told: steps with their result and their milliseconds, pauses, and the close. */
-  List<String> measured() {
+  public List<String> measured() {
     return List.copyOf(measured);
   }
 
@@ -209,54 +212,54 @@ final class ManualMember {
   }
 
   /** The steps that were refused; those that conflict or do not reach the store are not in vain. */
-  List<String> triedInVain() {
+  public List<String> triedInVain() {
     return measured.stream()
         .filter(line -> !line.matches("paused .*|closed|.* (performed|unknown|conflict|store_unavailable) .*"))
         .toList();
   }
 
-  boolean complainsOf(Complaint.Code code) {
+  public boolean complainsOf(Complaint.Code code) {
     return driver.health().complainsOf(code);
   }
 
   /** What it draws by chance from now on, from 0 to 1. */
-  void draws(double next) {
+  public void draws(double next) {
     random = next;
   }
 
   /** Lets requests wait for further tries, which need time to pass. */
-  void triesAgain() {
+  public void triesAgain() {
     triesAgain = true;
   }
 
   /** Lets time pass until the future is complete, and returns as {@link CompletableFuture#join} does. */
-  <T> T awaits(CompletableFuture<T> future) {
+  public <T> T awaits(CompletableFuture<T> future) {
     timeUntil(future::isDone, Duration.ofMillis(5), this);
     return future.join();
   }
 
   /** The process stands still for so long. */
-  void pauses(Duration time) {
+  public void pauses(Duration time) {
     nowNanos += time.toNanos();
   }
 
   /** Whether it asked to be run before the time that it named last. */
-  boolean wantsToRun() {
+  public boolean wantsToRun() {
     return woken;
   }
 
   /** How often it has run. */
-  int runs() {
+  public int runs() {
     return runs;
   }
 
   /** The machine is suspended for so long: only its wall clock goes on. */
-  void isSuspended(Duration time) {
+  public void isSuspended(Duration time) {
     suspendedNanos += time.toNanos();
   }
 
   /** The record of this member then states no level, as the record of an earlier release. */
-  void isOfAnEarlierRelease() {
+  public void isOfAnEarlierRelease() {
     StoreFixture.commit(context.store(), transaction -> {
       WritableRegistry registry = Registry.writable(transaction, context.keys());
       NodeRecord record = registry.existingRecord(context.self());
@@ -266,7 +269,7 @@ final class ManualMember {
   }
 
   /** Has one join after another, while those before it go on. The first of a new cluster becomes primary. */
-  static void join(ManualMember... members) {
+  public static void join(ManualMember... members) {
     for (int i = 0; i < members.length; i++) {
       members[i].driver.join();
       pass(SETTINGS.pollInterval(), Arrays.copyOf(members, i + 1));
@@ -275,11 +278,11 @@ final class ManualMember {
   }
 
   /** Lets the same time pass for all of them, a little at a time. */
-  static void pass(Duration time, ManualMember... members) {
+  public static void pass(Duration time, ManualMember... members) {
     passInSteps(SETTINGS.pollInterval().dividedBy(8), time, members);
   }
 
-  static void passInSteps(Duration step, Duration time, ManualMember... members) {
+  public static void passInSteps(Duration step, Duration time, ManualMember... members) {
     for (Duration passed = Duration.ZERO; passed.compareTo(time) < 0; passed = passed.plus(step)) {
       for (ManualMember member : members) {
         member.pass(step);
@@ -288,7 +291,7 @@ final class ManualMember {
   }
 
   /** Lets time pass in such steps until this is so, and returns how long that took. */
-  static Duration timeUntil(BooleanSupplier condition, Duration step, ManualMember... members) {
+  public static Duration timeUntil(BooleanSupplier condition, Duration step, ManualMember... members) {
     Duration passed = Duration.ZERO;
     for (int steps = 0; !condition.getAsBoolean(); steps++) {
       assertThat(steps).as("steps of " + step).isLessThan(MOST_STEPS);
@@ -299,7 +302,7 @@ final class ManualMember {
   }
 
   /** Lets time pass, in which the driver runs whenever it wants to. */
-  void pass(Duration time) {
+  public void pass(Duration time) {
     long end = nowNanos + time.toNanos();
     long most = MOST_RUNS * (1 + time.dividedBy(CONFIG.leaseDuration()));
     for (int before = runs; nowNanos < end; runs++) {

@@ -16,35 +16,35 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /** Nodes without processes, which come and go as a test wants. Remembers what happened. */
-final class OtherNodes {
+public final class OtherNodes {
   private final Store store;
   private final Keys keys;
   private final SplittableRandom random;
   private final List<MembershipChange> changes = new ArrayList<>();
 
-  OtherNodes(Store store, Keys keys, long seed) {
+  public OtherNodes(Store store, Keys keys, long seed) {
     this.store = store;
     this.keys = keys;
     this.random = new SplittableRandom(seed);
   }
 
-  SplittableRandom random() {
+  public SplittableRandom random() {
     return random;
   }
 
-  List<MembershipChange> changes() {
+  public List<MembershipChange> changes() {
     return List.copyOf(changes);
   }
 
   /** Lets some of five nodes come or go, one after the other. */
-  void changeSome(int most) {
+  public void changeSome(int most) {
     for (int i = random.nextInt(most); i > 0; i--) {
       change(NodeId.of("m" + random.nextInt(5)));
     }
   }
 
   /** Lets a node join if it is no member; else it leaves or is failed. */
-  void change(NodeId node) {
+  public void change(NodeId node) {
     StoreFixture.commit(store, transaction -> {
       WritableRegistry registry = Registry.writable(transaction, keys);
       NodeRecord record = registry.record(node);

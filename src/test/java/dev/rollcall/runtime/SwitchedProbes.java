@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Links between one member and its peers, which a test cuts and heals. Thread-safe. */
-final class SwitchedProbes implements PeerProbes {
+public final class SwitchedProbes implements PeerProbes {
   private volatile Set<NodeId> away = Set.of();
   private volatile Optional<String> complaint = Optional.empty();
   private volatile Map<NodeId, String> probed = Map.of();
@@ -19,35 +19,35 @@ final class SwitchedProbes implements PeerProbes {
   private volatile Set<NodeId> held;
 
   /** From now on these peers do not answer, and all others do. */
-  void cutFrom(String... peers) {
+  public void cutFrom(String... peers) {
     away = Set.copyOf(Arrays.stream(peers).map(NodeId::of).toList());
   }
 
-  void heal() {
+  public void heal() {
     cutFrom();
   }
 
   /** From now on there is a result only for the peers that the member probes. */
-  void knowOnlyTheProbed() {
+  public void knowOnlyTheProbed() {
     onlyTheProbed = true;
   }
 
   /** From now on peers that were not probed before do not answer, until {@link #answerAll}. */
-  void holdAnswers() {
+  public void holdAnswers() {
     held = Set.copyOf(probed.keySet());
   }
 
-  void answerAll() {
+  public void answerAll() {
     held = null;
   }
 
   /** The peers that the member probes, with their addresses. */
-  Map<NodeId, String> probed() {
+  public Map<NodeId, String> probed() {
     return probed;
   }
 
   /** The incarnation that the member answers with. */
-  long incarnation() {
+  public long incarnation() {
     return incarnation;
   }
 

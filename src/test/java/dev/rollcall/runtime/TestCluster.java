@@ -21,9 +21,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Members with real threads and clocks on one store, watched for two primaries at once. */
-final class TestCluster implements AutoCloseable {
+public final class TestCluster implements AutoCloseable {
   /** Leases are short, and it takes a stall of more than a second to be taken for dead. */
-  static final MembershipConfig CONFIG = new MembershipConfig(
+  public static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofMillis(400), Duration.ofMillis(1_500), 0.01, Duration.ofMillis(1_000), 1, 4);
 
   private static final String NAME = "test";
@@ -36,36 +36,36 @@ final class TestCluster implements AutoCloseable {
   private final ClaimSampler claims = new ClaimSampler(
       () -> members.stream().map(TestMember::member).toList(), List.of(), List.of(), violations::add);
 
-  TestCluster() {
+  public TestCluster() {
     this(new MemoryStore(), CONFIG);
   }
 
   /**
    * @param store closed with the cluster
    */
-  TestCluster(Store store, MembershipConfig config) {
+  public TestCluster(Store store, MembershipConfig config) {
     this.store = store;
     this.config = config;
   }
 
-  Store store() {
+  public Store store() {
     return store;
   }
 
-  Keys keys() {
+  public Keys keys() {
     return keys;
   }
 
-  List<TestMember> members() {
+  public List<TestMember> members() {
     return List.copyOf(members);
   }
 
-  TestMember start(String id) {
+  public TestMember start(String id) {
     return start(id, builder -> builder);
   }
 
   /** Starts a member that does nothing yet. */
-  TestMember start(String id, UnaryOperator<ClusterMember.Builder> more) {
+  public TestMember start(String id, UnaryOperator<ClusterMember.Builder> more) {
     return start(id, UnaryOperator.identity(), more);
   }
 
@@ -83,7 +83,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** So many members named n1, n2 and so on, the first of them primary. */
-  List<TestMember> joined(int count) throws Exception {
+  public List<TestMember> joined(int count) throws Exception {
     for (int i = 1; i <= count; i++) {
       Await.result(start("n" + i).member().join());
     }
@@ -92,11 +92,11 @@ final class TestCluster implements AutoCloseable {
     return members();
   }
 
-  Optional<TestMember> primary() {
+  public Optional<TestMember> primary() {
     return members.stream().filter(TestMember::isPrimary).findFirst();
   }
 
-  TestMember awaitPrimaryAmong(List<TestMember> candidates) {
+  public TestMember awaitPrimaryAmong(List<TestMember> candidates) {
     Await.until(
         () -> "one of these is primary: " + candidates.stream().map(TestMember::heard).map(Heard::events).toList(),
         () -> candidates.stream().anyMatch(TestMember::isPrimary));
@@ -110,12 +110,12 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** Null if there is none. */
-  NodeRecord record(String id) {
+  public NodeRecord record(String id) {
     return read(registry -> registry.record(NodeId.of(id)));
   }
 
   /** 0 if there is none. */
-  long incarnation(String id) {
+  public long incarnation(String id) {
     NodeRecord record = record(id);
     return record == null ? 0 : record.incarnation();
   }
@@ -125,7 +125,7 @@ final class TestCluster implements AutoCloseable {
   }
 
   /** Waits until the node has sent so many heartbeats more. */
-  void awaitHeartbeats(String id, int count) {
+  public void awaitHeartbeats(String id, int count) {
     long before = counter(id);
     Await.until(() -> id + " sends " + count + " heartbeats", () -> counter(id) >= before + count);
   }

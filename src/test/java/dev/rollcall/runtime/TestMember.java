@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** A running member of a {@link TestCluster}, its way to the store, and what its listener heard. */
-record TestMember(ClusterMember member, WayToStore way, Heard heard) {
-  NodeId id() {
+public record TestMember(ClusterMember member, WayToStore way, Heard heard) {
+  public NodeId id() {
     return member.node();
   }
 
-  boolean isPrimary() {
+  public boolean isPrimary() {
     return member.isPrimary();
   }
 
@@ -23,7 +23,7 @@ record TestMember(ClusterMember member, WayToStore way, Heard heard) {
   }
 
   /** The names of its threads that still run. */
-  List<String> threads() {
+  public List<String> threads() {
     return threadsOf(member.cluster(), id());
   }
 
@@ -42,7 +42,7 @@ record TestMember(ClusterMember member, WayToStore way, Heard heard) {
     Await.until(() -> id() + " is healthy: " + member.health(), () -> member.health().isHealthy());
   }
 
-  void awaitIn(int size) {
+  public void awaitIn(int size) {
     Await.until(() -> id() + " is in a view of " + size + ", not " + member.health() + member.view() + heard.events(),
         () -> isIn(size));
   }

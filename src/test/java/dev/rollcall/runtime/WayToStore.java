@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** One member's way to a store, which a test can cut, or stop the member on. Thread-safe. */
-final class WayToStore implements Store {
+public final class WayToStore implements Store {
   /** The name of the call that begins a transaction; others bear the names of their methods. */
-  static final String BEGIN = "begin";
+  public static final String BEGIN = "begin";
 
   private final Store store;
   private final AtomicLong calls = new AtomicLong();
@@ -34,48 +34,48 @@ final class WayToStore implements Store {
    *
    * @param name of the method, or {@link #BEGIN}
    */
-  record Call(String name, List<?> arguments) {
-    boolean isWriteOf(Bytes key) {
+  public record Call(String name, List<?> arguments) {
+    public boolean isWriteOf(Bytes key) {
       return name.equals("set") && arguments.get(0).equals(key);
     }
   }
 
-  WayToStore(Store store) {
+  public WayToStore(Store store) {
     this.store = store;
   }
 
   /** From now on no transaction reaches the store. */
-  void cut() {
+  public void cut() {
     cut = true;
   }
 
-  void heal() {
+  public void heal() {
     cut = false;
   }
 
   /** Whoever calls the store from now on does not return from that before {@link #resume}. */
-  void pause() {
+  public void pause() {
     stop = new CountDownLatch(1);
   }
 
-  void resume() {
+  public void resume() {
     CountDownLatch stopped = stop;
     stop = null;
     stopped.countDown();
   }
 
   /** Has something done before each call, on the thread that calls. */
-  void onCall(Consumer<Call> hook) {
+  public void onCall(Consumer<Call> hook) {
     onCall = hook;
   }
 
   /** Has the member told something else of its commits than what came of them. */
-  void tells(UnaryOperator<CommitOutcome> change) {
+  public void tells(UnaryOperator<CommitOutcome> change) {
     told = change;
   }
 
   /** Gives the member something else for each new watch than what the store gives. */
-  void watches(UnaryOperator<CompletableFuture<?>> change) {
+  public void watches(UnaryOperator<CompletableFuture<?>> change) {
     watches = change;
   }
 

@@ -1,6 +1,6 @@
 package dev.rollcall.runtime.probe;
 
-import dev.rollcall.runtime.FailureLog;
+import dev.rollcall.runtime.loop.FailureLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SelectableChannel;

@@ -2,7 +2,7 @@ package dev.rollcall.runtime.probe;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.PeerProbes;
-import dev.rollcall.runtime.FailureLog;
+import dev.rollcall.runtime.loop.FailureLog;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

@@ -4,7 +4,7 @@ import static dev.rollcall.runtime.probe.Members.A;
 import static dev.rollcall.runtime.probe.Members.B;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.runtime.FailureLog;
+import dev.rollcall.runtime.loop.FailureLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -3,7 +3,7 @@ package dev.rollcall.tools.bench;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.runtime.ObserverDriver;
+import dev.rollcall.runtime.observer.ObserverDriver;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.bench.StoreTraffic.Counts;

@@ -1,0 +1,169 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.Complaint;
+import dev.rollcall.protocol.schema.Hosting;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.dispatch.OpenCalls;
+import dev.rollcall.runtime.dispatch.ThrownFor;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.ownership.Transition;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Invokes the callbacks of actors: in order with all other events, or in parallel on the application's executor for
+ * actors. Thread-safe, except for the methods that are called in a change of the owner.
+ */
+final class ActorCalls {
+  private final MemberContext member;
+  private final ActorContext context;
+  private final Owner owner;
+  private final Table table;
+  private final ActorListener listener;
+  private final boolean areParallel;
+  private final OpenCalls open;
+
+  // Guarded by the owner.
+  /** The callbacks that wait for a future, see {@link #serveUntil}. */
+  private final List<Thread> waiting = new ArrayList<>();
+  /** The actors that could not be started, until they are released. */
+  private final Set<ActorId> notStarted = new HashSet<>();
+  private @Nullable ThrownFor latestFailure;
+
+  ActorCalls(MemberContext member, Table table, ActorContext context, ActorListener listener, boolean areParallel) {
+    this.member = member;
+    this.context = context;
+    this.owner = context.dispatcher.owner;
+    this.table = table;
+    this.listener = member.node.hosting() != Hosting.NONE ? listener : new ActorListener() {
+      @Override
+      public void activated(ActorId actor, long epoch) {
+        // A primary of an earlier build may move it here.
+        throw new IllegalStateException(member.self + " hosts no actors");
+      }
+    };
+    this.areParallel = areParallel;
+    this.open = new OpenCalls(member, owner);
+  }
+
+  /** In a change. */
+  void submit(Table.Call call) {
+    owner.later(areParallel ? () -> context.dispatcher.actorThreads.add(() -> invoke(call))
+        : member.events.enqueueForActor(name(call), () -> invoke(call)));
+  }
+
+  /** In a change, after each step. */
+  void changed(ActorId actor, Entry entry) {
+    waiting.forEach(LockSupport::unpark);
+    if (entry.claim() == Entry.Claim.FREE) {
+      notStarted.remove(actor);
+    }
+  }
+
+  private static String name(Table.Call call) {
+    return call.isStart() ? "activated" : "deactivated";
+  }
+
+  private void invoke(Table.Call call) {
+    if (!owner.decide(call::begin)) {
+      return;
+    }
+    ActorId actor = call.name();
+    member.metrics.event(name(call));
+    Throwable thrown = open.run(name(call), actor, call.isStart()
+        ? () -> listener.activated(actor, call.epoch()) : () -> listener.deactivated(actor, call.epoch()));
+    if (thrown != null && call.isStart()) {
+      failedToStart(call, thrown);
+      return;
+    }
+    owner.change(() -> table.fire(actor, Transition.RETURN));
+    if (thrown != null) {
+      member.failures.warn("listener failed", " event=deactivated actor=" + actor, thrown);
+    }
+  }
+
+  private void failedToStart(Table.Call call, Throwable thrown) {
+    ThrownFor failure = ThrownFor.now(owner, call.name(), thrown);
+    owner.change(() -> {
+      latestFailure = failure;
+      notStarted.add(call.name());
+      table.fire(call.name(), Transition.THROW);
+    });
+    member.failures.warn("actor not started",
+        " actor=" + call.name() + " epoch=" + call.epoch() + "; it will run elsewhere", thrown);
+  }
+
+  /** Returns whether the calling thread is in a callback of an actor. */
+  boolean isCaller() {
+    return open.ofCaller().isPresent();
+  }
+
+  /**
+   * Lets a callback wait for a request. The request may need callbacks of its actor, which would be queued behind the
+   * caller. So the caller invokes them meanwhile. Returns at once on any other thread.
+   *
+   * @param isRelease whether the request gives the actor up. If the caller is a callback of that very actor, the release
+   *     cannot wait for it, and goes ahead as after the drain timeout
+   * @throws IllegalStateException if the request starts the actor again, and the caller has to return first
+   */
+  void serveUntil(CompletableFuture<?> answer, long nanos, ActorId actor, boolean isRelease)
+      throws InterruptedException {
+    if (!isCaller() && (areParallel || !member.events.isTelling())) {
+      return;
+    }
+    Thread caller = Thread.currentThread();
+    Deadline limit = new Deadline(System::nanoTime);
+    limit.in(Duration.ofNanos(nanos));
+    answer.whenComplete((value, failure) -> LockSupport.unpark(caller));
+    owner.change(() -> waiting.add(caller));
+    try {
+      while (!answer.isDone() && !limit.isDue()) {
+        if (!serve(actor, isRelease) && !answer.isDone()) {
+          LockSupport.parkNanos(limit.left());
+        }
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+      }
+    } finally {
+      owner.change(() -> waiting.remove(caller));
+    }
+  }
+
+  /** Returns whether there was something to do. */
+  private boolean serve(ActorId actor, boolean isRelease) {
+    if (!open.isCallerOf(actor)) {
+      Optional<Table.Call> due = owner.read(() -> Optional.ofNullable(table.dueCall(actor)));
+      due.ifPresent(this::invoke);
+      return due.isPresent();
+    } else if (isRelease) {
+      return owner.decide(() -> table.fire(actor, Transition.DRAIN_TIMEOUT));
+    } else if (!table.entry(actor).mayWork()) {
+      throw context.dispatcher.futures.waitsForItself();
+    }
+    return false;
+  }
+
+  /** Returns the complaints about callbacks that block, and about those that threw. */
+  Stream<Complaint> complaints() {
+    Optional<Complaint> blocked = areParallel ? open.complaint(actor -> "") : Optional.empty();
+    Optional<Complaint> failed = owner.read(() -> Optional.ofNullable(latestFailure)
+        .filter(failure -> !notStarted.isEmpty() || failure.isRecent(member)))
+        .map(failure -> new Complaint(Complaint.Code.ACTOR_START_FAILED, "the listener's activated threw for "
+            + failure.subject() + ", which will run elsewhere: " + failure.thrown()));
+    return Stream.concat(blocked.stream(), failed.stream());
+  }
+}

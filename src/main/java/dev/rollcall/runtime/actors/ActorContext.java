@@ -1,0 +1,40 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeLoad;
+import dev.rollcall.PlacementStrategy;
+import dev.rollcall.migration.ActorActions;
+import dev.rollcall.migration.ActorDirectory;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.runtime.dispatch.Dispatcher;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+
+/** What the classes that place and run the actors of one member share. Thread-safe. */
+public final class ActorContext {
+  final Dispatcher dispatcher;
+  final ActorActions actions;
+  final ActorDirectory directory;
+  /** Whether a request waits for another try after so many have failed. */
+  final IntPredicate triesAgain;
+  private final PlacementStrategy strategy;
+
+  public ActorContext(NodeContext node, Dispatcher dispatcher, ActorActions actions, PlacementStrategy strategy,
+      IntPredicate triesAgain) {
+    this.dispatcher = dispatcher;
+    this.actions = actions;
+    this.directory = new ActorDirectory(node.store(), node.keys(), node.config().stepTimeout());
+    this.strategy = strategy;
+    this.triesAgain = triesAgain;
+  }
+
+  /** Calls the application's strategy, which need not be thread-safe. May block. */
+  synchronized Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
+    // Copies the map, because its methods are also code of the application.
+    return new HashMap<>(strategy.chooseAmong(candidates, loads));
+  }
+}

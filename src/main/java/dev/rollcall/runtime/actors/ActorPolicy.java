@@ -1,0 +1,262 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.Fence;
+import dev.rollcall.NodeId;
+import dev.rollcall.Placement;
+import dev.rollcall.Refusal;
+import dev.rollcall.migration.ActorDirectory;
+import dev.rollcall.migration.ActorOutcome;
+import dev.rollcall.migration.MigrationQueue;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.Transactions;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Entry.Claim;
+import dev.rollcall.runtime.ownership.Entry.Ending;
+import dev.rollcall.runtime.ownership.Entry.Txn;
+import dev.rollcall.runtime.ownership.Entry.Wish;
+import dev.rollcall.runtime.ownership.Machine;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.runtime.ownership.Policy;
+import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.ownership.Transition;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The actors of a member, as a policy of the ownership machine. Transactions that serve a request of the application run
+ * on its workers. All others have threads of their own, so that the application's load cannot delay them. Thread-safe,
+ * except for the methods of {@link Policy}.
+ */
+public final class ActorPolicy implements Policy {
+  private final MemberContext member;
+  private final ActorContext context;
+  private final Owner owner;
+  private final Table table;
+  private final Transactions transactions;
+  private final ActorCalls calls;
+
+  // Guarded by the owner.
+  private final ActorRequests requests;
+  /** Where the actors go that are being moved. */
+  private final Map<ActorId, NodeId> targets = new HashMap<>();
+  /** The moves for balance whose actors have stopped. One transaction takes all that have gathered. */
+  private final List<Table.Try> dueMoves = new ArrayList<>();
+  private final Map<ActorId, Consumer<Optional<Table.Result>>> arriving = new HashMap<>();
+  /** The actors of a leaving member that have stopped, and were not handed over yet. */
+  private final NavigableSet<ActorId> stopped = new TreeSet<>();
+
+  /** @param areParallel whether the callbacks run on the executor for actors, and not in order with all events */
+  public ActorPolicy(MemberContext member, ActorContext context, Table.Timing timing, ActorListener listener, boolean areParallel) {
+    this.member = member;
+    this.context = context;
+    this.owner = context.dispatcher.owner;
+    this.table = new Table(owner, false, this, timing);
+    this.transactions = new Transactions(member, member.node, context.actions);
+    this.calls = new ActorCalls(member, table, context, listener, areParallel);
+    this.requests = new ActorRequests(member, table, context);
+  }
+
+  public Table table() {
+    return table;
+  }
+
+  ActorContext context() {
+    return context;
+  }
+
+  public ActorDirectory directory() {
+    return context.directory;
+  }
+
+  /** Returns whether the calling thread is in a callback of an actor. */
+  public boolean isInCallback() {
+    return calls.isCaller();
+  }
+
+  ActorCalls calls() {
+    return calls;
+  }
+
+  Optional<Fence> fence(ActorId actor) {
+    return transactions.fence(table, actor);
+  }
+
+  void activate(ActorId actor, CompletableFuture<Long> answer) {
+    owner.change(() -> requests.activate(actor, answer));
+  }
+
+  void deactivate(ActorId actor, CompletableFuture<Void> answer) {
+    owner.change(() -> requests.deactivate(actor, answer));
+  }
+
+  void move(ActorId actor, NodeId target, CompletableFuture<Placement> answer) {
+    owner.change(() -> requests.move(actor, target, answer, () -> targets.put(actor, target)));
+  }
+
+  /** Runs a task that does not block, after the earlier requests for the actor. */
+  void afterRequests(ActorId actor, Runnable task) {
+    owner.change(() -> requests.afterOthers(actor, task));
+  }
+
+  /**
+   * Starts an actor that the store showed as moved here, unless it is no longer placed here.
+   *
+   * @param then receives the result of the first try; empty if there was none, because the machine is busy with the actor
+   */
+  void arrive(ActorId actor, Consumer<Optional<Table.Result>> then) {
+    owner.change(() -> {
+      if (table.fire(actor, Transition.ARRIVE)) {
+        arriving.put(actor, then);
+      } else {
+        requests.confirm(actor);
+        owner.last(() -> then.accept(Optional.empty()));
+      }
+    });
+  }
+
+  /** Returns the running actors that the application did not activate here. */
+  List<ActorId> movable() {
+    return table.names(entry -> entry.mayWork() && entry.wish() == Wish.NONE);
+  }
+
+  /** Moves those of these actors that are still {@link #movable}, each as soon as it has stopped. */
+  void rebalance(Map<ActorId, NodeId> moves) {
+    owner.change(() -> moves.forEach((actor, target) -> {
+      if (table.entry(actor).mayWork() && table.entry(actor).wish() == Wish.NONE) {
+        targets.put(actor, target);
+        table.fire(actor, Transition.YIELD);
+      }
+    }));
+  }
+
+  /** Returns whether an actor is being moved. The member is woken when none is any more. */
+  boolean isMoving() {
+    return owner.read(() -> !targets.isEmpty());
+  }
+
+  /** Returns whether any actor is, or may be, placed here as far as the member knows. */
+  boolean hasClaims() {
+    return owner.read(() -> table.claims() > 0);
+  }
+
+  /**
+   * Stops all actors, because the member leaves.
+   *
+   * @return completes when they have stopped, and no transaction is in flight for any
+   */
+  public CompletableFuture<Void> leave() {
+    return owner.decide(() -> {
+      stopped.clear();
+      table.broadcast(Transition.LEAVE);
+      return table.when(() -> table.claims() == 0 && table.working() == 0);
+    });
+  }
+
+  /** Removes and returns some actors that have stopped since {@link #leave}. The member is woken when there are more. */
+  List<ActorId> takeStopped(int most) {
+    return owner.decide(() -> Stream.generate(stopped::pollFirst).limit(most).takeWhile(Objects::nonNull).toList());
+  }
+
+  /** Drops all claims of this incarnation. */
+  public void end() {
+    owner.change(() -> {
+      stopped.clear();
+      table.broadcast(Transition.END);
+    });
+  }
+
+  @Override
+  public void transact(Table.Try attempt) {
+    boolean isRequested = attempt.entry().request() == Entry.Request.SENT;
+    if (isRequested) {
+      owner.later(() -> context.dispatcher.workers.add(() -> perform(List.of(attempt), requests::onWorker)));
+    } else if (attempt.entry().txn() != Txn.MOVE) {
+      owner.later(() -> context.dispatcher.actorTransactions.add(() -> perform(List.of(attempt), owner::change)));
+    } else if (dueMoves.add(attempt) && dueMoves.size() == 1) {
+      owner.later(() -> context.dispatcher.actorTransactions.add(this::performDueMoves));
+    }
+  }
+
+  private void performDueMoves() {
+    List<Table.Try> all = owner.decide(() -> {
+      List<Table.Try> due = List.copyOf(dueMoves);
+      dueMoves.clear();
+      return due;
+    });
+    for (int from = 0; from < all.size(); from += MigrationQueue.BATCH) {
+      perform(all.subList(from, Math.min(all.size(), from + MigrationQueue.BATCH)), owner::change);
+    }
+  }
+
+  /**
+   * @param batch one try, or several moves
+   * @param change makes a change of the owner on this thread
+   */
+  private void perform(List<Table.Try> batch, Consumer<Runnable> change) {
+    List<Table.Try> tries = new ArrayList<>(batch);
+    Map<ActorId, NodeId> moves = new TreeMap<>();
+    change.accept(() -> {
+      tries.forEach(this::dropIfCancelled);
+      tries.removeIf(attempt -> !attempt.isAwaited());
+      tries.stream().filter(attempt -> attempt.entry().txn() == Txn.MOVE)
+          .forEach(attempt -> moves.put(attempt.name(), Objects.requireNonNull(targets.get(attempt.name()))));
+    });
+    if (!tries.isEmpty()) {
+      Table.Result result =
+          moves.isEmpty() ? transactions.perform(tries.get(0)) : transactions.move(tries.get(0), moves);
+      change.accept(() -> tries.forEach(attempt -> attempt.conclude(result)));
+    }
+  }
+
+  private void dropIfCancelled(Table.Try attempt) {
+    if (attempt.entry().txn() == Txn.ACQUIRE && !attempt.entry().doubt() && requests.isCancelled(attempt.name())) {
+      attempt.conclude(new Table.Result(new ActorOutcome.Refused(Refusal.CONFLICT), new CancellationException()));
+    }
+  }
+
+  @Override
+  public void call(Table.Call call) {
+    calls.submit(call);
+  }
+
+  @Override
+  public void handOver(ActorId actor) {
+    if (stopped.add(actor) && stopped.size() == 1) {
+      owner.later(member.wake);
+    }
+  }
+
+  @Override
+  public void answer(ActorId actor, Machine.Effect answer, Table.@Nullable Result cause) {
+    requests.answer(actor, answer, cause);
+  }
+
+  @Override
+  public void changed(ActorId actor, Entry before, Entry after, Table.@Nullable Result cause) {
+    boolean isMoved = after.ending() == Ending.MOVE || after.txn() == Txn.MOVE
+        || (after.wish() == Wish.MOVE && after.ending() == Ending.NONE);
+    if (!isMoved && targets.remove(actor) != null && targets.isEmpty()) {
+      owner.later(member.wake);
+    }
+    if (cause != null || after.claim() == Claim.FREE) {
+      Optional.ofNullable(arriving.remove(actor))
+          .ifPresent(then -> owner.last(() -> then.accept(Optional.ofNullable(cause))));
+    }
+    calls.changed(actor, after);
+    requests.advance(actor);
+  }
+}

@@ -1,0 +1,320 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorRefusedException;
+import dev.rollcall.NodeId;
+import dev.rollcall.Placement;
+import dev.rollcall.Refusal;
+import dev.rollcall.migration.ActorOutcome;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Entry.Claim;
+import dev.rollcall.runtime.ownership.Entry.Ending;
+import dev.rollcall.runtime.ownership.Machine;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.runtime.ownership.Situation.Phase;
+import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.store.OutcomeUnknownException;
+import dev.rollcall.store.StoreUnavailableException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The application's requests for actors. Those for one actor are given to the machine one at a time, in the order of the
+ * calls, so the last one wins. Its methods must be called in a change of the owner.
+ */
+final class ActorRequests {
+  private final MemberContext member;
+  private final ActorContext context;
+  private final Owner owner;
+  private final Table table;
+  /** The first request of each queue is the current one. */
+  private final Map<ActorId, Deque<Request<?>>> queues = new HashMap<>();
+  /** Whether {@link #advance} is under way; a step that it takes calls it again. */
+  private boolean isAdvancing;
+  /** Whether the change is made by a worker, which may then run the dependent stages of a future itself. */
+  private boolean isOnWorker;
+
+  ActorRequests(MemberContext member, Table table, ActorContext context) {
+    this.member = member;
+    this.context = context;
+    this.owner = context.dispatcher.owner;
+    this.table = table;
+  }
+
+  private abstract class Request<T> {
+    final ActorId actor;
+    /** Null once it is complete, so that a request that still waits keeps nothing of its caller. */
+    volatile @Nullable CompletableFuture<T> answer;
+    boolean isBegun;
+
+    Request(ActorId actor, @Nullable CompletableFuture<T> answer) {
+      this.actor = actor;
+      this.answer = answer;
+      if (answer != null) {
+        answer.whenComplete((value, failure) -> this.answer = null);
+      }
+    }
+
+    /** Begins, unless it has to wait for a change of the entry. Sets {@link #isBegun} or ends the request otherwise. */
+    abstract void begin();
+
+    /** Returns the value of the future when the machine has granted the request. */
+    @Nullable
+    T granted(Table.@Nullable Result cause) {
+      return null;
+    }
+
+    /** Has a worker read from the store, and goes on in a change. The next requests wait meanwhile. */
+    final <R> void prepare(Supplier<R> read, Consumer<R> then, Consumer<Throwable> otherwise) {
+      isBegun = true;
+      owner.later(() -> context.dispatcher.workers.add(() -> {
+        Runnable next = tryTo(read, then, otherwise);
+        onWorker(() -> {
+          next.run();
+          advance(actor);
+        });
+      }));
+    }
+
+    private <R> Runnable tryTo(Supplier<R> read, Consumer<R> then, Consumer<Throwable> otherwise) {
+      try {
+        R found = read.get();
+        return () -> then.accept(found);
+      } catch (Throwable e) {
+        return () -> otherwise.accept(e);
+      }
+    }
+
+    Refusal reason(Table.@Nullable Result cause) {
+      return cause != null && cause.outcome() instanceof ActorOutcome.Refused refused ? refused.reason()
+          : table.situation().phase() == Phase.ACTIVE ? Refusal.NOT_PLACED_HERE : Refusal.NOT_IN_THIS_STATE;
+    }
+
+    final void answer(Machine.Effect verdict, Table.@Nullable Result cause) {
+      if (verdict == Machine.Effect.GRANT) {
+        T value = granted(cause);
+        end(open -> open.complete(value));
+      } else if (cause != null && cause.thrown() != null) {
+        fail(cause.thrown());
+      } else if (verdict == Machine.Effect.REFUSE) {
+        fail(new ActorRefusedException(actor, reason(cause)));
+      } else {
+        fail(
+            new OutcomeUnknownException("it is not known yet whether the request for actor " + actor + " was applied"));
+      }
+    }
+
+    final void fail(Throwable failure) {
+      end(open -> open.completeExceptionally(failure));
+    }
+
+    /** The futures of a closed member are cancelled later, once its listeners have heard the end. */
+    final void end(Consumer<CompletableFuture<T>> completion) {
+      dequeue();
+      if (answer != null && table.situation().phase() != Phase.CLOSED) {
+        Runnable complete = () -> Optional.ofNullable(answer).ifPresent(completion);
+        owner.last(isOnWorker ? complete : () -> context.dispatcher.workers.add(complete));
+      }
+    }
+
+    final void dequeue() {
+      queues.computeIfPresent(actor, (any, queue) -> queue.remove(this) && queue.isEmpty() ? null : queue);
+    }
+  }
+
+  private final class Activation extends Request<Long> {
+    Activation(ActorId actor, CompletableFuture<Long> answer) {
+      super(actor, answer);
+    }
+
+    @Override
+    void begin() {
+      if (answer == null) {
+        dequeue();
+      } else {
+        isBegun = true;
+        table.request(actor, Transition.ACTIVATE);
+      }
+    }
+
+    @Override
+    Long granted(Table.@Nullable Result cause) {
+      return table.entry(actor).held();
+    }
+
+    @Override
+    Refusal reason(Table.@Nullable Result cause) {
+      Claim claim = table.entry(actor).claim();
+      if (table.situation().phase() != Phase.ACTIVE) {
+        return Refusal.NOT_IN_THIS_STATE;
+      } else if (claim == Claim.HELD) {
+        return Refusal.NO_LIVE_LEASE;
+      }
+      Refusal reason = super.reason(cause);
+      return claim == Claim.RELEASING && reason != Refusal.STORE_UNAVAILABLE ? Refusal.CONFLICT : reason;
+    }
+  }
+
+  /**
+   * Reads whether the store still places a running actor here, and stops the actor if not. No step of the protocol takes
+   * an actor from its host, but an operator's repair may.
+   */
+  private final class Confirmation extends Request<Void> {
+    private final Consumer<Throwable> whenUnread;
+
+    Confirmation(ActorId actor, Consumer<Throwable> whenUnread) {
+      super(actor, null);
+      this.whenUnread = whenUnread;
+    }
+
+    @Override
+    void begin() {
+      Entry entry = table.entry(actor);
+      if (!entry.mayWork()) {
+        dequeue();
+        return;
+      }
+      prepare(() -> context.directory.locate(actor), found -> {
+        boolean isHere =
+            found.filter(at -> at.epoch() == entry.held() && at.host().node().equals(member.self)).isPresent();
+        if (!isHere && table.entry(actor).mayWork() && table.entry(actor).held() == entry.held()) {
+          table.request(actor, Transition.DEACTIVATE);
+        } else {
+          dequeue();
+        }
+      }, thrown -> {
+        dequeue();
+        whenUnread.accept(thrown);
+      });
+    }
+  }
+
+  void activate(ActorId actor, CompletableFuture<Long> answer) {
+    Activation activation = new Activation(actor, answer);
+    add(new Confirmation(actor, thrown -> activation.fail(
+        thrown instanceof StoreUnavailableException ? new ActorRefusedException(actor, Refusal.STORE_UNAVAILABLE)
+            : thrown)));
+    add(activation);
+  }
+
+  /** Stops a running actor if the store no longer places it here, unless requests for it wait. */
+  void confirm(ActorId actor) {
+    if (current(actor) == null) {
+      add(new Confirmation(actor, thrown -> {}));
+    }
+  }
+
+  /** Returns whether the current request is an activation that its caller has cancelled. */
+  boolean isCancelled(ActorId actor) {
+    return current(actor) instanceof Activation activation && activation.answer == null;
+  }
+
+  void deactivate(ActorId actor, CompletableFuture<Void> answer) {
+    add(new Request<>(actor, answer) {
+      @Override
+      void begin() {
+        isBegun = true;
+        table.request(actor, Transition.DEACTIVATE);
+      }
+    });
+  }
+
+  /** @param aim is called right before the machine is asked, to record the target */
+  void move(ActorId actor, NodeId target, CompletableFuture<Placement> answer, Runnable aim) {
+    add(new Request<>(actor, answer) {
+      /** The target is checked first, because an actor that cannot move must run on. */
+      @Override
+      void begin() {
+        prepare(
+            () -> !target.equals(member.self)
+                && !context.directory.loads(List.of(target), member.damage::found).isEmpty(),
+            this::ask, this::fail);
+      }
+
+      private void ask(boolean targetTakesActors) {
+        if (Machine.step(table.situation(), table.entry(actor), Transition.MOVE, 0).isEmpty()) {
+          fail(new ActorRefusedException(actor, Refusal.NOT_PLACED_HERE));
+        } else if (targetTakesActors) {
+          aim.run();
+          table.request(actor, Transition.MOVE);
+        } else {
+          fail(new ActorRefusedException(actor,
+              table.entry(actor).mayWork() ? Refusal.TARGET_NOT_ACTIVE : Refusal.NOT_PLACED_HERE));
+        }
+      }
+
+      @Override
+      Placement granted(Table.@Nullable Result cause) {
+        return ((ActorOutcome.Performed) Objects.requireNonNull(cause).outcome()).placement(actor);
+      }
+    });
+  }
+
+  /** Runs a task after the earlier requests for the actor, and after a first try to give it up if that is due. */
+  void afterOthers(ActorId actor, Runnable task) {
+    add(new Request<Void>(actor, null) {
+      @Override
+      void begin() {
+        Entry entry = table.entry(actor);
+        if (entry.ending() == Ending.NONE || entry.isPaused()) {
+          dequeue();
+          owner.later(task);
+        }
+      }
+    });
+  }
+
+  private void add(Request<?> request) {
+    queues.computeIfAbsent(request.actor, any -> new ArrayDeque<>(1)).add(request);
+    advance(request.actor);
+  }
+
+  private @Nullable Request<?> current(ActorId actor) {
+    Deque<Request<?>> queue = queues.get(actor);
+    return queue == null ? null : queue.peek();
+  }
+
+  void answer(ActorId actor, Machine.Effect verdict, Table.@Nullable Result cause) {
+    Objects.requireNonNull(current(actor), "no request").answer(verdict, cause);
+  }
+
+  /** Begins the next requests for the actor, until one has to wait. */
+  void advance(ActorId actor) {
+    if (isAdvancing) {
+      return;
+    }
+    isAdvancing = true;
+    try {
+      Request<?> tried = null;
+      for (Request<?> next = current(actor); next != null && next != tried && !next.isBegun; next = current(actor)) {
+        tried = next;
+        next.begin();
+      }
+    } finally {
+      isAdvancing = false;
+    }
+  }
+
+  /** Makes a change on a worker. Not in a change. */
+  void onWorker(Runnable change) {
+    owner.change(() -> {
+      isOnWorker = true;
+      try {
+        change.run();
+      } finally {
+        isOnWorker = false;
+      }
+    });
+  }
+}

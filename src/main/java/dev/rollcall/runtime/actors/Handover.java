@@ -1,0 +1,138 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.DamagedValueException;
+import dev.rollcall.NodeId;
+import dev.rollcall.Refusal;
+import dev.rollcall.migration.ActorOutcome;
+import dev.rollcall.migration.HandOverActors;
+import dev.rollcall.migration.HandoverBatch;
+import dev.rollcall.migration.MigrationQueue;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.Steps;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.StoreUnavailableException;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives the actors of a member that leaves to others, before it leaves, so that they wait for no primary. Each goes as
+ * soon as it has stopped. What cannot be given away soon is left to the primary. Created each time the member leaves. Not thread-safe.
+ *
+ * <p>TLA+: {@code HandOverActors}.
+ */
+public final class Handover {
+  /** How many batches may fail, for example because a target leaves too. */
+  private static final int MOST_FAILURES = 3;
+
+  private final MemberContext member;
+  private final Supplier<Set<NodeId>> maybeDead;
+  private final ActorPolicy actors;
+  private final PlacementCall placement;
+  /** When a member that does not get on leaves all the same. Not set while it waits for actors to stop. */
+  private final Deadline limit;
+  /** The batch for which the strategy is choosing nodes; null if there is none. */
+  private @Nullable HandoverBatch batch;
+  /**
+   * The last actor of the final pass over the store, which finds those that have arrived but not started. One pass is
+   * enough: a member that leaves at the same time may give its actors to this one.
+   */
+  private @Nullable ActorId after;
+  /** The stopped actors of the current batch, until it has succeeded. */
+  private List<ActorId> stopped = List.of();
+  private int failures;
+  private boolean done;
+
+  public Handover(MemberContext member, ActorPolicy actors, Supplier<Set<NodeId>> maybeDead) {
+    this.member = member;
+    this.maybeDead = maybeDead;
+    this.actors = actors;
+    this.placement = new PlacementCall(member, actors.context());
+    this.limit = member.clock.deadline();
+    this.done = !actors.hasClaims();
+  }
+
+  /**
+   * Does what can be done now, and returns whether the member may leave.
+   *
+   * @param haveAllStopped whether all actors had stopped before this call
+   */
+  public boolean isDone(boolean haveAllStopped) {
+    while (!done && !placement.isUnderWay() && !limit.isDue()) {
+      if (batch == null && stopped.isEmpty()) {
+        stopped = actors.takeStopped(MigrationQueue.BATCH);
+        if (stopped.isEmpty() && !haveAllStopped) {
+          limit.off();
+          return false;
+        }
+      }
+      if (!limit.isSet()) {
+        limit.in(member.settings.pollInterval());
+      }
+      try {
+        step();
+      } catch (StoreUnavailableException e) {
+        done = true;
+      } catch (DamagedValueException e) {
+        member.damage.found(e);
+        done = true;
+      }
+    }
+    done |= limit.isDue();
+    return done;
+  }
+
+  /** Returns the nanoseconds until the next check, unless the strategy answers earlier. */
+  public long left() {
+    return done || !member.isActive() ? Deadline.NEVER : limit.left();
+  }
+
+  private void step() {
+    HandoverBatch chosen = batch;
+    if (chosen == null) {
+      ActorHost host = new ActorHost(member.self, member.process().incarnation());
+      Set<NodeId> silent = maybeDead.get();
+      batch = stopped.isEmpty() ? HandoverBatch.read(member.node, host, after, silent, member.damage::found)
+          : HandoverBatch.of(member.node, host, stopped, silent, member.damage::found);
+      done = batch.candidates().isEmpty() || batch.loads().isEmpty();
+      if (!done) {
+        placement.begin(batch.candidates(), batch.loads());
+      }
+    } else {
+      batch = null;
+      Map<ActorId, NodeId> moves = chosen.moves(placement.answer().orElse(Map.of()));
+      if (moves.isEmpty()) {
+        done = true;
+        return;
+      }
+      ActorOutcome outcome = handOver(moves);
+      if (outcome instanceof ActorOutcome.Performed) {
+        after = stopped.isEmpty() ? chosen.last() : after;
+        stopped = List.of();
+      } else {
+        // An earlier try with an unknown outcome has moved them. The final pass finds what it has not.
+        stopped = outcome.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE)) ? List.of() : stopped;
+        done = ++failures == MOST_FAILURES;
+      }
+    }
+  }
+
+  private ActorOutcome handOver(Map<ActorId, NodeId> moves) {
+    long began = member.clock.now();
+    ActorOutcome outcome =
+        actors.context().actions.action(HandOverActors.class).perform(member.node, member.process(), moves);
+    boolean performed = outcome instanceof ActorOutcome.Performed;
+    member.metrics.step(HandOverActors.class.getSimpleName(), performed ? "performed"
+        : outcome instanceof ActorOutcome.Refused refused ? Steps.result(refused.reason()) : "unknown",
+        member.clock.since(began));
+    if (performed) {
+      limit.in(member.settings.pollInterval());
+      member.log.info("hands over {} actors={}", member.logId(), moves.size());
+    }
+    return outcome;
+  }
+}

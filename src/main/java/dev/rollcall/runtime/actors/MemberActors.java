@@ -1,0 +1,149 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
+import dev.rollcall.Complaint;
+import dev.rollcall.Fence;
+import dev.rollcall.NodeId;
+import dev.rollcall.Placement;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.schema.Hosting;
+import dev.rollcall.runtime.core.MemberContext;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The actors of a member, as the application sees them. Thread-safe. */
+public final class MemberActors implements Actors {
+  private final MemberContext member;
+  private final ActorContext context;
+  private final ActorPolicy policy;
+  private final PlaceRequests placements;
+  private final BooleanSupplier closed;
+
+  /** @param process returns what the process knows and may claim now */
+  public MemberActors(MemberContext member, ActorPolicy policy, Supplier<ProcessState> process, BooleanSupplier closed) {
+    this.member = member;
+    this.context = policy.context();
+    this.policy = policy;
+    this.placements = new PlaceRequests(member, process, context);
+    this.closed = closed;
+  }
+
+  @Override
+  public CompletableFuture<Long> activate(ActorId actor) {
+    Objects.requireNonNull(actor, "actor");
+    if (member.node.hosting() == Hosting.NONE) {
+      return CompletableFuture.failedFuture(
+          new IllegalStateException(member.self + " hosts no actors; see ClusterMember.Builder.hostsActors"));
+    }
+    CompletableFuture<Long> answer = opened(actor, false);
+    policy.activate(actor, answer);
+    return answer;
+  }
+
+  @Override
+  public CompletableFuture<Placement> place(ActorId actor) {
+    Objects.requireNonNull(actor, "actor");
+    CompletableFuture<Placement> answer = opened(actor, false);
+    CompletableFuture<Placement> placed = relayedTo(answer);
+    // An actor that is about to be given up here needs another host.
+    policy.afterRequests(actor, () -> placements.place(actor, placed));
+    return answer;
+  }
+
+  @Override
+  public CompletableFuture<Void> deactivate(ActorId actor) {
+    Objects.requireNonNull(actor, "actor");
+    CompletableFuture<Void> answer = opened(actor, true);
+    policy.deactivate(actor, answer);
+    return answer;
+  }
+
+  @Override
+  public CompletableFuture<Placement> move(ActorId actor, NodeId node) {
+    Objects.requireNonNull(actor, "actor");
+    Objects.requireNonNull(node, "node");
+    CompletableFuture<Placement> answer = opened(actor, true);
+    policy.move(actor, node, answer);
+    return answer;
+  }
+
+  @Override
+  public CompletableFuture<Optional<Placement>> locate(ActorId actor) {
+    Objects.requireNonNull(actor, "actor");
+    CompletableFuture<Optional<Placement>> answer = context.dispatcher.futures.toldAnywhere();
+    CompletableFuture<Optional<Placement>> located = relayedTo(answer);
+    Runnable read = () -> {
+      try {
+        if (!located.isDone()) {
+          located.complete(context.directory.locate(actor));
+        }
+      } catch (Throwable e) {
+        located.completeExceptionally(e);
+      }
+    };
+    if (!answer.isDone()) {
+      context.dispatcher.workers.add(read);
+      located.whenComplete((value, failure) -> {
+        if (located.isCancelled() && !closed.getAsBoolean()) {
+          context.dispatcher.workers.remove(read);
+        }
+      });
+    }
+    return answer;
+  }
+
+  private <T> CompletableFuture<T> opened(ActorId actor, boolean isRelease) {
+    return context.dispatcher.futures.servedBy((answer, nanos) -> policy.calls().serveUntil(answer, nanos, actor, isRelease));
+  }
+
+  /**
+   * Returns a future whose result goes to this one, and which is cancelled when the caller gives up. So a request that
+   * still waits keeps nothing of its caller.
+   */
+  private <T> CompletableFuture<T> relayedTo(CompletableFuture<T> answer) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    result.whenComplete((value, failure) -> {
+      if (closed.getAsBoolean()) {
+        // A refusal would be misleading, because the member was closed meanwhile.
+        context.dispatcher.futures.cancel(answer);
+      } else if (failure == null) {
+        answer.complete(value);
+      } else {
+        answer.completeExceptionally(failure);
+      }
+    });
+    answer.whenComplete((value, failure) -> result.cancel(false));
+    return result;
+  }
+
+  @Override
+  public boolean runs(ActorId actor) {
+    return policy.table().held(actor).isPresent();
+  }
+
+  @Override
+  public SortedMap<ActorId, Long> running() {
+    return policy.table().running();
+  }
+
+  @Override
+  public int count() {
+    return policy.table().count();
+  }
+
+  @Override
+  public Optional<Fence> fence(ActorId actor) {
+    return policy.fence(actor);
+  }
+
+  /** Returns the complaints about the application's callbacks and its placement strategy. */
+  public Stream<Complaint> complaints() {
+    return Stream.concat(policy.calls().complaints(), placements.complaint().stream());
+  }
+}

@@ -1,0 +1,214 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Complaint;
+import dev.rollcall.DamagedValueException;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeId;
+import dev.rollcall.Refusal;
+import dev.rollcall.migration.DueActors;
+import dev.rollcall.migration.MigrateActors;
+import dev.rollcall.migration.MigrationProgress;
+import dev.rollcall.migration.MigrationQueue;
+import dev.rollcall.migration.MigrationResult;
+import dev.rollcall.protocol.ClockReading;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.ReadView;
+import dev.rollcall.store.StoreUnavailableException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves actors away from processes that are gone or could not start them, while this member is primary. It moves one
+ * batch at a time. Other tasks run between batches, and while the application's strategy chooses nodes. TLA+: {@code
+ * MigrateActors}.
+ */
+public final class MigrationTask extends MemberTask {
+  /** How many batches are read in a poll interval if all their actors wait to be started again. */
+  private static final int WAITING_BATCHES = 16;
+
+  /** The most members whose records a heartbeat reads along. */
+  private static final int FEW_NODES = 100;
+
+  private final ActorContext context;
+  private final PlacementCall placement;
+  private final WaitingActors waiting;
+  private final RestartDelay restartDelay;
+  private MigrationQueue queue;
+  /** The batch for which the strategy is choosing nodes; null if there is none. */
+  private @Nullable DueActors due;
+  private long term;
+  /** How many members the view had at the latest run. */
+  private int members;
+  /** Whether the latest poll found nothing to do. */
+  private boolean isIdle;
+  private String logged = "";
+  private volatile Optional<MigrationProgress> progress = Optional.empty();
+
+  public MigrationTask(MemberContext member, ActorContext context) {
+    super(member);
+    this.context = context;
+    this.placement = new PlacementCall(member, context);
+    this.waiting = new WaitingActors(member, "moved");
+    this.restartDelay = new RestartDelay(member);
+    this.queue = newQueue();
+  }
+
+  private MigrationQueue newQueue() {
+    return new MigrationQueue(member.node, context.actions.action(MigrateActors.class), MigrationQueue.BATCH,
+        member.damage::found);
+  }
+
+  /** Returns the result of the latest batch; empty if the member is not primary. Thread-safe. */
+  public Optional<MigrationProgress> progress() {
+    return progress;
+  }
+
+  @Override
+  public Stream<Complaint> complaints() {
+    return Stream.of(placement.complaint(), waiting.complaint(), restartDelay.complaint()).flatMap(Optional::stream);
+  }
+
+  @Override
+  protected Runnable readAlong(ClockReading began, ReadView snapshot) {
+    if (!isIdle || !isDueSoon() || members > FEW_NODES) {
+      return NOTHING_READ;
+    }
+    return queue.isIdle(snapshot) ? this::stillIdle : deadline::now;
+  }
+
+  private void stillIdle() {
+    restartDelay.passed();
+    deadline.in(settings.pollInterval());
+  }
+
+  @Override
+  protected long run() {
+    if (!member.process().believesPrimary() || !member.hasLease()) {
+      term = 0;
+      due = null;
+      progress = Optional.empty();
+      placement.forgetFailure();
+      waiting.forget();
+      restartDelay.forget();
+      isIdle = false;
+      return Deadline.NEVER;
+    }
+    if (member.process().primaryTerm() != term) {
+      term = member.process().primaryTerm();
+      queue = newQueue();
+      due = null;
+      deadline.now();
+    }
+    int now = member.process().view().size();
+    if (now < members) {
+      // The actors of the node that is gone wait.
+      deadline.now();
+    }
+    members = now;
+    if (deadline.isDue() && due == null && !placement.isUnderWay()) {
+      plan();
+    }
+    if (due != null && !placement.isUnderWay()) {
+      move(due);
+    }
+    return placement.isUnderWay() ? Deadline.NEVER : deadline.left();
+  }
+
+  private void plan() {
+    long began = clock.now();
+    try {
+      DueActors read = queue.read();
+      isIdle = read.isNone();
+      if (isIdle) {
+        placement.forgetFailure();
+        waiting.forget();
+      }
+      List<MigrationCandidate> ready = restartDelay.ready(read);
+      if (!ready.isEmpty()) {
+        due = read;
+        placement.begin(ready, read.loads());
+      } else {
+        made(queue.move(member.process(), read, Map.of()), read.isLast(), began);
+      }
+    } catch (StoreUnavailableException e) {
+      made(new MigrationProgress(List.of(), OptionalLong.empty(), Optional.of(Refusal.STORE_UNAVAILABLE)),
+          false, began);
+    }
+  }
+
+  private void move(DueActors planned) {
+    due = null;
+    Optional<Map<ActorId, NodeId>> chosen = placement.answer();
+    if (chosen.isEmpty()) {
+      waits(planned, "the placement strategy has not chosen a node");
+      deadline.in(settings.pollInterval());
+      return;
+    }
+    long began = clock.now();
+    try {
+      made(queue.move(member.process(), planned, chosen.get()), planned.isLast(), began);
+    } catch (DamagedValueException e) {
+      waits(planned, String.valueOf(e.getMessage()));
+      throw e;
+    }
+  }
+
+  private void waits(DueActors due, String why) {
+    due.candidates().stream().filter(candidate -> !restartDelay.waits(candidate))
+        .forEach(candidate -> waiting.waits(candidate.actor(), why));
+    waiting.polled(due.isLast(), due.count());
+  }
+
+  private void made(MigrationProgress all, boolean isLast, long began) {
+    List<MigrationResult> tried = all.results().stream()
+        .filter(result -> result instanceof MigrationResult.Moved || !restartDelay.waits(result.candidate())).toList();
+    MigrationProgress batch = new MigrationProgress(tried, all.left(), all.refusal());
+    progress = Optional.of(batch);
+    for (MigrationResult result : tried) {
+      ActorId actor = result.candidate().actor();
+      if (result instanceof MigrationResult.Moved) {
+        restartDelay.moved(actor);
+      } else {
+        waiting.waits(actor, result instanceof MigrationResult.Failed failed ? failed.reason() : "no node can take it");
+      }
+    }
+    waiting.polled(isLast, batch.left().orElse(0));
+    if (isLast) {
+      restartDelay.passed();
+    }
+    String result = batch.refusal().map(refusal -> refusal.name().toLowerCase(Locale.ROOT)).orElse("performed");
+    if (!tried.isEmpty() || batch.refusal().isPresent()) {
+      member.metrics.step(MigrateActors.class.getSimpleName(), result, clock.since(began));
+    }
+    logBatch(batch, result);
+    if (batch.moved() > 0) {
+      // The deadline stays due, so the next batch follows at once.
+      backoff.reset();
+    } else if (tried.isEmpty() && !isLast && batch.refusal().isEmpty()) {
+      // All actors of this batch wait to be started again, and probably so do those after them.
+      deadline.in(settings.pollInterval().dividedBy(WAITING_BATCHES));
+    } else if (batch.refusal().isPresent()) {
+      deadline.in(backoff.next());
+    } else {
+      deadline.in(settings.pollInterval());
+    }
+  }
+
+  /** Logs a batch that moved nothing only if the reason is new, because such a batch is repeated. */
+  private void logBatch(MigrationProgress made, String result) {
+    String now = made.results().isEmpty() && made.refusal().isEmpty() ? "" : result;
+    if (made.moved() > 0 || !now.isEmpty() && !now.equals(logged)) {
+      log.info("migration {} moved={} left={} result={}", member.logId(), made.moved(),
+          made.left().isPresent() ? made.left().getAsLong() : "unknown", result);
+    }
+    logged = now;
+  }
+}

@@ -1,0 +1,205 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorRefusedException;
+import dev.rollcall.Complaint;
+import dev.rollcall.NodeId;
+import dev.rollcall.Placement;
+import dev.rollcall.Refusal;
+import dev.rollcall.migration.ActorOutcome;
+import dev.rollcall.migration.MigrationQueue;
+import dev.rollcall.migration.PlaceActor;
+import dev.rollcall.migration.PlacementBatch;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.store.Backoff;
+import dev.rollcall.store.OutcomeUnknownException;
+import dev.rollcall.store.StoreUnavailableException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Places actors at the nodes that the application's strategy chooses. Requests that come while a batch is placed are the
+ * next batch. So one call of the strategy is for many actors and knows where earlier ones went, and a slow strategy keeps
+ * only one worker busy. Thread-safe.
+ *
+ * <p>TLA+: {@code PlaceActor}.
+ */
+final class PlaceRequests {
+  private static final int MOST_TRIES = 10;
+
+  /** Refusals that a later try may overcome. */
+  private static final Set<Refusal> PASSING =
+      EnumSet.of(Refusal.TARGET_NOT_ACTIVE, Refusal.CONFLICT, Refusal.STORE_UNAVAILABLE);
+
+  private final MemberContext member;
+  private final ActorContext context;
+  private final Supplier<ProcessState> process;
+  private final PlacementCall placement;
+  private final Queue<Request> waiting = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean busy = new AtomicBoolean();
+
+  PlaceRequests(MemberContext member, Supplier<ProcessState> process, ActorContext context) {
+    this.member = member;
+    this.context = context;
+    this.process = process;
+    this.placement = new PlacementCall(member, context);
+  }
+
+  /** One thread at a time uses it. */
+  private final class Request {
+    final ActorId actor;
+    final CompletableFuture<Placement> answer;
+    int tries;
+    final Backoff backoff = member.clock.backoff();
+    /** The placement that an earlier try may have written; null if there is none. */
+    @Nullable
+    PlacementRecord ifApplied;
+
+    Request(ActorId actor, CompletableFuture<Placement> answer) {
+      this.actor = actor;
+      this.answer = answer;
+    }
+
+    void refuse(Refusal reason) {
+      fail(new ActorRefusedException(actor, reason));
+    }
+
+    void fail(Throwable failure) {
+      answer.completeExceptionally(ifApplied == null ? failure
+          : new OutcomeUnknownException("it is not known whether actor " + actor + " was placed"));
+    }
+  }
+
+  /** @param answer completes on any thread, and also if the member is closed meanwhile */
+  void place(ActorId actor, CompletableFuture<Placement> answer) {
+    add(new Request(actor, answer));
+  }
+
+  private void add(Request request) {
+    waiting.add(request);
+    begin();
+  }
+
+  /** Returns a complaint if the strategy has taken longer than a lease. Thread-safe. */
+  Optional<Complaint> complaint() {
+    return placement.complaint();
+  }
+
+  private void begin() {
+    if (!waiting.isEmpty() && busy.compareAndSet(false, true)) {
+      context.dispatcher.workers.add(this::placeBatch);
+    }
+  }
+
+  private void placeBatch() {
+    List<Request> batch = next();
+    CompletableFuture<?>[] placed = {};
+    try {
+      placed = place(batch);
+    } catch (StoreUnavailableException e) {
+      batch.forEach(request -> again(request, Refusal.STORE_UNAVAILABLE));
+    } catch (CompletionException e) {
+      batch.forEach(request -> request.fail(Objects.requireNonNullElse(e.getCause(), e)));
+    } catch (Throwable e) {
+      batch.forEach(request -> request.fail(e));
+    }
+    CompletableFuture.allOf(placed).whenComplete((done, failure) -> {
+      busy.set(false);
+      begin();
+    });
+  }
+
+  /** Takes the next requests, without those that the caller has given up. */
+  private List<Request> next() {
+    List<Request> batch = new ArrayList<>();
+    Request next = waiting.poll();
+    while (next != null) {
+      if (!next.answer.isDone()) {
+        batch.add(next);
+      }
+      next = batch.size() < MigrationQueue.BATCH ? waiting.poll() : null;
+    }
+    return batch;
+  }
+
+  /** Chooses nodes for all of the batch, and then writes each placement on a worker. */
+  private CompletableFuture<?>[] place(List<Request> batch) {
+    if (!process.get().isRunning()) {
+      batch.forEach(request -> request.refuse(Refusal.NOT_IN_THIS_STATE));
+      return new CompletableFuture<?>[0];
+    }
+    TreeSet<ActorId> actors = new TreeSet<>();
+    batch.forEach(request -> actors.add(request.actor));
+    PlacementBatch read = PlacementBatch.read(member.node, actors, member.damage::found);
+    Map<ActorId, NodeId> targets =
+        read.loads().isEmpty() ? Map.of() : read.targets(placement.choose(read.candidates(), read.loads()));
+    return batch.stream().map(request -> CompletableFuture.runAsync(() -> {
+      try {
+        write(request, read.placements().get(request.actor), targets.get(request.actor));
+      } catch (Throwable e) {
+        request.fail(e);
+      }
+    }, context.dispatcher.workers::add)).toArray(CompletableFuture<?>[]::new);
+  }
+
+  /**
+   * @param found the actor's placement; null if it is damaged
+   * @param target null if no node can take the actor
+   */
+  private void write(Request request, @Nullable PlacementRecord found, @Nullable NodeId target) {
+    Optional<Placement> placed =
+        found == null ? context.directory.locate(request.actor) : placement(found, request.ifApplied);
+    request.ifApplied = null;
+    if (placed.isPresent()) {
+      request.answer.complete(placed.get());
+    } else if (target == null) {
+      request.refuse(Refusal.TARGET_NOT_ACTIVE);
+    } else {
+      ActorOutcome outcome = context.actions.action(PlaceActor.class).perform(
+          member.node, process.get(), request.actor, target);
+      if (outcome instanceof ActorOutcome.Performed performed) {
+        request.answer.complete(performed.placement(request.actor));
+      } else if (outcome instanceof ActorOutcome.OutcomeUnknown unknown) {
+        request.ifApplied = unknown.ifApplied().get(request.actor);
+        again(request, Refusal.CONFLICT);
+      } else {
+        again(request, ((ActorOutcome.Refused) outcome).reason());
+      }
+    }
+  }
+
+  /** An actor that has reached the epoch of an earlier try was placed, even if it has no host any more. */
+  private static Optional<Placement> placement(PlacementRecord found, @Nullable PlacementRecord ifApplied) {
+    return ifApplied == null || found.epoch() < ifApplied.epoch() ? found.placement()
+        : found.placement().or(ifApplied::placement);
+  }
+
+  /** An actor that was placed meanwhile only needs to be read again. All other tries wait for a timer. */
+  private void again(Request request, Refusal why) {
+    request.tries++;
+    if (why == Refusal.NOT_VACANT && request.tries < MOST_TRIES) {
+      waiting.add(request);
+    } else if (PASSING.contains(why) && context.triesAgain.test(request.tries)) {
+      Duration pause = request.backoff.next();
+      context.dispatcher.owner.change(() -> context.dispatcher.owner.after(pause, () -> context.dispatcher.owner.later(() -> add(request))));
+    } else {
+      request.refuse(why);
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeLoad;
+import dev.rollcall.runtime.loop.MemberBasics;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** Asks the application's strategy for the new nodes of actors, one call at a time. */
+final class PlacementCall {
+  private final MemberBasics member;
+  private final ActorContext context;
+  private volatile Call call = new Call(0, 0, CompletableFuture.completedFuture(Map.of()));
+  private volatile String failure = "";
+
+  PlacementCall(MemberBasics member, ActorContext context) {
+    this.member = member;
+    this.context = context;
+  }
+
+  private record Call(int actors, long sinceNanos, CompletableFuture<Map<ActorId, NodeId>> answer) {}
+
+  /**
+   * Starts a call, on a thread that the application's requests cannot keep busy. The member is woken when the call
+   * returns, unless it returns before this method does.
+   */
+  void begin(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
+    CompletableFuture<Map<ActorId, NodeId>> answer = new CompletableFuture<>();
+    call = new Call(candidates.size(), member.clock.now(), answer);
+    context.dispatcher.electionThreads.add(() -> choose(candidates, loads, answer));
+    if (isUnderWay()) {
+      answer.whenComplete((chosen, failed) -> member.wake.run());
+    }
+  }
+
+  /**
+   * Calls the strategy on this thread, which must be a worker.
+   *
+   * @throws CompletionException if the strategy throws
+   */
+  Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
+    CompletableFuture<Map<ActorId, NodeId>> answer = new CompletableFuture<>();
+    call = new Call(candidates.size(), member.clock.now(), answer);
+    choose(candidates, loads, answer);
+    return answer.join();
+  }
+
+  private void choose(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads,
+      CompletableFuture<Map<ActorId, NodeId>> answer) {
+    try {
+      answer.complete(context.choose(candidates, List.copyOf(loads.values())));
+    } catch (Throwable e) {
+      answer.completeExceptionally(e);
+    }
+  }
+
+  boolean isUnderWay() {
+    return !call.answer.isDone();
+  }
+
+  /** Returns the answer of the latest call; empty if the call threw. */
+  Optional<Map<ActorId, NodeId>> answer() {
+    try {
+      Map<ActorId, NodeId> chosen = call.answer.join();
+      failure = "";
+      return Optional.of(chosen);
+    } catch (CompletionException e) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      member.failures.error("placement failed", "; will retry", cause);
+      failure = cause.toString();
+      return Optional.empty();
+    }
+  }
+
+  /** Forgets a failure, because there is nothing to ask any more. */
+  void forgetFailure() {
+    failure = "";
+  }
+
+  /** Returns a complaint if a call threw or has taken longer than a lease. Thread-safe. */
+  Optional<Complaint> complaint() {
+    Call latest = call;
+    String thrown = failure;
+    Duration taken = member.clock.since(latest.sinceNanos);
+    if (!latest.answer.isDone() && taken.compareTo(member.config.leaseDuration()) > 0) {
+      return Optional.of(new Complaint(Code.PLACEMENT_BLOCKED, "the placement strategy has run for "
+          + taken.toMillis() + " ms to place " + actors(latest)));
+    }
+    return thrown.isEmpty() ? Optional.empty() : Optional.of(new Complaint(Code.PLACEMENT_FAILED,
+        "the placement strategy failed to place " + actors(latest) + ": " + thrown));
+  }
+
+  private static String actors(Call call) {
+    return call.actors == 1 ? "an actor" : call.actors + " actors";
+  }
+}

@@ -1,0 +1,79 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.runtime.loop.MemberBasics;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notices actors that wait too long, without extra reads. It remembers one actor for all: the first one that was seen
+ * waiting, as long as each pass over all waiting actors sees it again.
+ *
+ * <p>Only the member's driver writes it; {@link #complaint} is thread-safe.
+ */
+final class WaitingActors {
+  private final MemberBasics member;
+  private final String waitFor;
+  private final Duration tooLong;
+  private volatile @Nullable Waiting first;
+  private volatile long count;
+  private boolean seenAgain;
+  private @Nullable Waiting other;
+
+  private record Waiting(ActorId actor, long sinceNanos, String why) {}
+
+  /** @param waitFor what the actors wait for, in words */
+  WaitingActors(MemberBasics member, String waitFor) {
+    this.member = member;
+    this.waitFor = waitFor;
+    this.tooLong = Duration.ofNanos(TimeUnit.NANOSECONDS.convert(member.settings.drainTimeout()))
+        .plus(member.config.leaseDuration().multipliedBy(2));
+  }
+
+  void waits(ActorId actor, String why) {
+    Waiting before = first;
+    if (before == null || before.actor.equals(actor)) {
+      first = new Waiting(actor, before == null ? member.clock.now() : before.sinceNanos, why);
+      seenAgain = true;
+    } else if (other == null) {
+      other = new Waiting(actor, member.clock.now(), why);
+    }
+  }
+
+  /**
+   * Ends a poll of some waiting actors.
+   *
+   * @param isLast whether this ends a pass over all of them
+   * @param waiting how many actors wait, as far as known
+   */
+  void polled(boolean isLast, long waiting) {
+    count = waiting;
+    if (isLast) {
+      first = seenAgain ? first : other;
+      seenAgain = false;
+      other = null;
+    }
+  }
+
+  /** Forgets all actors, because they no longer concern this member. */
+  void forget() {
+    first = null;
+    seenAgain = false;
+    other = null;
+  }
+
+  /** Returns a complaint if actors have waited too long. Thread-safe. */
+  Optional<Complaint> complaint() {
+    Waiting longest = first;
+    if (longest == null || member.clock.since(longest.sinceNanos).compareTo(tooLong) <= 0) {
+      return Optional.empty();
+    }
+    return Optional.of(new Complaint(Code.MIGRATION_STUCK, "actors wait to be " + waitFor + " (" + Math.max(1, count)
+        + "), the longest " + longest.actor + " for " + member.clock.since(longest.sinceNanos).toSeconds()
+        + " s: " + longest.why));
+  }
+}

@@ -1,0 +1,119 @@
+package dev.rollcall.runtime.core;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.DamagedValueException;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.StoredKey;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Transaction;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Remembers the keys whose values this member could not read. It tells the listener once about each key, logs it at
+ * most once a lease, and complains until the key can be read again. While there are such keys, it reads them again at
+ * each poll interval.
+ *
+ * <p>Only the member's driver runs it; all other methods are thread-safe.
+ */
+public final class DamagedKeys extends MemberTask {
+  /**
+   * How many keys are remembered at once, so that a damaged store does not fill the log. More keys follow when there is
+   * room.
+   */
+  static final int MOST = 16;
+
+  private final Map<Bytes, Damage> known = new LinkedHashMap<>();
+  private boolean more;
+
+  private static final class Damage {
+    private String problem = "";
+    private long seenNanos;
+    private long loggedNanos;
+  }
+
+  DamagedKeys(MemberContext member) {
+    super(member);
+  }
+
+  public void found(DamagedValueException e) {
+    if (isNews(e)) {
+      String path = Keys.describe(e.key());
+      member.events.tell("damaged", listener -> listener.damaged(path, e.problem()));
+      member.wake.run();
+    }
+  }
+
+  private synchronized boolean isNews(DamagedValueException e) {
+    boolean isNew = !known.containsKey(e.key());
+    if (isNew && known.size() == MOST) {
+      more = true;
+      return false;
+    }
+    long now = clock.now();
+    Damage damage = known.computeIfAbsent(e.key(), key -> new Damage());
+    damage.problem = e.problem();
+    damage.seenNanos = now;
+    if (isNew || now - damage.loggedNanos >= member.config.leaseDuration().toNanos()) {
+      damage.loggedNanos = now;
+      log.error("damaged {} key={} problem=\"{}\"", member.logId(), Keys.describe(e.key()), e.problem());
+    }
+    return isNew;
+  }
+
+  @Override
+  public synchronized Stream<Complaint> complaints() {
+    List<Complaint> complaints = new ArrayList<>();
+    known.forEach((key, damage) -> complaints.add(new Complaint(
+        Code.DAMAGED_KEY, "the value of '" + Keys.describe(key) + "' cannot be read: " + damage.problem)));
+    if (more) {
+      complaints.add(new Complaint(Code.DAMAGED_KEY, "more than these " + MOST + " keys cannot be read"));
+    }
+    return complaints.stream();
+  }
+
+  @Override
+  protected long run() {
+    List<Bytes> damaged = damaged();
+    if (damaged.isEmpty()) {
+      return Deadline.NEVER;
+    }
+    if (deadline.isDue()) {
+      forget(readable(damaged));
+      deadline.off();
+    }
+    if (!deadline.isSet()) {
+      deadline.in(settings.pollInterval());
+    }
+    return deadline.left();
+  }
+
+  private synchronized List<Bytes> damaged() {
+    return List.copyOf(known.keySet());
+  }
+
+  private List<Bytes> readable(List<Bytes> keys) {
+    try (Transaction transaction = member.node.begin()) {
+      return keys.stream()
+          .filter(key -> StoredKey.isReadable(transaction.snapshot(), member.node.keys(), key)).toList();
+    }
+  }
+
+  /** Forgets these keys, except those found a moment ago: a step may reject a value although it can be decoded. */
+  private synchronized void forget(List<Bytes> readable) {
+    long recent = 2 * settings.pollInterval().toNanos();
+    for (Bytes key : readable) {
+      Damage damage = known.get(key);
+      if (damage != null && clock.now() - damage.seenNanos > recent) {
+        known.remove(key);
+        log.info("repaired {} key={}", member.logId(), Keys.describe(key));
+      }
+    }
+    more = more && known.size() == MOST;
+  }
+}

@@ -1,0 +1,58 @@
+package dev.rollcall.runtime.core;
+
+import static dev.rollcall.runtime.core.MemberState.transition;
+
+import dev.rollcall.Complaint;
+import java.util.Optional;
+
+/**
+ * What a member works towards. It is independent of the {@link Lifecycle}: a member that was failed still wants to be a
+ * member. Each transition names its source states and throws {@link IllegalStateException} in any other. Immutable.
+ */
+public sealed interface Goal {
+  /** The application has not asked to join, or has asked to leave and the member has left. */
+  record None() implements Goal {}
+
+  /** To be a member, and to join again after a failure. */
+  record Member() implements Goal {}
+
+  /** @param why why the member will be in a terminal state afterwards; empty if it will not */
+  record Leave(Optional<Complaint> why) implements Goal {}
+
+  /** To stay out, against the application's wish, until it asks to join again. */
+  record Terminal(Complaint why) implements Goal {}
+
+  /** Legal in every state. A leave that is under way completes first. */
+  default Goal askedToJoin() {
+    return this instanceof Leave ? new Leave(Optional.empty()) : new Member();
+  }
+
+  /** Legal in every state. */
+  default Goal askedToLeave() {
+    return new Leave(terminal());
+  }
+
+  /** The member was evicted, or has given up a join that had begun. */
+  default Goal mustLeave(Complaint why) {
+    return transition(this, new Leave(Optional.of(why)), Member.class, Leave.class);
+  }
+
+  /** The process has no incarnation, and may not get another. */
+  default Goal mustStayOut(Complaint why) {
+    return transition(this, new Terminal(why), Member.class, Terminal.class);
+  }
+
+  /** @param joinsAgain whether the application has asked to join meanwhile */
+  default Goal left(boolean joinsAgain) {
+    Goal next = joinsAgain ? new Member() : terminal().<Goal>map(Terminal::new).orElseGet(None::new);
+    return transition(this, next, Leave.class);
+  }
+
+  /** Returns why the member is in a terminal state, or will be once it has left. */
+  default Optional<Complaint> terminal() {
+    if (this instanceof Terminal terminal) {
+      return Optional.of(terminal.why());
+    }
+    return this instanceof Leave leave ? leave.why() : Optional.empty();
+  }
+}

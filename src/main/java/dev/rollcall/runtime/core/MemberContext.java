@@ -1,0 +1,155 @@
+package dev.rollcall.runtime.core;
+
+import dev.rollcall.Electorate;
+import dev.rollcall.NodeId;
+import dev.rollcall.Refusal;
+import dev.rollcall.protocol.ClockReading;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.ProtocolAction;
+import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.dispatch.Events;
+import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.store.ReadView;
+import dev.rollcall.store.Transaction;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the tasks of one member share: its steps in the store, its state, and its events. Whatever else a task needs is
+ * a parameter of its constructor. Not thread-safe, except for {@link #state} and the parts that say so.
+ */
+public final class MemberContext extends MemberBasics {
+  public final NodeContext node;
+  public final Steps steps;
+  public final Events events;
+  public final DamagedKeys damage;
+  private final Runnable onNoQuorum;
+  private volatile MemberState state = MemberState.INITIAL;
+  private int changes;
+
+  /** @param onNoQuorum called when a step is refused for lack of a quorum */
+  public MemberContext(MemberBasics basics, NodeContext node, Protocol protocol, Events events, Runnable onNoQuorum) {
+    super(basics);
+    this.node = node;
+    this.steps = new Steps(node, protocol, metrics, clock.backoff());
+    this.events = events;
+    this.onNoQuorum = onNoQuorum;
+    this.damage = new DamagedKeys(this);
+  }
+
+  /** Thread-safe. */
+  public MemberState state() {
+    return state;
+  }
+
+  public Lifecycle lifecycle() {
+    return state.lifecycle();
+  }
+
+  public Goal goal() {
+    return state.goal();
+  }
+
+  public Role role() {
+    return state.role();
+  }
+
+  public void changeLifecycle(UnaryOperator<Lifecycle> transition) {
+    state = new MemberState(transition.apply(lifecycle()), goal(), role());
+  }
+
+  public void changeGoal(UnaryOperator<Goal> transition) {
+    state = new MemberState(lifecycle(), transition.apply(goal()), role());
+  }
+
+  public void changeRole(UnaryOperator<Role> transition) {
+    state = new MemberState(lifecycle(), goal(), transition.apply(role()));
+  }
+
+  public boolean wantsMembership() {
+    return goal() instanceof Goal.Member;
+  }
+
+  public boolean isExpelled() {
+    return lifecycle() instanceof Lifecycle.Expelled;
+  }
+
+  /** Records a change that may give this process a quorum: a vote, a failed node, a new view or primary. */
+  public void noteChange() {
+    changes++;
+  }
+
+  /** Returns how often {@link #noteChange} was called. */
+  public int changes() {
+    return changes;
+  }
+
+  public ProcessState process() {
+    return steps.process();
+  }
+
+  public boolean hasLease() {
+    return process().lease().isLive(node.reading());
+  }
+
+  /** Returns whether the node is Active under a live lease, as far as this process knows. */
+  public boolean isActive() {
+    return lifecycle() instanceof Lifecycle.Active && hasLease();
+  }
+
+  /** Returns whether the node may suspect others and fail them, as far as this process knows. */
+  public boolean isVoter() {
+    return (lifecycle() instanceof Lifecycle.Active || lifecycle() instanceof Lifecycle.Joining) && hasLease();
+  }
+
+  /**
+   * Takes a step that only the owner of the record can take. Remembers a refusal which says that this process is not
+   * the owner.
+   */
+  public void take(Class<? extends ProtocolAction> action, @Nullable NodeId target, Consumer<StepOutcome> then) {
+    take(action, target, null, then);
+  }
+
+  /** @param along reads more in the transaction of the step; null for nothing */
+  public void take(Class<? extends ProtocolAction> action, @Nullable NodeId target,
+      @Nullable BiConsumer<ClockReading, ReadView> along, Consumer<StepOutcome> then) {
+    steps.take(action, target, along, outcome -> {
+      if (outcome.isRefused(Refusal.FENCED)) {
+        changeLifecycle(Lifecycle::expelled);
+      }
+      if (outcome.isRefused(Refusal.NO_QUORUM)) {
+        onNoQuorum.run();
+      }
+      then.accept(outcome);
+    });
+  }
+
+  public void take(Class<? extends ProtocolAction> action, Consumer<StepOutcome> then) {
+    take(action, null, then);
+  }
+
+  /** Reads from the store now, outside any step and without conflicts. Thread-safe. */
+  public <T> T read(Function<Registry, T> read) {
+    try (Transaction transaction = node.begin()) {
+      return read.apply(new Registry(transaction.snapshot(), node.keys()));
+    }
+  }
+
+  /** Reads as {@link #read}, for data that decides nothing by itself. Lists leave out damaged entries, and report them. */
+  public <T> T readLenient(Function<Registry, T> read) {
+    try (Transaction transaction = node.begin()) {
+      return read.apply(new Registry(transaction.snapshot(), node.keys(), damage::found));
+    }
+  }
+
+  /** Reads which nodes can fail a node, and which nodes form a quorum. Reads all records. */
+  public Electorate electorate() {
+    return readLenient(registry -> registry.electorate(config.votes()));
+  }
+}

@@ -1,0 +1,20 @@
+package dev.rollcall.runtime.core;
+
+/** The three state machines of a member at one instant. Immutable, so any thread may read it. */
+public record MemberState(Lifecycle lifecycle, Goal goal, Role role) {
+  static final MemberState INITIAL = new MemberState(new Lifecycle.Out(), new Goal.None(), new Role.Follower());
+
+  /**
+   * Returns the next state.
+   *
+   * @throws IllegalStateException if the current state is none of the sources
+   */
+  static <S> S transition(S current, S next, Class<?>... sources) {
+    for (Class<?> source : sources) {
+      if (source.isInstance(current)) {
+        return next;
+      }
+    }
+    throw new IllegalStateException("illegal transition from " + current + " to " + next);
+  }
+}

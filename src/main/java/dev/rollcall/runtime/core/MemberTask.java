@@ -1,0 +1,145 @@
+package dev.rollcall.runtime.core;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.DamagedValueException;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.SettingsMismatchException;
+import dev.rollcall.protocol.ClockReading;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.loop.MemberClock;
+import dev.rollcall.store.Backoff;
+import dev.rollcall.store.ReadView;
+import dev.rollcall.store.StoreUnavailableException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+
+/**
+ * One task of a member, such as heartbeats or elections. A new task extends this class, and {@code MemberDriver} lists
+ * it. Only the member's driver calls it, except for {@link #complaints}.
+ */
+public abstract class MemberTask {
+  protected static final Runnable NOTHING_READ = () -> {};
+
+  protected final MemberContext member;
+  protected final MemberClock clock;
+  protected final MemberSettings settings;
+  protected final Logger log;
+  /** The time of the next work; not set at first. */
+  protected final Deadline deadline;
+  /** The pauses after conflicts and outages. */
+  protected final Backoff backoff;
+  private final Deadline retry;
+  private final Backoff retryPauses;
+
+  protected MemberTask(MemberContext member) {
+    this.member = member;
+    this.clock = member.clock;
+    this.settings = member.settings;
+    this.log = member.log;
+    this.deadline = clock.deadline();
+    this.backoff = clock.backoff();
+    this.retry = clock.deadline();
+    this.retryPauses = clock.backoff(settings.pollInterval());
+  }
+
+  /**
+   * Does the work that is due. Not called while the outcome of an earlier step is unknown.
+   *
+   * @return after how many nanoseconds to call again; {@link Deadline#NEVER} if the task waits for another event
+   */
+  protected abstract long run();
+
+  /**
+   * Returns whether the task waits for a successful heartbeat after the store could not be reached. Otherwise it could
+   * delay the next heartbeat by the time limit of a transaction.
+   */
+  public boolean waitsForHeartbeat() {
+    return true;
+  }
+
+  /**
+   * Reads in the transaction of a heartbeat what the task would otherwise soon read in a transaction of its own, because
+   * a transaction costs more than what it reads. If this fails, the task runs as if nothing had been read.
+   *
+   * @param began the clocks before the transaction began
+   * @return uses what was read, once the heartbeat has succeeded
+   */
+  protected Runnable readAlong(ClockReading began, ReadView snapshot) {
+    return NOTHING_READ;
+  }
+
+  /** As {@link #readAlong}, for the heartbeat, which must not fail with this task. */
+  public final Runnable readAlongGuarded(ClockReading began, ReadView snapshot) {
+    List<Runnable> read = new ArrayList<>();
+    orRunSoon(() -> read.add(readAlong(began, snapshot)));
+    return () -> orRunSoon(() -> read.forEach(Runnable::run));
+  }
+
+  /** Has the task do the same by itself after a failure: {@link #runGuarded} then reports it. */
+  private void orRunSoon(Runnable reading) {
+    try {
+      reading.run();
+    } catch (StoreUnavailableException e) {
+      // The heartbeat needs the store, too.
+      throw e;
+    } catch (Throwable e) {
+      log.debug("reading along failed {}", member.logId(), e);
+      deadline.now();
+    }
+  }
+
+  /** Returns whether the next work is due before the heartbeat after the next one. */
+  protected final boolean isDueSoon() {
+    return deadline.left() <= settings.heartbeatInterval().toNanos();
+  }
+
+  /** Returns the current problems that this task knows. Thread-safe. */
+  public Stream<Complaint> complaints() {
+    return Stream.empty();
+  }
+
+  /** Handles a failed run, unless the store could not be reached. The task runs again in any case. */
+  protected void failed(Throwable reason) {}
+
+  /**
+   * Runs the task so that its exceptions and errors do not stop other tasks. After a failure it tries again, with
+   * growing pauses of up to a poll interval.
+   */
+  public final long runGuarded() {
+    if (retry.isAhead()) {
+      return retry.left();
+    }
+    member.steps.workBegins();
+    try {
+      long wait = run();
+      forgetFailure();
+      return wait;
+    } catch (StoreUnavailableException e) {
+      log.debug("store unavailable {}", member.logId(), e);
+      member.steps.storeAnswered(false);
+      return 0;
+    } catch (DamagedValueException e) {
+      member.damage.found(e);
+      failed(e);
+    } catch (SettingsMismatchException e) {
+      failed(e);
+    } catch (Throwable e) {
+      member.failures.error("step failed", "; will retry", e);
+      failed(e);
+    } finally {
+      member.steps.workEnds();
+    }
+    retry.in(retryPauses.next());
+    return retry.left();
+  }
+
+  /** Forgets the failure only after a while, because a run may succeed only because there was nothing to do. */
+  private void forgetFailure() {
+    if (retry.isSet() && retry.past().compareTo(settings.pollInterval().multipliedBy(2)) > 0) {
+      retry.off();
+      retryPauses.reset();
+    }
+  }
+}

@@ -1,0 +1,326 @@
+package dev.rollcall.runtime.detect;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.NodeId;
+import dev.rollcall.PrimaryInfo;
+import dev.rollcall.Refusal;
+import dev.rollcall.protocol.ClockReading;
+import dev.rollcall.protocol.DetectFailure;
+import dev.rollcall.protocol.MarkNodeFailed;
+import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.ReadView;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Watches the heartbeats of other nodes, suspects silent nodes, and fails nodes that enough others suspect. A node is
+ * suspected as soon as its lease is over, but failed only after the failure timeout: a short hiccup may cost a node its
+ * office, but not its place in the view and its actors.
+ *
+ * <p>Members do this, and so do Joining nodes, because after a power cycle there are no members. A member with problems
+ * of its own only watches. Each dead node is first left to the members near it, see {@link AccusationDelay}.
+ *
+ * <p>TLA+: {@code DetectFailure}, {@code MarkNodeFailed}.
+ */
+public final class FailureDetection extends MemberTask {
+  /** A poll that is late by more than this fraction of its interval follows an outage or a pause. */
+  private static final int IN_TIME = 8;
+
+  private final HeartbeatWatch heartbeats;
+  private final SelfCheck selfCheck;
+  private final Supplier<Optional<PrimaryInfo>> primary;
+  private final Runnable viewChanged;
+  private final Queue<NodeId> toSuspect = new ArrayDeque<>();
+  /**
+   * Nodes to fail after all votes are cast. Each vote may make a dead node doomed, and so give this node its quorum.
+   */
+  private final Queue<NodeId> toFail = new ArrayDeque<>();
+  private final AccusationDelay delayToSuspect;
+  private final AccusationDelay delayToFail;
+  /** When each dead node sent its latest heartbeat, as far as this member knows, by its monotonic clock. */
+  private final Map<NodeId, Long> silentSince = new HashMap<>();
+  /** Dead nodes that this member suspects only when they may be failed, because not all nodes are patient. */
+  private final Set<NodeId> heldBack = new HashSet<>();
+  /** Read at most once a poll, because it takes all records. */
+  private Optional<Boolean> allPatient = Optional.empty();
+  /** Whether enough nodes suspect the primary, so that others may stand. */
+  private boolean isVacant;
+  private boolean lacksQuorum;
+  private int changesAtPoll;
+  private volatile @Nullable SilentPrimary silentPrimary;
+
+  private record SilentPrimary(NodeId holder, long sinceNanos) {}
+
+  /**
+   * @param primary returns the primary, as last read
+   * @param viewChanged called when this member has failed a node
+   */
+  public FailureDetection(MemberContext member, Supplier<Optional<PrimaryInfo>> primary, Runnable viewChanged, HeartbeatWatch heartbeats, SelfCheck selfCheck) {
+    super(member);
+    this.heartbeats = heartbeats;
+    this.selfCheck = selfCheck;
+    this.primary = primary;
+    this.viewChanged = viewChanged;
+    this.delayToSuspect = new AccusationDelay(member);
+    this.delayToFail = new AccusationDelay(member);
+  }
+
+  /** Polls with each heartbeat, so that others are needed only when a node may be silent. */
+  @Override
+  protected Runnable readAlong(ClockReading began, ReadView snapshot) {
+    if (!member.isVoter() || !deadline.isSet() || heartbeats.isWide()) {
+      return NOTHING_READ;
+    }
+    Supplier<Set<NodeId>> read = heartbeats.readAlong(began, snapshot);
+    return () -> {
+      poll(read);
+      deadline.at(began.nanos(), nextPoll(began.nanos()));
+    };
+  }
+
+  @Override
+  protected long run() {
+    if (!member.isVoter()) {
+      silentPrimary = null;
+      silentSince.clear();
+      // The next poll begins with new lists.
+      deadline.off();
+      return Deadline.NEVER;
+    }
+    boolean begins = !deadline.isSet();
+    if (begins || lacksQuorum && member.changes() != changesAtPoll) {
+      deadline.now();
+    }
+    if (deadline.isDue()) {
+      Duration interval = settings.pollInterval();
+      boolean resumes = deadline.past().compareTo(interval.dividedBy(IN_TIME)) > 0;
+      long began = clock.now();
+      poll(heartbeats::poll);
+      Duration next = nextPoll(began);
+      Duration any = begins || resumes ? clock.upTo(interval) : next;
+      deadline.at(began, any.compareTo(next) < 0 ? any : next);
+    }
+    boolean wasVacant = isVacant;
+    isVacant = primary.get().filter(holder -> heartbeats.doomed().contains(holder.node())).isPresent();
+    if (!toSuspect.isEmpty()) {
+      suspect(toSuspect.remove());
+      // The office of the suspected node may be vacant now.
+      return 0;
+    } else if (!toFail.isEmpty()) {
+      fail(toFail.remove());
+    }
+    return toFail.isEmpty() && (wasVacant || !isVacant) ? deadline.left() : 0;
+  }
+
+  private Duration nextPoll(long beganNanos) {
+    long now = clock.now();
+    long timeout = member.config.failureTimeout().toNanos();
+    long untilFailed = silentSince.values().stream().mapToLong(since -> since + timeout - now)
+        .filter(left -> left > 0).min().orElse(Long.MAX_VALUE);
+    Duration next = heartbeats.nextPoll(beganNanos);
+    long nextNanos = now - beganNanos + untilFailed;
+    return untilFailed != Long.MAX_VALUE && nextNanos < next.toNanos() ? Duration.ofNanos(nextNanos) : next;
+  }
+
+  private void poll(Supplier<Set<NodeId>> read) {
+    changesAtPoll = member.changes();
+    lacksQuorum = false;
+    toSuspect.clear();
+    toFail.clear();
+    Set<NodeId> silent = read.get();
+    note(silent);
+    Set<NodeId> dead = new TreeSet<>(silent);
+    dead.addAll(heartbeats.doomed());
+    delayToSuspect.keepTo(dead);
+    delayToFail.keepTo(dead);
+    silentSince.keySet().retainAll(dead);
+    heldBack.retainAll(dead);
+    dead.forEach(node -> silentSince.computeIfAbsent(node, this::latestHeartbeat));
+    allPatient = Optional.empty();
+    if (selfCheck.isFit()) {
+      dead.forEach(this::accuse);
+    }
+  }
+
+  private void accuse(NodeId node) {
+    // A vote stays valid. Voting again at each poll would conflict with the decisions of other nodes, and take the time
+    // for them.
+    boolean wantsVote = !heartbeats.suspected().contains(node) && !heartbeats.doomed().contains(node);
+    if (wantsVote && !heldBack.contains(node)) {
+      if (!delayToSuspect.isOverFor(node)) {
+        return;
+      }
+      if (areAllPatient()) {
+        toSuspect.add(node);
+        return;
+      }
+      heldBack.add(node);
+    }
+    if (mayFail(node) && delayToFail.isOverFor(node)) {
+      (wantsVote ? toSuspect : toFail).add(node);
+    }
+  }
+
+  /** A node that others suspect and this member does not watch has been silent for a lease, if it has the usual one. */
+  private long latestHeartbeat(NodeId node) {
+    long lease = member.config.silenceAfter(member.config.leaseDuration()).toNanos();
+    return member.process().history().unchangedSinceNanos(node).orElse(clock.now() - lease);
+  }
+
+  private boolean mayFail(NodeId node) {
+    Long since = silentSince.get(node);
+    return since != null && clock.since(since).compareTo(member.config.failureTimeout()) >= 0;
+  }
+
+  /**
+   * Returns whether no living node is of an earlier release. A process of an earlier release fails a node as soon as
+   * enough others suspect it, so they must wait.
+   */
+  private boolean areAllPatient() {
+    allPatient = allPatient.or(() -> Optional.of(member.readLenient(registry -> registry.records().values().stream()
+        .noneMatch(record -> record.state().isAlive() && record.keepsClaims()))));
+    return allPatient.get();
+  }
+
+  private void note(Set<NodeId> silent) {
+    SilentPrimary before = silentPrimary;
+    silentPrimary = primary.get().map(PrimaryInfo::node).filter(silent::contains)
+        .map(holder -> before != null && before.holder.equals(holder) ? before
+            : new SilentPrimary(holder, clock.now()))
+        .orElse(null);
+  }
+
+  /**
+   * Complains if the primary is dead and no other was elected, for example because fewer processes run than votes are
+   * needed.
+   */
+  @Override
+  public Stream<Complaint> complaints() {
+    return Stream.ofNullable(silentPrimary)
+        .filter(found -> clock.since(found.sinceNanos).compareTo(settings.pollInterval()) > 0)
+        .map(found -> new Complaint(Code.NO_PRIMARY,
+            "the primary " + found.holder + " is silent, and no other could be elected"));
+  }
+
+  private void suspect(NodeId target) {
+    member.take(DetectFailure.class, target, outcome -> {
+      soonerIfConflicting(outcome);
+      if (outcome instanceof StepOutcome.Performed) {
+        heartbeats.suspects(target);
+        if (mayFail(target)) {
+          toFail.add(target);
+        }
+        // A member without a quorum polls again at once: once this node is doomed, it watches the next ones.
+        member.noteChange();
+        log.info("suspects {} target={}", member.logId(), target);
+        member.events.tell("suspected", listener -> listener.suspected(target));
+      }
+    });
+  }
+
+  private void fail(NodeId target) {
+    member.take(MarkNodeFailed.class, target, outcome -> {
+      soonerIfConflicting(outcome);
+      lacksQuorum |= outcome.isRefused(Refusal.NO_QUORUM);
+      if (outcome instanceof StepOutcome.Performed) {
+        log.info("fails {} target={}", member.logId(), target);
+        member.noteChange();
+        viewChanged.run();
+      }
+    });
+  }
+
+  /**
+   * Polls again soon after a conflict, not after a poll interval: only the last node to suspect may have enough votes.
+   */
+  private void soonerIfConflicting(StepOutcome outcome) {
+    if (outcome.isRefused(Refusal.CONFLICT)) {
+      deadline.in(backoff.next());
+    } else {
+      backoff.reset();
+    }
+  }
+
+  /**
+   * Decides how many polls a member waits before it accuses a dead node that is not one of its successors on the ring:
+   * the primary, which all members watch, or a node that others suspect. If all members accused the node at once, each
+   * would read all records to fail it. So the nearest members before it on the ring accuse it first. The other members
+   * wait one to three polls, at random, and accuse it only if it is still there.
+   *
+   * <p>The ring consists of the members of the cached view that this member does not consider dead. A node outside the
+   * cached view is accused at once. Not thread-safe.
+   */
+  static final class AccusationDelay {
+    static final int MOST_POLLS = 3;
+
+    private final MemberContext member;
+    private final Map<NodeId, Long> overNanos = new HashMap<>();
+    private Set<NodeId> dead = Set.of();
+
+    AccusationDelay(MemberContext member) {
+      this.member = member;
+    }
+
+    /**
+     * Forgets all other nodes.
+     *
+     * @param dead the nodes that this poll found silent or doomed
+     */
+    void keepTo(Set<NodeId> dead) {
+      this.dead = dead;
+      overNanos.keySet().retainAll(dead);
+    }
+
+    /** Returns whether this member may accuse a dead node now. */
+    boolean isOverFor(NodeId node) {
+      if (isNear(node)) {
+        return true;
+      }
+      // Half an interval less, so that it is over at that poll, and not just after it.
+      long over = overNanos.computeIfAbsent(node, accused -> {
+        int polls = 1 + (int) (member.clock.random().getAsDouble() * MOST_POLLS);
+        return member.clock.now() + member.settings.pollInterval().toNanos() * (2L * polls - 1) / 2;
+      });
+      return member.clock.now() - over >= 0;
+    }
+
+    /**
+     * Returns whether this member is near the node: fewer living members than {@code successors} are between them. Always
+     * true for a process that is not a member itself.
+     */
+    private boolean isNear(NodeId node) {
+      SortedSet<NodeId> members = member.process().view().members();
+      if (members.isEmpty()) {
+        return true;
+      }
+      boolean wraps = member.self.compareTo(node) >= 0;
+      int between = wraps
+          ? members.tailSet(member.self).size() + members.headSet(node).size()
+          : members.subSet(member.self, node).size();
+      int own = members.contains(member.self) ? 1 : 0;
+      long gone = dead.stream().filter(members::contains).filter(other -> isBetween(other, node, wraps)).count();
+      return between - own - gone < member.config.successors();
+    }
+
+    private boolean isBetween(NodeId other, NodeId node, boolean wraps) {
+      boolean follows = other.compareTo(member.self) > 0;
+      boolean precedes = other.compareTo(node) < 0;
+      return wraps ? follows || precedes : follows && precedes;
+    }
+  }
+}

@@ -1,0 +1,100 @@
+package dev.rollcall.runtime.detect;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.PeerProbes;
+import dev.rollcall.protocol.Targets;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.StoreUnavailableException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the probes the incarnation of this process, and the peers to probe: the nodes whose heartbeats it watches, or
+ * all Active nodes while it is primary or a candidate. All nodes probe the primary, but it must probe them too: only a
+ * peer's answer shows whether the peer gets its answers. While the store cannot be reached, the probed peers stay the
+ * same.
+ */
+public final class ProbeTask extends MemberTask {
+  private final PeerProbes probes;
+  private long incarnation;
+  private boolean probesAll;
+  private long viewOfActive = -1;
+  private Map<NodeId, String> active = Map.of();
+
+  public ProbeTask(MemberContext member, PeerProbes probes) {
+    super(member);
+    this.probes = probes;
+  }
+
+  @Override
+  protected long run() {
+    if (probes == PeerProbes.NONE) {
+      return Deadline.NEVER;
+    }
+    if (member.process().incarnation() != incarnation) {
+      incarnation = member.process().incarnation();
+      probes.become(incarnation);
+      deadline.now();
+    }
+    if (incarnation == 0) {
+      probes.probe(Map.of());
+      return Deadline.NEVER;
+    }
+    boolean all = member.process().believesPrimary() || member.role().isProbing();
+    if (all != probesAll) {
+      probesAll = all;
+      deadline.now();
+    }
+    if (deadline.isDue()) {
+      deadline.in(settings.pollInterval());
+      try {
+        probes.probe(member.readLenient(all ? this::active : this::peers));
+      } catch (StoreUnavailableException e) {
+        return deadline.left();
+      }
+    }
+    return deadline.left();
+  }
+
+  @Override
+  public Stream<Complaint> complaints() {
+    return probes.complaint().map(text -> new Complaint(Code.PROBES_FAILING, text)).stream();
+  }
+
+  private Map<NodeId, String> peers(Registry registry) {
+    Map<NodeId, String> peers = new TreeMap<>();
+    for (NodeId node : Targets.RING.read(member.node, registry).keySet()) {
+      NodeRecord record = registry.<@Nullable NodeRecord>readable(() -> registry.record(node), null);
+      if (record != null) {
+        peers.put(node, record.address());
+      }
+    }
+    return peers;
+  }
+
+  /** Returns the addresses of the Active nodes. They change only with the view, so records are read again only then. */
+  private Map<NodeId, String> active(Registry registry) {
+    long view = registry.readable(registry::viewNumber, viewOfActive);
+    if (view != viewOfActive) {
+      Map<NodeId, String> read = new TreeMap<>();
+      registry.records().forEach((node, record) -> {
+        if (record.state() == NodeState.ACTIVE && !node.equals(member.self)) {
+          read.put(node, record.address());
+        }
+      });
+      active = read;
+      // Damaged records were left out, so the result must not be kept.
+      viewOfActive = member.damage.complaints().findAny().isEmpty() ? view : -1;
+    }
+    return active;
+  }
+}

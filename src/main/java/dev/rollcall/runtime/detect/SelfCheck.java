@@ -1,0 +1,81 @@
+package dev.rollcall.runtime.detect;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.MemberSettings;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Decides whether a member may judge other nodes. If its own heartbeats are late, it was paused, or its store is slow,
+ * it could blame other nodes for its own problem. So it neither votes nor fails other nodes until several heartbeats in
+ * a row were on time. Only the member's driver writes it; reading is thread-safe.
+ */
+public final class SelfCheck {
+  /** How many heartbeats in a row must be on time after a problem. */
+  static final int ON_TIME = 3;
+
+  private final Duration late;
+  private final Duration slow;
+  private final Duration pause;
+  private int toGo;
+  private volatile List<Complaint> complaints = List.of();
+
+  public SelfCheck(MemberSettings settings) {
+    this.late = settings.heartbeatInterval().multipliedBy(2);
+    this.slow = settings.heartbeatInterval();
+    this.pause = settings.pollInterval();
+  }
+
+  boolean isFit() {
+    return complaints.isEmpty();
+  }
+
+  /** Other problems of the member, such as a missing primary, are not among these: it may vote in spite of them. */
+  public List<Complaint> complaints() {
+    return complaints;
+  }
+
+  /** Records that the member ran this much later than planned. Returns whether this counts as a pause. */
+  public boolean woke(Duration late) {
+    boolean paused = late.compareTo(pause) > 0;
+    if (paused) {
+      complain(Code.PAUSED, "paused for " + late.toMillis() + " ms");
+    }
+    return paused;
+  }
+
+  /**
+   * Records a successful heartbeat.
+   *
+   * @param sinceLast the time since the beginning of the previous heartbeat; zero if there was none
+   * @param took how long the store took
+   */
+  public void beat(Duration sinceLast, Duration took) {
+    if (took.compareTo(slow) > 0) {
+      complain(Code.STORE_SLOW, "the store took " + took.toMillis() + " ms for a heartbeat");
+    } else if (sinceLast.compareTo(late) > 0) {
+      complain(Code.HEARTBEAT_LATE, "a heartbeat came " + sinceLast.toMillis() + " ms after the one before");
+    } else {
+      toGo = Math.max(0, toGo - 1);
+      complaints = toGo == 0 ? List.of() : complaints;
+    }
+  }
+
+  /** Forgets all problems, because a new incarnation begins. */
+  public void reset() {
+    toGo = 0;
+    complaints = List.of();
+  }
+
+  private void complain(Code code, String text) {
+    Complaint trouble = new Complaint(code, text);
+    List<Complaint> all = toGo == ON_TIME ? new ArrayList<>(complaints) : new ArrayList<>();
+    if (!all.contains(trouble) && all.size() < ON_TIME) {
+      all.add(trouble);
+    }
+    toGo = ON_TIME;
+    complaints = List.copyOf(all);
+  }
+}

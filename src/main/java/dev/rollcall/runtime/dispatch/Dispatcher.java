@@ -1,0 +1,94 @@
+package dev.rollcall.runtime.dispatch;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.protocol.ClockReading;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.runtime.ownership.Owner;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The threads of a member other than its own, and what orders their work: the queue of events, and the owner of actors
+ * and elections. Thread-safe, except for {@link #run}, which only the member's driver calls.
+ */
+public final class Dispatcher {
+  /** Runs the application's requests, which wait for the store, and the dependent stages of their futures. */
+  public final ReliableExecutor workers;
+  public final ReliableExecutor actorTransactions;
+  public final ReliableExecutor electionTransactions;
+  /** Runs the callbacks of actors, if the application wants them in parallel. */
+  public final ReliableExecutor actorThreads;
+  /** Runs code of the application that may block for long, such as the callbacks of elections. */
+  public final ReliableExecutor electionThreads;
+  public final Events events;
+  public final Owner owner;
+  public final OpenFutures futures;
+  private final MemberBasics member;
+  private final List<ReliableExecutor> executors;
+
+  /** The executors of {@code MemberEnvironment}, which describes them. */
+  public record Threads(Executor callbackExecutor, Optional<Executor> actorExecutor, Executor electionExecutor,
+      Executor workers, Executor actorTransactions, Executor electionTransactions, Executor spare) {}
+
+  /** @param wakeTimer requests a call of {@link Owner#runTimers} soon */
+  public Dispatcher(MemberBasics member, MembershipListener listener, Threads threads, Supplier<ClockReading> clock,
+      Runnable wakeTimer) {
+    Executor spare = threads.spare();
+    ReliableExecutor callbacks = new ReliableExecutor(member, "listener's executor", threads.callbackExecutor(), spare);
+    this.member = member;
+    this.workers = new ReliableExecutor(member, "workers' executor", threads.workers(), spare);
+    this.actorTransactions = new ReliableExecutor(member, "actors' threads", threads.actorTransactions(), spare);
+    this.electionTransactions =
+        new ReliableExecutor(member, "elections' threads", threads.electionTransactions(), spare);
+    this.actorThreads =
+        new ReliableExecutor(member, "actors' executor", threads.actorExecutor().orElse(threads.workers()), spare);
+    this.electionThreads = new ReliableExecutor(member, "elections' threads", threads.electionExecutor(), spare);
+    this.executors = List.of(workers, actorTransactions, electionTransactions, actorThreads, electionThreads, callbacks);
+    this.owner =
+        new Owner(clock, wakeTimer, new LeaseEvents(), thrown -> member.failures.error("task failed", "", thrown));
+    this.events = new Events(member, listener, callbacks, owner::nanos);
+    this.futures = new OpenFutures(member.self.value());
+  }
+
+  /**
+   * Repeats what executors have refused or lost.
+   *
+   * @return after how many nanoseconds to call again
+   */
+  public long run() {
+    long wait = Deadline.NEVER;
+    for (ReliableExecutor executor : executors) {
+      wait = Math.min(wait, executor.run());
+    }
+    return wait;
+  }
+
+  /** Returns the complaints about executors. */
+  public Stream<Complaint> complaints() {
+    return executors.stream().flatMap(ReliableExecutor::complaints);
+  }
+
+  public void close() {
+    executors.forEach(ReliableExecutor::close);
+  }
+
+  /** Reports the lease as the owner sees it. */
+  private final class LeaseEvents implements Owner.LeaseListener {
+    @Override
+    public void lost() {
+      owner.later(() -> member.log.warn("lease lost {}", member.logId()));
+      owner.later(events.enqueueForLease("leaseLost", MembershipListener::leaseLost));
+    }
+
+    @Override
+    public void regained() {
+      owner.later(() -> member.log.info("lease regained {}", member.logId()));
+      owner.later(events.enqueueForLease("leaseRegained", MembershipListener::leaseRegained));
+    }
+  }
+}

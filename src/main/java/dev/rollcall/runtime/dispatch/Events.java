@@ -1,0 +1,314 @@
+package dev.rollcall.runtime.dispatch;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.PrimaryInfo;
+import dev.rollcall.runtime.loop.MemberBasics;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Calls the application, in order and one call at a time, on threads that do not belong to the protocol. Only the loss of
+ * the lease overtakes the callbacks of actors, together with the events before it. Thread-safe: the thread that adds the
+ * first pending call also starts their execution.
+ */
+public final class Events {
+  /**
+   * The maximum number of pending calls, not counting those of actors. If there are more, membership events are dropped,
+   * because each of them holds a view. Events of the lease never are.
+   */
+  public static final int MOST_WAITING = 1_000;
+
+  private final MemberBasics member;
+  private final ReliableExecutor executor;
+  private final MembershipListener listener;
+  private final LongSupplier nanos;
+  private final Begun begun = new Begun();
+  private volatile @Nullable Call call;
+
+  // Guarded by this.
+  private final Deque<Queued> general = new ArrayDeque<>();
+  private final Deque<Queued> ofActors = new ArrayDeque<>();
+  /** Those of {@link #general} that are about the lease. */
+  private final Deque<Queued> ofLease = new ArrayDeque<>();
+  private long added;
+  /** The calls of {@link #general}, and the one that is under way if it came from there. */
+  private int untold;
+  private int missed;
+  private boolean isRunning;
+  private boolean isEnding;
+
+  private record Queued(long number, String name, Runnable call) {}
+
+  /** A call to the application that has not returned. */
+  private record Call(Thread thread, String name, long sinceNanos) {}
+
+  /** @param nanos the monotonic clock; must not throw */
+  Events(MemberBasics member, MembershipListener listener, ReliableExecutor executor, LongSupplier nanos) {
+    this.member = member;
+    this.executor = executor;
+    this.listener = listener;
+    this.nanos = nanos;
+  }
+
+  /** Returns whether the application listens. If not, events that take long to make are not needed. */
+  public boolean hasListener() {
+    return listener != MembershipListener.SILENT;
+  }
+
+  /** A call of the listener, and the name of its method. */
+  public record Event(String name, Consumer<MembershipListener> call) {}
+
+  /**
+   * Calls the listener. If too many calls are pending, drops the event and tells the listener later how many events it
+   * missed.
+   *
+   * @param name the name of the listener's method
+   */
+  public void tell(String name, Consumer<MembershipListener> event) {
+    offer(List.of(name), name, () -> tellBoth(event));
+  }
+
+  private void tellBoth(Consumer<MembershipListener> event) {
+    event.accept(begun);
+    event.accept(listener);
+  }
+
+  /**
+   * Makes several calls about other nodes that count as one pending call. So a listener that does not block misses
+   * none of them, however many there are at once.
+   */
+  public void tell(List<Event> events) {
+    offer(events.stream().map(Event::name).toList(), "viewChanged", () -> events.forEach(event -> {
+      // A silent listener needs no view of each change, which may take long to make.
+      if (hasListener()) {
+        guarded(event.name, () -> event.call.accept(listener));
+      }
+    }));
+  }
+
+  /** @param events the names of the events that this call tells */
+  private void offer(List<String> events, String name, Runnable tell) {
+    Runnable next;
+    synchronized (this) {
+      if (isEnding) {
+        return;
+      } else if (untold < MOST_WAITING && missed == 0) {
+        next = counting(events, enqueue(general, new Queued(added++, name, tell)));
+      } else {
+        int waiting = untold;
+        next = missed > 0 ? () -> {}
+            : () -> member.log.warn("listener misses events {} waiting={}", member.logId(), waiting);
+        missed += events.size();
+      }
+    }
+    next.run();
+  }
+
+  /**
+   * Queues an event of the lease, but runs no code of the application. So the caller may hold a lock.
+   *
+   * @return must be run once the caller holds no lock
+   */
+  public synchronized Runnable enqueueForLease(String name, Consumer<MembershipListener> event) {
+    if (isEnding) {
+      return () -> {};
+    }
+    Queued queued = new Queued(added++, name, () -> tellBoth(event));
+    ofLease.add(queued);
+    return counting(List.of(name), enqueue(general, queued));
+  }
+
+  /** As {@link #enqueueForLease}, for a callback of an actor. */
+  public synchronized Runnable enqueueForActor(String name, Runnable callback) {
+    return enqueue(ofActors, new Queued(added++, name, callback));
+  }
+
+  private Runnable counting(List<String> events, Runnable then) {
+    return () -> {
+      events.forEach(member.metrics::event);
+      then.run();
+    };
+  }
+
+  /**
+   * After all calls so far and all callbacks of actors, tells the listener that its lease and the primary are lost, if it
+   * does not know. It is told nothing else any more, because nothing may begin.
+   */
+  public void end() {
+    Runnable next;
+    synchronized (this) {
+      next = isEnding ? () -> {} : enqueue(general, new Queued(Long.MAX_VALUE, "closed", begun::end));
+      isEnding = true;
+    }
+    next.run();
+  }
+
+  /**
+   * Runs an action after all calls so far, for example to complete a future that the application waits for. Exceptions
+   * are logged.
+   *
+   * @param name the name of the action in the log
+   */
+  public void then(String name, Runnable action) {
+    Runnable next;
+    synchronized (this) {
+      next = enqueue(general, new Queued(added++, name, action));
+    }
+    next.run();
+  }
+
+  /** Returns what starts the execution, if that is needed. */
+  @SuppressWarnings("ReferenceEquality") // Tells the queues apart.
+  private Runnable enqueue(Deque<Queued> queue, Queued queued) {
+    queue.add(queued);
+    untold += queue == general ? 1 : 0;
+    boolean starts = !isRunning;
+    isRunning = true;
+    return starts ? () -> executor.add(this::tellAll) : () -> {};
+  }
+
+  private void tellAll() {
+    for (Queued next = take(); next != null; next = take()) {
+      guarded(next.name, next.call);
+    }
+  }
+
+  /**
+   * A regained lease overtakes nothing: the application would resume actors whose stop callbacks are still queued.
+   */
+  private synchronized @Nullable Queued take() {
+    if (general.isEmpty() && missed > 0 && !isEnding) {
+      int count = missed;
+      missed = 0;
+      general.add(new Queued(added++, "missed", counting(List.of("missed"), () -> listener.missed(count))));
+    }
+    Queued event = general.peek();
+    Queued ofActor = ofActors.peek();
+    boolean isLossNext = !ofLease.isEmpty() && ofLease.element().name.equals("leaseLost");
+    untold = general.size();
+    if (event != null && (ofActor == null || event.number < ofActor.number || isLossNext)) {
+      if (event.equals(ofLease.peek())) {
+        ofLease.remove();
+      }
+      return general.remove();
+    }
+    isRunning = ofActor != null;
+    return ofActors.poll();
+  }
+
+  /** Catches everything that the application's code throws, because other calls are pending. */
+  private void guarded(String name, Runnable action) {
+    Call outer = call;
+    try {
+      call = new Call(Thread.currentThread(), name, nanos.getAsLong());
+      action.run();
+    } catch (Throwable e) {
+      member.failures.warn("listener failed", " event=" + name, e);
+    } finally {
+      call = outer;
+    }
+  }
+
+  /** Returns whether no call is pending. Thread-safe. */
+  public synchronized boolean isIdle() {
+    return !isRunning;
+  }
+
+  /** Returns whether the calling thread is in a call to the application. All pending calls wait for it. */
+  public boolean isTelling() {
+    Call now = call;
+    return now != null && now.thread == Thread.currentThread();
+  }
+
+  /** Returns a complaint if a call has taken longer than a lease. Thread-safe. */
+  public Optional<Complaint> complaint() {
+    Call now = call;
+    if (now == null) {
+      return Optional.empty();
+    }
+    Duration taken = member.clock.since(now.sinceNanos);
+    return taken.compareTo(member.config.leaseDuration()) <= 0 ? Optional.empty()
+        : Optional.of(new Complaint(Code.LISTENER_BLOCKED, "the listener has been in " + now.name + " for "
+            + taken.toMillis() + " ms; " + backlog()));
+  }
+
+  private synchronized String backlog() {
+    return (general.size() + ofActors.size()) + " more calls wait"
+        + (missed == 0 ? "" : ", and " + missed + " events were dropped");
+  }
+
+  /** Hears each event before the listener does, and so knows what the listener takes for granted. */
+  private final class Begun implements MembershipListener {
+    private @Nullable PrimaryInfo primary;
+    private boolean lease;
+    private boolean leaseLost;
+
+    void end() {
+      if (lease) {
+        endOf("leaseLost", MembershipListener::leaseLost);
+      }
+      PrimaryInfo last = primary;
+      if (last != null) {
+        endOf("primaryLost", told -> told.primaryLost(last));
+      }
+    }
+
+    private void endOf(String name, Consumer<MembershipListener> event) {
+      member.metrics.event(name);
+      guarded(name, () -> event.accept(listener));
+    }
+
+    @Override
+    public void primaryElected(PrimaryInfo elected) {
+      primary = elected;
+    }
+
+    @Override
+    public void primaryLost(PrimaryInfo former) {
+      primary = null;
+    }
+
+    @Override
+    public void joined(NodeId node, MembershipView view) {
+      // The lease may be over by the time that the listener hears of the join.
+      lease = lease || node.equals(member.self) && !leaseLost;
+    }
+
+    @Override
+    public void left(NodeId node, MembershipView view) {
+      lease = lease && !node.equals(member.self);
+    }
+
+    @Override
+    public void failed(NodeId node, MembershipView view) {
+      lease = lease && !node.equals(member.self);
+    }
+
+    @Override
+    public void superseded() {
+      lease = false;
+    }
+
+    @Override
+    public void leaseLost() {
+      lease = false;
+      leaseLost = true;
+    }
+
+    @Override
+    public void leaseRegained() {
+      lease = true;
+      leaseLost = false;
+    }
+  }
+}

@@ -1,0 +1,126 @@
+package dev.rollcall.runtime.dispatch;
+
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
+
+/** The futures of the application that are not complete. Thread-safe. */
+public final class OpenFutures {
+  private final String node;
+  private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
+  private volatile boolean closed;
+
+  /** @param node the name of the node, for messages */
+  OpenFutures(String node) {
+    this.node = node;
+  }
+
+  /** Runs on a thread that is about to wait for a future. */
+  public interface Waiter {
+    /** May do work that the future needs, for at most this long, or throw if waiting would never end. */
+    void beforeWaiting(CompletableFuture<?> future, long nanos) throws InterruptedException;
+  }
+
+  /** Returns a future that completes only after some calls have returned. Waiting for it in one of those throws. */
+  public <T> CompletableFuture<T> toldAfter(BooleanSupplier caller) {
+    return servedBy((future, nanos) -> {
+      if (caller.getAsBoolean()) {
+        throw waitsForItself();
+      }
+    });
+  }
+
+  /** Returns a future that calls the waiter when it is waited for, and so do its dependent stages. */
+  public <T> CompletableFuture<T> servedBy(Waiter waiter) {
+    return opened(new Served<>(waiter));
+  }
+
+  /** Returns what to throw instead of waiting for a future on the thread that must complete it. */
+  public IllegalStateException waitsForItself() {
+    return new IllegalStateException("a listener of " + node + " waits for a future that completes only after the "
+        + "listener, or the job of an election, has returned. Continue in thenAccept, or wait on another thread");
+  }
+
+  /** Returns a future that may complete on any thread. */
+  public <T> CompletableFuture<T> toldAnywhere() {
+    return opened(new CompletableFuture<>());
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // The set compares futures by identity, which is intended.
+  private <T> CompletableFuture<T> opened(CompletableFuture<T> future) {
+    open.add(future);
+    future.whenComplete((value, failure) -> open.remove(future));
+    if (closed) {
+      cancel(future);
+    }
+    return future;
+  }
+
+  /** Completes all open futures. Futures that are created later complete at once. */
+  public void close() {
+    closed = true;
+    open.forEach(this::cancel);
+  }
+
+  /** Cancels the future because the member was closed, unless it is already complete. */
+  public void cancel(CompletableFuture<?> future) {
+    future.completeExceptionally(new CancellationException(node + " was closed"));
+  }
+
+  private static final class Served<T> extends CompletableFuture<T> {
+    private final Waiter waiter;
+
+    Served(Waiter waiter) {
+      this.waiter = waiter;
+    }
+
+    @Override
+    public <U> CompletableFuture<U> newIncompleteFuture() {
+      return new Served<>(waiter);
+    }
+
+    @Override
+    public T get() throws InterruptedException, ExecutionException {
+      beforeWaiting(Long.MAX_VALUE);
+      return super.get();
+    }
+
+    @Override
+    public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+      long began = System.nanoTime();
+      long nanos = Math.max(0, unit.toNanos(timeout));
+      beforeWaiting(nanos);
+      return super.get(nanos - (System.nanoTime() - began), TimeUnit.NANOSECONDS);
+    }
+
+    @Override
+    public T join() {
+      boolean interrupted = false;
+      try {
+        while (true) {
+          try {
+            beforeWaiting(Long.MAX_VALUE);
+            return super.join();
+          } catch (InterruptedException e) {
+            interrupted = true;
+          }
+        }
+      } finally {
+        if (interrupted) {
+          Thread.currentThread().interrupt();
+        }
+      }
+    }
+
+    private void beforeWaiting(long nanos) throws InterruptedException {
+      if (!isDone()) {
+        waiter.beforeWaiting(this, nanos);
+      }
+    }
+  }
+}

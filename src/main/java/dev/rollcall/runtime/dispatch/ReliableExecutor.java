@@ -1,0 +1,173 @@
+package dev.rollcall.runtime.dispatch;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.store.Backoff;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs tasks on an executor that may refuse tasks, or accept and lose them. The tasks wait in a queue of this class,
+ * and the executor only gets the order to run all pending tasks. So a lost order loses no task, and a late order runs
+ * none twice. If the executor refuses, the member's own threads run the tasks. If they refuse too, or no order starts
+ * for a long time, the order is given again, with growing pauses.
+ *
+ * <p>Thread-safe, except for {@link #run}, which only the member's driver calls.
+ */
+public final class ReliableExecutor {
+  /** The pause before an order is repeated doubles up to about 1,000 times the first pause. */
+  private static final int DOUBLINGS = 10;
+
+  private final MemberBasics member;
+  private final String name;
+  private final Executor executor;
+  private final Executor spare;
+  private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+  private final AtomicLong begun = new AtomicLong();
+  private final Deadline deadline;
+  private final Backoff backoff;
+  private final Deadline asksAgain;
+  private volatile @Nullable Throwable refusal;
+  private volatile boolean refusedByAll;
+  private volatile boolean stalled;
+  private volatile boolean closed;
+  private boolean retrying;
+  private long begunBefore;
+  private int inVain;
+
+  ReliableExecutor(MemberBasics member, String name, Executor executor, Executor spare) {
+    this.member = member;
+    this.name = name;
+    this.executor = executor;
+    this.spare = spare;
+    this.deadline = member.clock.deadline();
+    this.backoff = member.clock.backoff();
+    this.asksAgain = member.clock.deadline();
+  }
+
+  /** Runs a task soon. If the member is closed and no executor accepts the task, the caller runs it. */
+  public void add(Runnable task) {
+    waiting.add(task);
+    if (!handOver()) {
+      if (closed) {
+        doAll();
+      } else {
+        member.wake.run();
+      }
+    }
+  }
+
+  /** Drops a task that has not begun. */
+  public void remove(Runnable task) {
+    waiting.remove(task);
+  }
+
+  private boolean handOver() {
+    Throwable refused = offer(executor);
+    if (refused != null && refusal == null && !closed) {
+      member.failures.warn("executor refuses", " executor=\"" + name + "\"", refused);
+    }
+    boolean taken = refused == null || offer(spare) == null;
+    refusal = refused;
+    refusedByAll = !taken;
+    return taken;
+  }
+
+  /** Catches everything, because an executor that cannot create a thread throws an Error. */
+  private @Nullable Throwable offer(Executor to) {
+    try {
+      to.execute(this::doAll);
+      return null;
+    } catch (Throwable e) {
+      return e;
+    }
+  }
+
+  private void doAll() {
+    for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
+      begun.incrementAndGet();
+      try {
+        next.run();
+      } catch (Throwable e) {
+        member.failures.error("task failed", " executor=\"" + name + "\"", e);
+      }
+    }
+  }
+
+  /**
+   * Repeats orders that were refused or have not started for a long time. If no task is pending, sometimes checks
+   * whether an executor that refused still refuses.
+   */
+  long run() {
+    boolean goesOn = begun.get() != begunBefore;
+    begunBefore = begun.get();
+    boolean idle = waiting.isEmpty();
+    if (idle || goesOn || retrying != refusedByAll) {
+      retrying = refusedByAll;
+      stalled = false;
+      inVain = 0;
+      backoff.reset();
+      deadline.off();
+    }
+    if (idle) {
+      return askAgain();
+    }
+    if (deadline.isDue()) {
+      stalled = !retrying;
+      inVain = Math.min(inVain + 1, DOUBLINGS);
+      handOver();
+      deadline.in(pause());
+    } else if (!deadline.isSet()) {
+      deadline.in(pause());
+    }
+    return deadline.left();
+  }
+
+  private long askAgain() {
+    if (refusal == null) {
+      return Deadline.NEVER;
+    }
+    if (!asksAgain.isSet()) {
+      asksAgain.in(member.settings.pollInterval());
+    } else if (asksAgain.isDue()) {
+      refusal = offer(executor);
+      asksAgain.in(member.settings.pollInterval());
+    }
+    return asksAgain.left();
+  }
+
+  private Duration pause() {
+    return retrying ? backoff.next() : member.settings.pollInterval().multipliedBy(1L << inVain);
+  }
+
+  /** Stops repeating orders. Gives the pending tasks to the executor once more, or runs them on the calling thread. */
+  void close() {
+    closed = true;
+    if (!waiting.isEmpty() && !handOver()) {
+      doAll();
+    }
+  }
+
+  Stream<Complaint> complaints() {
+    List<Complaint> complaints = new ArrayList<>();
+    Throwable refused = refusal;
+    if (refused != null) {
+      complaints.add(new Complaint(Code.EXECUTOR_REFUSING, "the " + name + " refuses tasks: " + refused
+          + (refusedByAll ? "; so do the member's own threads" : "; the member's own threads run them")));
+    }
+    if (stalled) {
+      complaints.add(new Complaint(Code.EXECUTOR_STALLED, "the " + name + " has accepted tasks, but has started none "
+          + "for more than " + member.settings.pollInterval().toMillis() + " ms"));
+    }
+    return complaints.stream();
+  }
+}

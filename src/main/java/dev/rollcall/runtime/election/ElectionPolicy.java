@@ -1,0 +1,298 @@
+package dev.rollcall.runtime.election;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Complaint;
+import dev.rollcall.Election;
+import dev.rollcall.Fence;
+import dev.rollcall.LeaderInfo;
+import dev.rollcall.migration.ActorActions;
+import dev.rollcall.migration.ActorOutcome;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.Transactions;
+import dev.rollcall.runtime.dispatch.Dispatcher;
+import dev.rollcall.runtime.dispatch.OpenCalls;
+import dev.rollcall.runtime.dispatch.ThrownFor;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Entry.Claim;
+import dev.rollcall.runtime.ownership.Entry.Wish;
+import dev.rollcall.runtime.ownership.Entry.Work;
+import dev.rollcall.runtime.ownership.Machine;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.runtime.ownership.Policy;
+import dev.rollcall.runtime.ownership.Situation;
+import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.view.Locations;
+import dev.rollcall.store.Transaction;
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The elections of a member, as a policy of the ownership machine. Their transactions and callbacks have threads of their
+ * own, so that the application's requests for actors cannot delay them. Thread-safe, except for the methods of {@link
+ * Policy} and those that say "in a change".
+ */
+public final class ElectionPolicy implements Policy {
+  /** When the member reads an election again for which it is a candidate. */
+  enum Next {
+    NOW, SOON, AFTER_CONFLICT, AFTER_FAILURE, AFTER_REST
+  }
+
+  private final MemberContext member;
+  private final Dispatcher dispatcher;
+  private final Owner owner;
+  private final NodeContext node;
+  private final Table table;
+  private final Transactions transactions;
+  private final BiConsumer<ActorId, Next> candidacyChanged;
+  private final OpenCalls calls;
+  private final OpenCalls jobs;
+
+  // Guarded by the owner.
+  /** The elections that something refers to. Each refers to its key. */
+  private final Map<ActorId, WeakReference<MemberElection>> elections = new WeakHashMap<>();
+  /** The elections that have listeners or reasons to campaign, although the application may not refer to them. */
+  private final Set<MemberElection> inUse = new LinkedHashSet<>();
+  private final Map<ActorId, List<CompletableFuture<Void>>> resignations = new HashMap<>();
+  /** The elections whose job has thrown, until they are given up. */
+  private final Set<ActorId> failed = new HashSet<>();
+  private @Nullable ThrownFor latestFailure;
+  /** Why the member will lead nothing until it is asked to join again; null if it may. */
+  private @Nullable Complaint terminal;
+
+  /** @param candidacyChanged called when the member may try to lead an election, or is no longer a candidate */
+  ElectionPolicy(MemberContext member, BiConsumer<ActorId, Next> candidacyChanged, Dispatcher dispatcher, Table.Timing timing) {
+    this.member = member;
+    this.dispatcher = dispatcher;
+    this.owner = dispatcher.owner;
+    this.node = member.node.forElections();
+    this.table = new Table(owner, true, this, timing);
+    this.transactions = new Transactions(member, node, ActorActions.OF_ELECTIONS);
+    this.candidacyChanged = candidacyChanged;
+    this.calls = new OpenCalls(member, owner);
+    this.jobs = new OpenCalls(member, owner);
+  }
+
+  public Election election(String name) {
+    ActorId id = Locations.electionId(name);
+    return owner.decide(() -> election(id));
+  }
+
+  private MemberElection election(ActorId id) {
+    WeakReference<MemberElection> reference = elections.get(id);
+    MemberElection election = reference == null ? null : reference.get();
+    if (election == null) {
+      election = new MemberElection(member, this, id, dispatcher);
+      // Its key must not be one that only an earlier election refers to.
+      elections.remove(id);
+      elections.put(id, new WeakReference<>(election));
+    }
+    return election;
+  }
+
+  public Table table() {
+    return table;
+  }
+
+  public OpenCalls calls() {
+    return calls;
+  }
+
+  public OpenCalls jobs() {
+    return jobs;
+  }
+
+  /** Returns the election in whose callback or job the calling thread is. */
+  Optional<ActorId> ofCaller() {
+    return calls.ofCaller().or(jobs::ofCaller);
+  }
+
+  Optional<Fence> fence(ActorId election) {
+    return transactions.fence(table, election);
+  }
+
+  /** Reads the leader from the store. */
+  Optional<LeaderInfo> leader(ActorId election) {
+    try (Transaction transaction = node.begin()) {
+      return Locations.read(transaction.snapshot(), node.keys(), election)
+          .map(location -> new LeaderInfo(location.host(), location.epoch()));
+    }
+  }
+
+  boolean isCandidate(ActorId election) {
+    return table.entry(election).wish() == Wish.ACQUIRE;
+  }
+
+  /** Returns whether the member is a candidate, and neither leads nor has anything left to do about an earlier term. */
+  boolean mayTry(ActorId election) {
+    return mayTry(table.entry(election));
+  }
+
+  private static boolean mayTry(Entry entry) {
+    return entry.wish() == Wish.ACQUIRE && entry.isIdle();
+  }
+
+  /** Tries to lead an election that the store showed without a leader. */
+  void tryToLead(ActorId election) {
+    owner.change(() -> {
+      if (mayTry(election) && !table.fire(election, Transition.ARRIVE)) {
+        owner.later(() -> candidacyChanged.accept(election, Next.AFTER_FAILURE));
+      }
+    });
+  }
+
+  /** Takes an election from a leader that is gone, and leaves it vacant unless this member is a candidate. */
+  public void clear(ActorId election) {
+    owner.change(() -> table.fire(election, Transition.ARRIVE));
+  }
+
+  /** Returns whether the member leads, or may lead, any election. */
+  public boolean hasClaims() {
+    return owner.read(() -> table.claims() > 0);
+  }
+
+  /** Gives up all elections, but no candidacy. The future completes when others can lead them. */
+  public CompletableFuture<Void> leave() {
+    return owner.decide(() -> {
+      table.broadcast(Transition.LEAVE);
+      return table.when(() -> table.claims() == 0);
+    });
+  }
+
+  /** Drops all claims of this incarnation. */
+  public void end() {
+    owner.change(() -> table.broadcast(Transition.END));
+  }
+
+  /**
+   * Gives up all elections for good. The future completes when others can lead them, except for one that is given up
+   * only after the caller has returned.
+   */
+  public CompletableFuture<Void> close() {
+    Optional<ActorId> own = ofCaller();
+    return owner.decide(() -> {
+      table.broadcast(Transition.CLOSE);
+      return table
+          .when(() -> table.claims() == own.filter(id -> table.entry(id).claim() != Claim.FREE).stream().count());
+    });
+  }
+
+  /** @param why why the member is in a terminal state, which fails all campaigns; null if it no longer is */
+  public void setTerminal(@Nullable Complaint why) {
+    owner.change(() -> {
+      terminal = why;
+      List.copyOf(inUse).forEach(MemberElection::answerCampaigns);
+    });
+  }
+
+  /** In a change. */
+  Optional<Complaint> terminal() {
+    return Optional.ofNullable(terminal);
+  }
+
+  /** In a change: keeps an election although the application may not refer to it, or no longer does. */
+  void setInUse(MemberElection election, boolean isInUse) {
+    if (isInUse) {
+      inUse.add(election);
+    } else {
+      inUse.remove(election);
+    }
+  }
+
+  /** In a change. */
+  void resign(ActorId election, CompletableFuture<Void> answer) {
+    resignations.computeIfAbsent(election, any -> new ArrayList<>(1)).add(answer);
+    table.request(election, Transition.RESIGN);
+  }
+
+  /** Lets others lead for the time of a lease, because a job has thrown. Does nothing if that term is over. */
+  void jobFailed(ActorId election, long term, Throwable thrown) {
+    ThrownFor failure = ThrownFor.now(owner, election, thrown);
+    owner.change(() -> {
+      if (table.entry(election).mayWork() && table.entry(election).held() == term) {
+        latestFailure = failure;
+        failed.add(election);
+        table.fire(election, Transition.YIELD);
+        owner
+            .later(() -> member.failures.warn("service failed", " election=" + election + "; others may lead", thrown));
+      }
+    });
+  }
+
+  /** Returns the complaints about callbacks that block, and about a job until a failure timeout after it threw. */
+  public Stream<Complaint> complaints() {
+    Optional<Complaint> thrown = owner.read(() -> Optional.ofNullable(latestFailure))
+        .filter(failure -> failure.isRecent(member))
+        .map(failure -> new Complaint(Complaint.Code.JOB_FAILED,
+            "the job of election " + failure.subject() + " threw, so others may lead: " + failure.thrown()));
+    return Stream.concat(
+        calls.complaint(election -> jobs.has(election) ? "; its job has not ended" : "").stream(), thrown.stream());
+  }
+
+  @Override
+  public void transact(Table.Try attempt) {
+    owner.later(() -> dispatcher.electionTransactions.add(() -> {
+      if (owner.decide(attempt::isAwaited)) {
+        Table.Result result = transactions.perform(attempt);
+        owner.change(() -> attempt.conclude(result));
+      }
+    }));
+  }
+
+  @Override
+  public void call(Table.Call call) {
+    election(call.name()).submit(call);
+  }
+
+  @Override
+  public void interrupt(ActorId election) {
+    election(election).interruptJobs();
+  }
+
+  /** A resignation is always granted in the end. */
+  @Override
+  public void answer(ActorId election, Machine.Effect answer, Table.@Nullable Result cause) {
+    if (table.situation().phase() != Situation.Phase.CLOSED) {
+      for (CompletableFuture<Void> resigned : Objects.requireNonNull(resignations.remove(election))) {
+        owner.last(() -> dispatcher.electionThreads.add(() -> resigned.complete(null)));
+      }
+    }
+  }
+
+  @Override
+  public void changed(ActorId election, Entry before, Entry after, Table.@Nullable Result cause) {
+    if (after.work() == Work.STARTING && before.work() != Work.STARTING) {
+      election(election).answerCampaigns();
+    }
+    boolean hasFailed = after.isIdle() && failed.remove(election);
+    if (before.wish() != after.wish() || (mayTry(after) && !mayTry(before))) {
+      Next next = hasFailed ? Next.AFTER_REST : before.claim() == Claim.ACQUIRING ? afterTry(cause) : Next.NOW;
+      owner.later(() -> candidacyChanged.accept(election, next));
+    }
+  }
+
+  private static Next afterTry(Table.@Nullable Result result) {
+    if (result == null || !(result.outcome() instanceof ActorOutcome.Refused refused)) {
+      return Next.NOW;
+    }
+    return switch (refused.reason()) {
+      case PLACED_ELSEWHERE, NOT_PLACED_HERE -> Next.SOON;
+      case CONFLICT -> Next.AFTER_CONFLICT;
+      default -> Next.AFTER_FAILURE;
+    };
+  }
+}

@@ -1,0 +1,352 @@
+package dev.rollcall.runtime.election;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Election;
+import dev.rollcall.ElectionListener;
+import dev.rollcall.Fence;
+import dev.rollcall.LeaderInfo;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.dispatch.Dispatcher;
+import dev.rollcall.runtime.dispatch.OpenCalls;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.runtime.ownership.Situation;
+import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.ownership.Transition;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An election, as the application sees it: its reasons to campaign, its listeners and its services. Its callbacks are
+ * invoked one at a time. Thread-safe, except for the methods that say "in a change".
+ */
+final class MemberElection implements Election {
+  private final MemberContext member;
+  private final Dispatcher dispatcher;
+  private final Owner owner;
+  private final ElectionPolicy policy;
+  private final ActorId id;
+
+  // Guarded by the owner.
+  private final Set<CompletableFuture<Long>> campaigns = new LinkedHashSet<>();
+  private final Set<Service> services = new LinkedHashSet<>();
+  /** Whether a campaign has succeeded, so that this member is a candidate until it resigns. */
+  private boolean hasWon;
+  private final Set<Thread> jobs = new LinkedHashSet<>();
+  /** The first one is under way. */
+  private final Deque<Runnable> callbacks = new ArrayDeque<>(2);
+
+  // Only in callbacks.
+  private final List<ElectionListener> listeners = new ArrayList<>();
+  /** The term that the listeners were told to have gained; 0 if there is none. */
+  private long term;
+
+  MemberElection(MemberContext member, ElectionPolicy policy, ActorId id, Dispatcher dispatcher) {
+    this.member = member;
+    this.dispatcher = dispatcher;
+    this.owner = dispatcher.owner;
+    this.policy = policy;
+    this.id = id;
+  }
+
+  @Override
+  public String name() {
+    return id.value();
+  }
+
+  /** Returns a future that no callback or job of this election may wait for, because it completes only later. */
+  private <T> CompletableFuture<T> answer() {
+    return dispatcher.futures.toldAfter(() -> policy.ofCaller().equals(Optional.of(id)));
+  }
+
+  @Override
+  public CompletableFuture<Long> campaign() {
+    CompletableFuture<Long> campaign = answer();
+    owner.change(() -> {
+      campaigns.add(campaign);
+      becomeCandidate();
+      answerCampaigns();
+    });
+    campaign.whenComplete((led, failure) -> owner.change(() -> ended(campaign, failure == null)));
+    return campaign;
+  }
+
+  private void becomeCandidate() {
+    policy.setInUse(this, true);
+    policy.table().fire(id, Transition.CAMPAIGN);
+  }
+
+  /** In a change: completes the campaigns if the member leads, or cannot lead any more. */
+  void answerCampaigns() {
+    Entry entry = policy.table().entry(id);
+    if (entry.mayWork() && entry.told() > 0) {
+      campaigns.forEach(campaign -> onOwnThread(() -> campaign.complete(entry.told())));
+    } else {
+      policy.terminal().ifPresent(why -> campaigns.forEach(campaign -> onOwnThread(() -> campaign.completeExceptionally(
+          new IllegalStateException(member.self + " cannot lead " + id + " until it joins again: " + why.text())))));
+    }
+  }
+
+  /** What depends on a campaign may take as long as this member leads. */
+  private void onOwnThread(Runnable completion) {
+    owner.later(() -> dispatcher.electionThreads.add(completion));
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // The set compares futures by identity, which is intended.
+  private void ended(CompletableFuture<Long> campaign, boolean isWon) {
+    if (campaigns.remove(campaign)) {
+      hasWon |= isWon;
+      if (!hasWon && campaigns.isEmpty() && services.isEmpty()) {
+        withdraw(new CompletableFuture<>());
+      }
+    }
+  }
+
+  private void withdraw(CompletableFuture<Void> answer) {
+    policy.resign(id, answer);
+    enqueue(this::forgetServices);
+  }
+
+  @Override
+  public boolean isLeader() {
+    return policy.table().held(id).isPresent();
+  }
+
+  @Override
+  public Optional<Fence> fence() {
+    return policy.fence(id);
+  }
+
+  @Override
+  public CompletableFuture<Void> resign() {
+    CompletableFuture<Void> answer = answer();
+    owner.change(() -> {
+      campaigns.forEach(campaign -> owner.last(
+          () -> campaign.completeExceptionally(new CancellationException("resigned from " + id))));
+      campaigns.clear();
+      services.clear();
+      hasWon = false;
+      withdraw(answer);
+    });
+    return answer;
+  }
+
+  @Override
+  public CompletableFuture<Optional<LeaderInfo>> leader() {
+    CompletableFuture<Optional<LeaderInfo>> answer = dispatcher.futures.toldAnywhere();
+    dispatcher.workers.add(() -> {
+      try {
+        answer.complete(policy.leader(id));
+      } catch (Throwable e) {
+        answer.completeExceptionally(e);
+      }
+    });
+    return answer;
+  }
+
+  @Override
+  public void listen(ElectionListener listener) {
+    Objects.requireNonNull(listener, "listener");
+    owner.change(() -> add(listener));
+  }
+
+  private void add(ElectionListener listener) {
+    if (policy.table().situation().phase() != Situation.Phase.CLOSED) {
+      enqueue(() -> {
+        listeners.add(listener);
+        owner.change(() -> policy.setInUse(this, true));
+        if (term > 0) {
+          invoke("gained", () -> listener.gained(term));
+        }
+      });
+    }
+  }
+
+  @Override
+  public void whileLeading(Job job) {
+    run(new JobService(Objects.requireNonNull(job, "job")));
+  }
+
+  @Override
+  public void openWhileLeading(Callable<? extends AutoCloseable> open) {
+    run(new ResourceService(Objects.requireNonNull(open, "open")));
+  }
+
+  private void run(Service service) {
+    owner.change(() -> {
+      services.add(service);
+      add(service);
+      becomeCandidate();
+    });
+  }
+
+  /** In a change. */
+  void submit(Table.Call call) {
+    enqueue(() -> {
+      if (owner.decide(call::begin)) {
+        try {
+          if (call.isStart()) {
+            gained(call.epoch());
+          } else {
+            lost(call.epoch());
+          }
+        } finally {
+          owner.change(() -> policy.table().fire(id, Transition.RETURN));
+        }
+      }
+    });
+  }
+
+  /** In a change. It waits for no callback, because one may be blocked until the jobs have ended. */
+  void interruptJobs() {
+    jobs.forEach(job -> owner.first(job::interrupt));
+  }
+
+  private void enqueue(Runnable callback) {
+    callbacks.add(callback);
+    if (callbacks.size() == 1) {
+      owner.later(() -> dispatcher.electionThreads.add(this::runFirstCallback));
+    }
+  }
+
+  private void runFirstCallback() {
+    try {
+      owner.read(callbacks::element).run();
+    } finally {
+      owner.change(() -> {
+        callbacks.remove();
+        if (!callbacks.isEmpty()) {
+          owner.later(() -> dispatcher.electionThreads.add(this::runFirstCallback));
+        }
+      });
+    }
+  }
+
+  private void gained(long now) {
+    term = now;
+    member.metrics.event("gained");
+    listeners.forEach(listener -> invoke("gained", () -> listener.gained(now)));
+  }
+
+  /** The jobs were interrupted already. Listeners come first, because they may unblock what is waited for after them. */
+  private void lost(long former) {
+    term = 0;
+    member.metrics.event("lost");
+    listeners.stream()
+        .sorted(Comparator.comparingInt(each -> each instanceof JobService ? 2 : each instanceof Service ? 1 : 0))
+        .forEach(listener -> invoke("lost", () -> listener.lost(former)));
+    forgetServices();
+  }
+
+  private void forgetServices() {
+    if (term == 0) {
+      owner.change(() -> {
+        listeners.removeIf(listener -> listener instanceof Service service && !services.contains(service));
+        policy.setInUse(this, !listeners.isEmpty() || !campaigns.isEmpty() || !services.isEmpty() || hasWon);
+      });
+    }
+  }
+
+  private void invoke(String name, OpenCalls.Code callback) {
+    Throwable thrown = policy.calls().run(name, id, callback);
+    if (thrown != null) {
+      member.failures.warn("listener failed", " event=" + name + " election=" + id, thrown);
+    }
+  }
+
+  /** Something that runs while this member leads, until it resigns. */
+  private abstract class Service implements ElectionListener {
+    /** In a change. A service that was added after a resignation must not start in the term that was given up. */
+    final boolean mayStart(long in) {
+      Entry entry = policy.table().entry(id);
+      return entry.mayWork() && entry.held() == in && services.contains(this);
+    }
+  }
+
+  private final class ResourceService extends Service {
+    private final Callable<? extends AutoCloseable> open;
+    private @Nullable AutoCloseable resource;
+
+    ResourceService(Callable<? extends AutoCloseable> open) {
+      this.open = open;
+    }
+
+    @Override
+    public void gained(long now) {
+      try {
+        resource = owner.decide(() -> mayStart(now)) ? open.call() : null;
+      } catch (Throwable e) {
+        policy.jobFailed(id, now, e);
+      }
+    }
+
+    @Override
+    public void lost(long former) {
+      AutoCloseable opened = resource;
+      resource = null;
+      try {
+        if (opened != null) {
+          opened.close();
+        }
+      } catch (Exception e) {
+        member.failures.warn("service not closed", " election=" + id, e);
+      }
+    }
+  }
+
+  private final class JobService extends Service {
+    private final Job job;
+    private CompletableFuture<Void> ended = CompletableFuture.completedFuture(null);
+
+    JobService(Job job) {
+      this.job = job;
+    }
+
+    @Override
+    public void gained(long now) {
+      CompletableFuture<Void> end = new CompletableFuture<>();
+      try {
+        Thread thread = new Thread(() -> {
+          try {
+            runOnOwnThread(now);
+          } finally {
+            end.complete(null);
+          }
+        }, "rollcall-" + member.node.keys().cluster() + "-" + member.self + "-" + id);
+        thread.setDaemon(true);
+        thread.start();
+        ended = end;
+      } catch (Throwable e) {
+        policy.jobFailed(id, now, e);
+      }
+    }
+
+    /** The job is either among those that are interrupted, or it does not start. */
+    private void runOnOwnThread(long now) {
+      if (!owner.decide(() -> mayStart(now) && jobs.add(Thread.currentThread()))) {
+        return;
+      }
+      Throwable thrown = policy.jobs().run("the job", id, job::run);
+      owner.change(() -> jobs.remove(Thread.currentThread()));
+      if (thrown != null) {
+        policy.jobFailed(id, now, thrown);
+      }
+    }
+
+    @Override
+    public void lost(long former) {
+      ended.join();
+    }
+  }
+}

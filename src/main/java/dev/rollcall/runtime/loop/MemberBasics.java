@@ -1,0 +1,90 @@
+package dev.rollcall.runtime.loop;
+
+import dev.rollcall.MemberMetrics;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.NodeContext;
+import java.time.Duration;
+import java.util.function.DoubleSupplier;
+import org.slf4j.Logger;
+
+/** What every part of a member may use: its identity, settings, clock, log and metrics. Thread-safe. */
+public class MemberBasics {
+  public final NodeId self;
+  public final MembershipConfig config;
+  public final MemberSettings settings;
+  public final MemberClock clock;
+  public final Logger log;
+  public final FailureLog failures;
+  public final MemberMetrics metrics;
+  /** Requests a run of the member's driver soon. */
+  public final Runnable wake;
+  private final String logId;
+
+  public MemberBasics(NodeContext node, MemberSettings settings, MemberMetrics metrics, DoubleSupplier random, Runnable wake,
+      Logger log) {
+    this.self = node.self();
+    this.config = node.config();
+    this.settings = settings;
+    this.clock = new MemberClock(node.clock(), config.longestBackoff(), random);
+    this.log = log;
+    this.logId = logId(node);
+    this.failures = new FailureLog(log, logId);
+    this.metrics = new GuardedMetrics(metrics, failures);
+    this.wake = wake;
+  }
+
+  /** Shares the parts of the other. */
+  protected MemberBasics(MemberBasics other) {
+    this.self = other.self;
+    this.config = other.config;
+    this.settings = other.settings;
+    this.clock = other.clock;
+    this.log = other.log;
+    this.logId = other.logId;
+    this.failures = other.failures;
+    this.metrics = other.metrics;
+    this.wake = other.wake;
+  }
+
+  /** Returns the cluster and the node, which follow the event in each line that a member logs. */
+  public final String logId() {
+    return logId;
+  }
+
+  public static String logId(NodeContext node) {
+    return "cluster=" + node.keys().cluster() + " node=" + node.self();
+  }
+
+  /** Calls the application's metrics. Their exceptions must not prevent the member from recording a step that it took. */
+  record GuardedMetrics(MemberMetrics metrics, FailureLog failures) implements MemberMetrics {
+    @Override
+    public void step(String action, String result, Duration took) {
+      guarded(() -> metrics.step(action, result, took));
+    }
+
+    @Override
+    public void event(String name) {
+      guarded(() -> metrics.event(name));
+    }
+
+    @Override
+    public void paused(Duration late) {
+      guarded(() -> metrics.paused(late));
+    }
+
+    @Override
+    public void closed() {
+      guarded(metrics::closed);
+    }
+
+    private void guarded(Runnable call) {
+      try {
+        call.run();
+      } catch (Throwable e) {
+        failures.warn("metrics failed", "", e);
+      }
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package dev.rollcall.runtime.loop;
+
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The thread of a member, or of an observer. It runs the driver when the driver is due, and requests of other threads in
+ * between. No exception or error ends the thread; only {@link #end} does.
+ */
+public final class MemberThread {
+  private static final long AFTER_FAILURE_NANOS = 100_000_000;
+
+  private final Thread thread;
+  private final FailureLog failures;
+  private final Queue<Runnable> requests = new ConcurrentLinkedQueue<>();
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Condition woken = lock.newCondition();
+  private boolean wake;
+  private boolean over;
+  private volatile boolean ending;
+  private LongSupplier driver = () -> Deadline.NEVER;
+  private Runnable atEnd = () -> {};
+
+  public MemberThread(ThreadFactory factory, FailureLog failures) {
+    this.failures = failures;
+    thread = factory.newThread(this::run);
+  }
+
+  /**
+   * @param toRun returns after how many nanoseconds to run it again
+   * @param last runs once, before the thread ends
+   */
+  public void start(LongSupplier toRun, Runnable last) {
+    driver = toRun;
+    atEnd = last;
+    thread.start();
+  }
+
+  /** Returns whether the thread was started and has ended, for any reason. Thread-safe. */
+  public boolean isDead() {
+    return thread.getState() == Thread.State.TERMINATED;
+  }
+
+  /** Makes the driver run soon. Thread-safe; never waits for the driver. */
+  public void wake() {
+    lock.lock();
+    try {
+      wake = true;
+      woken.signal();
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * Runs a request on this thread soon.
+   *
+   * @return false if the thread has ended, so the request will not run
+   */
+  public boolean request(Runnable request) {
+    lock.lock();
+    try {
+      boolean heard = !over && !isDead();
+      if (heard) {
+        requests.add(request);
+        wake = true;
+        woken.signal();
+      }
+      return heard;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Ends the thread after the current run and all earlier requests. */
+  public void end() {
+    ending = true;
+    wake();
+  }
+
+  public boolean isCurrent() {
+    return Thread.currentThread() == thread;
+  }
+
+  /** Waits until the thread has ended. Returns at once if called on this thread. */
+  public void awaitEnd(Duration atMost) throws InterruptedException {
+    if (!isCurrent()) {
+      thread.join(Math.max(1, atMost.toMillis()));
+    }
+  }
+
+  private void run() {
+    try {
+      Throwable failure = null;
+      while (!ending) {
+        failure = runDriver(failure);
+      }
+    } finally {
+      finish();
+    }
+  }
+
+  /**
+   * @param before the failure of the previous run; null if it succeeded
+   * @return the failure of this run, which may come from logging; null if it succeeded
+   */
+  private @Nullable Throwable runDriver(@Nullable Throwable before) {
+    try {
+      if (before != null) {
+        pause(AFTER_FAILURE_NANOS);
+        failures.error("run failed", "; will retry", before);
+      }
+      answer();
+      pause(driver.getAsLong());
+      return null;
+    } catch (Throwable e) {
+      return e;
+    }
+  }
+
+  private void finish() {
+    lock.lock();
+    try {
+      over = true;
+    } finally {
+      lock.unlock();
+    }
+    try {
+      answer();
+    } finally {
+      atEnd.run();
+    }
+  }
+
+  /** Answers the requests that are there now, so that later ones cannot keep the driver waiting. */
+  private void answer() {
+    for (int left = requests.size(); left > 0; left--) {
+      requests.remove().run();
+    }
+  }
+
+  private void pause(long nanos) {
+    lock.lock();
+    try {
+      long left = nanos;
+      while (!wake && !ending && left > 0) {
+        left = woken.awaitNanos(left);
+      }
+      wake = false;
+    } catch (InterruptedException e) {
+      // Only end() ends this thread.
+    } finally {
+      lock.unlock();
+    }
+  }
+}

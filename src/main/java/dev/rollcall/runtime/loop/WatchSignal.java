@@ -1,0 +1,100 @@
+package dev.rollcall.runtime.loop;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.store.Backoff;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Makes a task poll again when a watch of the store reports a change. A watch may fail at once, for example because a
+ * client has too many, or fire without a change. So after polls that found nothing new the pauses grow, up to a poll
+ * interval.
+ *
+ * <p>Only the driver of a member or an observer uses it, except for the thread-safe methods.
+ */
+public final class WatchSignal {
+  private final MemberClock clock;
+  private final Runnable wake;
+  private final Backoff nothingNew;
+  private final AtomicBoolean told = new AtomicBoolean();
+  private final AtomicReference<Throwable> failed = new AtomicReference<>();
+  private boolean pollsBecauseTold;
+  private long polledNanos;
+  private Duration pause = Duration.ZERO;
+
+  public WatchSignal(MemberBasics member) {
+    this(member.clock, member.settings.pollInterval(), member.wake);
+  }
+
+  /**
+   * @param longestPause the longest pause after polls that found nothing new
+   * @param wake requests a run of the driver soon
+   */
+  public WatchSignal(MemberClock clock, Duration longestPause, Runnable wake) {
+    this.clock = clock;
+    this.wake = wake;
+    this.nothingNew = clock.backoff(longestPause);
+  }
+
+  /** Reports a possible change. Thread-safe. */
+  public void tell() {
+    told.set(true);
+    wake.run();
+  }
+
+  /**
+   * Sets the deadline of the next poll: now if there was no poll yet, or if a change was reported since the latest one.
+   *
+   * @return whether a change was reported
+   */
+  public boolean set(Deadline deadline) {
+    if (!deadline.isSet()) {
+      deadline.now();
+    }
+    if (told.getAndSet(false)) {
+      pollsBecauseTold = true;
+      deadline.at(polledNanos, pause);
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * Records a poll. Earlier reports no longer count; only the watch of this poll does.
+   *
+   * @param news whether the poll found anything new
+   * @param watch completes when there may be a change; exceptionally if it failed
+   */
+  public void polled(boolean news, CompletableFuture<Void> watch) {
+    if (news || !pollsBecauseTold) {
+      nothingNew.reset();
+      pause = Duration.ZERO;
+    } else {
+      pause = nothingNew.next();
+    }
+    pollsBecauseTold = false;
+    polledNanos = clock.now();
+    told.set(false);
+    failed.set(null);
+    watch.whenComplete((fired, failure) -> {
+      if (failure != null) {
+        failed.set(failure);
+      }
+      tell();
+    });
+  }
+
+  /** Forgets that the latest watch failed, because nothing is watched any more. */
+  public void forgetFailure() {
+    failed.set(null);
+  }
+
+  /** Returns a complaint if the latest watch failed. Thread-safe. */
+  public Optional<Complaint> complaint() {
+    return Optional.ofNullable(failed.get()).map(failure -> new Complaint(Complaint.Code.WATCH_FAILED,
+        "a watch of the store failed, so changes are seen later: " + failure.getMessage()));
+  }
+}

@@ -1,0 +1,113 @@
+package dev.rollcall.runtime.membership;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Refusal;
+import dev.rollcall.protocol.SendHeartbeat;
+import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.runtime.core.Lifecycle;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.detect.SelfCheck;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.view.ViewSync;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Renews the lease by heartbeats. While the store cannot be reached, it tries again with growing pauses. The first
+ * heartbeat that succeeds ends the outage for all other tasks too. TLA+: {@code SendHeartbeat}.
+ */
+public final class HeartbeatTask extends MemberTask {
+  private final SelfCheck selfCheck;
+  private final ViewSync viewSync;
+  /** The tasks that read along with a heartbeat. */
+  private final List<MemberTask> readers;
+  private boolean beaten;
+  private boolean asking;
+  private boolean failed;
+  private boolean hadLease;
+  private long lastNanos;
+
+  public HeartbeatTask(MemberContext member, ViewSync viewSync, List<MemberTask> readers, SelfCheck selfCheck) {
+    super(member);
+    this.selfCheck = selfCheck;
+    this.viewSync = viewSync;
+    this.readers = readers;
+  }
+
+  @Override
+  public boolean waitsForHeartbeat() {
+    return false;
+  }
+
+  @Override
+  protected long run() {
+    if (!member.process().isRunning() || member.isExpelled()) {
+      deadline.off();
+      beaten = false;
+      asking = false;
+      hadLease = false;
+      return Deadline.NEVER;
+    }
+    if (!deadline.isSet()) {
+      deadline.in(clock.upTo(settings.heartbeatInterval()));
+    }
+    boolean hasLease = member.hasLease();
+    if (hadLease && !hasLease) {
+      // The machine may have been suspended while this clock stood still.
+      deadline.now();
+    }
+    hadLease = hasLease;
+    if (!member.steps.isStoreReachable() && !asking) {
+      // Other tasks wait for the news that the store can be reached again.
+      asking = true;
+      failed = true;
+      deadline.in(backoff.next());
+    }
+    if (deadline.isDue()) {
+      long began = clock.now();
+      boolean wasPrimary = member.process().believesPrimary();
+      List<Runnable> read = new ArrayList<>();
+      member.take(SendHeartbeat.class, null, (before, snapshot) -> {
+        readers.forEach(task -> read.add(task.readAlongGuarded(before, snapshot)));
+      }, outcome -> {
+        if (wasPrimary && !member.process().believesPrimary()) {
+          viewSync.lostOffice();
+        }
+        ended(began, outcome);
+        if (outcome instanceof StepOutcome.Performed) {
+          read.forEach(Runnable::run);
+        }
+      });
+      // If the outcome is unknown, this is too old once it is settled.
+      read.clear();
+    }
+    return deadline.left();
+  }
+
+  @Override
+  public Stream<Complaint> complaints() {
+    return selfCheck.complaints().stream();
+  }
+
+  private void ended(long began, StepOutcome outcome) {
+    if (outcome instanceof StepOutcome.Performed) {
+      Duration took = clock.since(began);
+      selfCheck.beat(beaten ? Duration.ofNanos(began - lastNanos) : Duration.ZERO, took);
+      beaten = true;
+      asking = false;
+      lastNanos = began;
+      backoff.reset();
+      Duration interval = settings.heartbeatInterval();
+      deadline.at(began, failed ? clock.upTo(interval) : interval);
+      failed = false;
+    } else if (outcome.isRefused(Refusal.NOT_IN_THIS_STATE)) {
+      member.changeLifecycle(Lifecycle::expelled);
+    } else {
+      failed = true;
+      deadline.in(backoff.next());
+    }
+  }
+}

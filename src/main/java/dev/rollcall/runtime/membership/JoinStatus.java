@@ -1,0 +1,116 @@
+package dev.rollcall.runtime.membership;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Electorate;
+import dev.rollcall.MemberHealth;
+import dev.rollcall.SettingsMismatchException;
+import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.detect.ProbedReachability;
+import dev.rollcall.runtime.loop.Deadline;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers what a join waits for. {@link MemberHealth} shows it, and the log has it when the wait begins. Later
+ * changes are logged at most once a lease, so that an unstable network does not fill the log.
+ *
+ * <p>Only the member's driver writes it; {@link #reason} is thread-safe.
+ */
+final class JoinStatus {
+  private enum Kind { NOTHING, STORE, DELAY, SETTINGS, OTHER_PROCESS, QUORUM }
+
+  private final MemberContext member;
+  private final ProbedReachability reachability;
+  private final Deadline quiet;
+  private volatile Optional<Complaint> reason = Optional.empty();
+  private Kind logged = Kind.NOTHING;
+  private String loggedDetails = "";
+  private @Nullable Heartbeat lastSeen;
+  private boolean lives;
+  private Duration lastWatched = Duration.ZERO;
+  private Instant since = Instant.EPOCH;
+
+  JoinStatus(MemberContext member, ProbedReachability reachability) {
+    this.member = member;
+    this.reachability = reachability;
+    this.quiet = member.clock.deadline();
+  }
+
+  /** Returns what the join waits for; empty if it does not wait, or there is no join. */
+  Optional<Complaint> reason() {
+    return reason;
+  }
+
+  void waitsForNothing() {
+    reason = Optional.empty();
+    logged = Kind.NOTHING;
+    lastSeen = null;
+  }
+
+  void waitsForStore() {
+    waits(Kind.STORE, "", "the store, which cannot be reached");
+  }
+
+  void waitsForSettings(SettingsMismatchException mismatch) {
+    waits(Kind.SETTINGS, "", "the same settings: " + mismatch.getMessage());
+  }
+
+  void waitsForDelay(String text) {
+    waits(Kind.DELAY, "", text);
+  }
+
+  void waitsForQuorum(Electorate electorate) {
+    String council = reachability.describe(electorate);
+    waits(Kind.QUORUM, council, "a quorum: it " + council);
+  }
+
+  /**
+   * Records that the join waits for another process of the same node.
+   *
+   * @param other the record of the other process
+   * @param heartbeat the latest heartbeat of that process
+   * @param watched how long the heartbeat has been unchanged
+   * @param timeout how long it must stay unchanged before the record is taken over
+   */
+  void waitsForOtherProcess(NodeRecord other, Heartbeat heartbeat, Duration watched, Duration timeout) {
+    boolean sameProcess = lastSeen != null && lastSeen.incarnation() == heartbeat.incarnation();
+    lives = sameProcess && (lives || !heartbeat.equals(lastSeen));
+    if (!heartbeat.equals(lastSeen) || watched.compareTo(lastWatched) < 0) {
+      since = member.node.wallClock().instant().minus(watched).truncatedTo(ChronoUnit.MILLIS);
+    }
+    lastSeen = heartbeat;
+    lastWatched = watched;
+    String process = describe(other, lives ? " lives: " : ": ");
+    // Leaves out the times, because otherwise each heartbeat of the other process would add a line to the log.
+    String news = lives ? "; its latest heartbeat was seen at " + since + ". Stop it, or give this process another id; "
+        + "without another heartbeat" : "; no heartbeat seen since " + since + "; without one";
+    waits(Kind.OTHER_PROCESS, process, process + news + ", taken over at " + since.plus(timeout) + " at the earliest");
+  }
+
+  /** Records that the other process has no heartbeat to watch. This is damage. */
+  void waitsForUnwatchable(NodeRecord other) {
+    String process = describe(other, ": ");
+    waits(Kind.OTHER_PROCESS, process, process + "; it has no heartbeat, so it is never taken over. Run the doctor");
+  }
+
+  private String describe(NodeRecord other, String sign) {
+    return "another process of " + member.self + sign + "incarnation " + other.incarnation() + ", "
+        + other.state().specName() + (other.address().isEmpty() ? "" : ", address " + other.address());
+  }
+
+  private void waits(Kind kind, String details, String text) {
+    reason = Optional.of(new Complaint(Complaint.Code.JOIN_WAITING, text));
+    boolean changed = kind != logged || !details.equals(loggedDetails);
+    if (logged == Kind.NOTHING || changed && quiet.isDue()) {
+      logged = kind;
+      loggedDetails = details;
+      quiet.in(member.config.leaseDuration());
+      member.log.info("waiting {} for=\"{}\"", member.logId(), text);
+    }
+  }
+}

@@ -1,0 +1,211 @@
+package dev.rollcall.runtime.membership;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.NodeState;
+import dev.rollcall.Refusal;
+import dev.rollcall.SettingsMismatchException;
+import dev.rollcall.detector.HeartbeatHistory;
+import dev.rollcall.protocol.NodeJoin;
+import dev.rollcall.protocol.NodeJoinComplete;
+import dev.rollcall.protocol.NodeRecover;
+import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.TakeOver;
+import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.SharedSettings;
+import dev.rollcall.runtime.core.Lifecycle;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.detect.HeartbeatWatch;
+import dev.rollcall.runtime.detect.ProbedReachability;
+import dev.rollcall.runtime.detect.SelfCheck;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.view.ViewSync;
+import dev.rollcall.store.StoreUnavailableException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the process a member: it gets an incarnation and waits to be admitted. If an earlier process of the node left
+ * its record, the task closes that record first. It closes a Failed record at once, and any other after its heartbeat
+ * was silent for long enough. A record with new heartbeats belongs to a live process, so the join waits.
+ *
+ * <p>Without a quorum it tries again after a poll interval, or soon after it learns of a change: perhaps the quorum was
+ * only missing because a dead node was not yet suspected or failed.
+ *
+ * <p>TLA+: {@code NodeJoin}, {@code NodeJoinComplete}, {@code TakeOver}, {@code NodeRecover}.
+ */
+public final class JoinTask extends MemberTask {
+  private final HeartbeatWatch heartbeats;
+  private final SelfCheck selfCheck;
+  private final RejoinDelay rejoinDelay;
+  private final ViewSync viewSync;
+  private final PendingRequests requests;
+  private final JoinStatus status;
+  private boolean waitingForOldRecord;
+  private boolean lacksQuorum;
+  private int changesAtTry;
+
+  public JoinTask(MemberContext member, ViewSync viewSync, PendingRequests requests, HeartbeatWatch heartbeats, ProbedReachability reachability, SelfCheck selfCheck, RejoinDelay rejoinDelay) {
+    super(member);
+    this.heartbeats = heartbeats;
+    this.selfCheck = selfCheck;
+    this.rejoinDelay = rejoinDelay;
+    this.viewSync = viewSync;
+    this.requests = requests;
+    this.status = new JoinStatus(member, reachability);
+  }
+
+  @Override
+  public boolean waitsForHeartbeat() {
+    return false;
+  }
+
+  @Override
+  public Stream<Complaint> complaints() {
+    return status.reason().stream();
+  }
+
+  @Override
+  protected void failed(Throwable reason) {
+    if (!requests.giveUpJoin(reason) && reason instanceof SettingsMismatchException mismatch) {
+      status.waitsForSettings(mismatch);
+    }
+  }
+
+  @Override
+  protected long run() {
+    boolean joins = member.wantsMembership()
+        && (member.lifecycle() instanceof Lifecycle.Out || member.lifecycle() instanceof Lifecycle.Joining);
+    if (!joins) {
+      deadline.off();
+      backoff.reset();
+      waitingForOldRecord = false;
+      lacksQuorum = false;
+      status.waitsForNothing();
+      return Deadline.NEVER;
+    }
+    if (!deadline.isSet()) {
+      // Not in this run, because all tasks must first see that an earlier incarnation is over.
+      deadline.now();
+      return 0;
+    }
+    if (lacksQuorum && member.changes() != changesAtTry) {
+      lacksQuorum = false;
+      deadline.in(backoff.next());
+    }
+    if (deadline.isDue()) {
+      deadline.in(backoff.next());
+      try {
+        step();
+      } catch (StoreUnavailableException e) {
+        // Before the join no step reports that.
+        log.debug("store unavailable {}", member.logId(), e);
+        member.steps.storeAnswered(false);
+      }
+      if (!member.steps.isStoreReachable()) {
+        status.waitsForStore();
+      }
+    }
+    return deadline.left();
+  }
+
+  private void step() {
+    if (member.process().isRunning()) {
+      changesAtTry = member.changes();
+      member.take(NodeJoinComplete.class, this::admitted);
+    } else if (waitingForOldRecord) {
+      dealWithOldRecord();
+    } else if (!isDelayed()) {
+      member.take(NodeJoin.class, this::begun);
+    }
+  }
+
+  private boolean isDelayed() {
+    Optional<String> reason = rejoinDelay.reason();
+    reason.ifPresent(text -> {
+      member.steps.storeAnswered(true);
+      deadline.in(settings.pollInterval());
+      status.waitsForDelay(text);
+    });
+    return reason.isPresent();
+  }
+
+  private void begun(StepOutcome outcome) {
+    if (outcome instanceof StepOutcome.Performed) {
+      selfCheck.reset();
+      status.waitsForNothing();
+      boolean atOnce = member.process().view().number() > 0;
+      member.changeLifecycle(lifecycle -> lifecycle.joined(atOnce));
+      log.info("joining {} incarnation={} active={}", member.logId(), member.process().incarnation(), atOnce);
+      deadline.now();
+    } else if (outcome.isRefused(Refusal.NOT_IN_THIS_STATE)) {
+      waitingForOldRecord = true;
+      deadline.now();
+    } else if (outcome.isRefused(Refusal.OTHER_SETTINGS)) {
+      SharedSettings own = SharedSettings.of(member.config);
+      member.read(registry -> registry.nodeWithOther(own).map(node -> new SettingsMismatchException(member.self,
+          own.toString(), node, registry.existingRecord(node).settings().map(Object::toString).orElse(""))))
+          .ifPresent(mismatch -> {
+            throw mismatch;
+          });
+    }
+  }
+
+  private void admitted(StepOutcome outcome) {
+    if (outcome instanceof StepOutcome.Performed) {
+      member.changeLifecycle(Lifecycle::admitted);
+      viewSync.pollAgain();
+    } else if (outcome.isRefused(Refusal.NO_QUORUM)) {
+      lacksQuorum = true;
+      deadline.in(clock.about(settings.pollInterval()));
+      status.waitsForQuorum(member.electorate());
+    } else if (outcome.isRefused(Refusal.NOT_IN_THIS_STATE)) {
+      member.changeLifecycle(Lifecycle::expelled);
+    }
+  }
+
+  private record Old(@Nullable NodeRecord record, Optional<Heartbeat> heartbeat) {}
+
+  private void dealWithOldRecord() {
+    Old old = member.read(registry -> new Old(registry.record(member.self), registry.heartbeat(member.self)));
+    member.steps.storeAnswered(true);
+    NodeRecord record = old.record;
+    if (record == null) {
+      waitingForOldRecord = false;
+      deadline.now();
+    } else if (record.state() != NodeState.FAILED) {
+      watch(record, old.heartbeat);
+    } else if (rejoinDelay.count(record.incarnation())) {
+      member.take(NodeRecover.class, this::closed);
+    }
+  }
+
+  private void watch(NodeRecord old, Optional<Heartbeat> last) {
+    long began = clock.now();
+    boolean silent = heartbeats.poll().contains(member.self);
+    deadline.at(began, heartbeats.nextPoll(began));
+    last.ifPresentOrElse(heartbeat -> showWatch(old, heartbeat), () -> status.waitsForUnwatchable(old));
+    if (silent) {
+      log.info("takeover {} incarnation={} reason=silent", member.logId(), old.incarnation());
+      member.take(TakeOver.class, this::closed);
+    }
+  }
+
+  private void showWatch(NodeRecord other, Heartbeat heartbeat) {
+    HeartbeatHistory history = member.process().history();
+    Duration watched = Duration.ofNanos(Math.max(0, history.watchedNanos(member.self, heartbeat)));
+    history.timeout(member.self, heartbeat.incarnation())
+        .ifPresent(timeout -> status.waitsForOtherProcess(other, heartbeat, watched, timeout));
+  }
+
+  private void closed(StepOutcome outcome) {
+    if (outcome instanceof StepOutcome.Performed) {
+      deadline.now();
+    } else if (!outcome.isRefused(Refusal.NOT_SILENT)) {
+      deadline.in(backoff.next());
+    }
+  }
+}

@@ -1,0 +1,241 @@
+package dev.rollcall.runtime.membership;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.DamagedValueException;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.Refusal;
+import dev.rollcall.protocol.NodeLeave;
+import dev.rollcall.protocol.NodeLeaveComplete;
+import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.actors.ActorPolicy;
+import dev.rollcall.runtime.actors.Handover;
+import dev.rollcall.runtime.core.Goal;
+import dev.rollcall.runtime.core.Lifecycle;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.election.ElectionPolicy;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.view.ViewSync;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Leaves the cluster: stops the actors and hands them over, resigns, drains within the time limit, and becomes Left.
+ * TLA+: {@code NodeLeave}, {@code NodeLeaveComplete}.
+ */
+public final class LeaveTask extends MemberTask {
+  private final Supplier<Set<NodeId>> maybeDead;
+  private final Supplier<CompletionStage<?>> drainApplication;
+  private final ViewSync viewSync;
+  private final ActorPolicy actors;
+  private final ElectionPolicy elections;
+  /**
+   * Until then, a former primary or leader leaves the store to its successors. Its last step would conflict with an
+   * election, and makes every member read.
+   */
+  private final Deadline succession;
+  private @Nullable Drain drain;
+
+  public LeaveTask(MemberContext member, ViewSync viewSync, ActorPolicy actors, ElectionPolicy elections, Supplier<Set<NodeId>> maybeDead, Supplier<CompletionStage<?>> drainApplication) {
+    super(member);
+    this.maybeDead = maybeDead;
+    this.drainApplication = drainApplication;
+    this.viewSync = viewSync;
+    this.actors = actors;
+    this.elections = elections;
+    this.succession = clock.deadline();
+  }
+
+  @Override
+  public boolean waitsForHeartbeat() {
+    return false;
+  }
+
+  @Override
+  protected long run() {
+    if (!(member.goal() instanceof Goal.Leave) || member.isExpelled() || !member.process().isRunning()) {
+      deadline.now();
+      backoff.reset();
+      succession.off();
+      drain = null;
+      return Deadline.NEVER;
+    }
+    if (drain == null) {
+      drain = new Drain();
+    }
+    boolean leaving = member.lifecycle() instanceof Lifecycle.Leaving;
+    if (leaving ? !drain.isDone() : !drain.isReadyToLeave()) {
+      return drain.left();
+    }
+    if (leaving && succession.isAhead()) {
+      return succession.left();
+    }
+    if (deadline.isDue()) {
+      deadline.in(backoff.next());
+      MembershipView view = member.process().view();
+      if (leaving) {
+        sayGoodbye();
+        member.take(NodeLeaveComplete.class, outcome -> gone(outcome, view));
+      } else {
+        // What was not given up in time is due once the step commits, and no longer this member's to give up.
+        actors.end();
+        elections.end();
+        boolean hasSuccessors = (member.process().believesPrimary() || drain.hasLed) && view.size() > 1;
+        member.take(NodeLeave.class, outcome -> begun(outcome, view, hasSuccessors));
+      }
+    }
+    return deadline.left();
+  }
+
+  /**
+   * Records that this incarnation was asked to leave, as an eviction does. Other members may see only the next process
+   * of the node; they learn from this that the node did not fail.
+   */
+  private void sayGoodbye() {
+    try (Transaction transaction = member.node.begin()) {
+      Registry.writable(transaction, member.node.keys()).putEviction(member.self, member.process().incarnation());
+      transaction.tryCommit();
+    }
+  }
+
+  private void begun(StepOutcome outcome, MembershipView view, boolean hasSuccessors) {
+    if (outcome instanceof StepOutcome.Performed && member.process().isRunning()) {
+      deadline.now();
+      if (hasSuccessors) {
+        viewSync.lostOffice();
+        succession.in(settings.electionSlot());
+      }
+      member.changeLifecycle(Lifecycle::leaving);
+    } else {
+      gone(outcome, view);
+    }
+  }
+
+  private void gone(StepOutcome outcome, MembershipView view) {
+    if (outcome instanceof StepOutcome.Performed) {
+      member.changeLifecycle(Lifecycle::left);
+      log.info("left {}", member.logId());
+      member.events.tell("left", listener -> listener.left(member.self, view));
+    } else if (outcome.isRefused(Refusal.NOT_IN_THIS_STATE)) {
+      member.changeLifecycle(Lifecycle::expelled);
+    }
+  }
+
+  /**
+   * Waits until a leaving member has drained; created each time the member leaves. The listener must have stopped the
+   * actors, and they must have moved, by this member or by the primary, unless no node takes them. And the application
+   * must be done. All of this together has a time limit. Nothing is lost if the member leaves earlier, because actors
+   * that were not moved stay due. Not thread-safe.
+   */
+  private final class Drain {
+    /** The first pause is a poll interval divided by this. */
+    private static final int FIRST_PAUSE = 64;
+
+    private final Deadline limit = clock.deadline();
+    private final Deadline count = clock.deadline();
+    private final Handover handover = new Handover(member, actors, maybeDead);
+    private final CompletableFuture<Void> resigned;
+    private final CompletableFuture<Void> stopped;
+    private final AtomicBoolean applicationDone = new AtomicBoolean();
+    private final boolean hasLed = elections.hasClaims();
+    private boolean applicationAsked;
+    private boolean actorsMoved;
+    private boolean warned;
+    private Duration pause = settings.pollInterval().dividedBy(FIRST_PAUSE);
+
+    Drain() {
+      limit.in(settings.drainTimeout());
+      resigned = elections.leave();
+      stopped = actors.leave();
+      resigned.thenRun(member.wake);
+      stopped.thenRun(member.wake);
+    }
+
+    /** Hands over the actors that have stopped, whatever else has not. */
+    boolean isReadyToLeave() {
+      boolean haveAllStopped = stopped.isDone();
+      return isOverdue()
+          || ((!member.isActive() || handover.isDone(haveAllStopped)) && haveAllStopped && resigned.isDone());
+    }
+
+    boolean isDone() {
+      if (!applicationAsked) {
+        applicationAsked = true;
+        count.now();
+        member.events.then("drain", this::askApplication);
+      }
+      if (!actorsMoved && count.isDue()) {
+        count.in(nextPause());
+        ActorHost host = new ActorHost(member.self, member.process().incarnation());
+        // If no node takes the actors, they move when one joins that does.
+        actorsMoved = holds(() -> actors.directory().load(host) == 0)
+            || holds(() -> member.read(Registry::takers).isEmpty());
+      }
+      return actorsMoved && applicationDone.get() || isOverdue();
+    }
+
+    /** Returns the nanoseconds until the next check, unless something wakes the member earlier. */
+    long left() {
+      long next = !(member.lifecycle() instanceof Lifecycle.Leaving) ? handover.left()
+          : actorsMoved ? Deadline.NEVER : count.left();
+      return Math.min(limit.left(), next);
+    }
+
+    private boolean isOverdue() {
+      if (limit.isDue() && !warned) {
+        warned = true;
+        log.warn("not drained {} after={} actorsMoved={} applicationDone={}", member.logId(),
+            settings.drainTimeout(), actorsMoved, applicationDone);
+      }
+      return warned;
+    }
+
+    /** Short at first, because members that leave together are soon all Leaving. Later a poll interval. */
+    private Duration nextPause() {
+      Duration now = pause;
+      Duration doubled = now.multipliedBy(2);
+      Duration poll = settings.pollInterval();
+      pause = doubled.compareTo(poll) < 0 ? doubled : poll;
+      return now;
+    }
+
+    /** Returns whether the store says so; false if it cannot be read. */
+    private boolean holds(BooleanSupplier condition) {
+      try {
+        return condition.getAsBoolean();
+      } catch (StoreUnavailableException e) {
+        return false;
+      } catch (DamagedValueException e) {
+        member.damage.found(e);
+        return false;
+      }
+    }
+
+    /** Calls the application on another thread. The member leaves even if the call throws. */
+    private void askApplication() {
+      try {
+        drainApplication.get().whenComplete((result, failure) -> applicationDone(failure));
+      } catch (Throwable e) {
+        applicationDone(e);
+      }
+    }
+
+    private void applicationDone(Throwable failure) {
+      if (failure != null) {
+        log.warn("drain failed {}", member.logId(), failure);
+      }
+      applicationDone.set(true);
+      member.wake.run();
+    }
+  }
+}

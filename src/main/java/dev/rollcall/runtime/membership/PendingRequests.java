@@ -1,0 +1,157 @@
+package dev.rollcall.runtime.membership;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.DamagedValueException;
+import dev.rollcall.MembershipView;
+import dev.rollcall.runtime.core.Goal;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.Role;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * The requests of the application to join, leave or resign, and their futures. The futures complete where the listener is
+ * called, after all events that led to the result. Not thread-safe.
+ */
+public final class PendingRequests {
+  private final MemberContext member;
+  private final Request<MembershipView> toJoin = new Request<>("join");
+  private final Request<Void> toLeave = new Request<>("leave");
+  private final Request<Void> toResign = new Request<>("resign");
+
+  public PendingRequests(MemberContext member) {
+    this.member = member;
+  }
+
+  public CompletableFuture<MembershipView> toJoin() {
+    member.changeGoal(Goal::askedToJoin);
+    return toJoin.ask();
+  }
+
+  public CompletableFuture<Void> toLeave() {
+    member.changeGoal(Goal::askedToLeave);
+    CompletableFuture<Void> leave = toLeave.ask();
+    failJoins(new CancellationException(member.self + " was asked to leave before it had joined"));
+    // Completes leaves first, because the new request may be to join again.
+    completeLeaves();
+    return leave;
+  }
+
+  public CompletableFuture<Void> toResign() {
+    member.changeRole(Role::askedToResign);
+    CompletableFuture<Void> resign = toResign.ask();
+    completeResignations();
+    return resign;
+  }
+
+  private void completeResignations() {
+    if (member.role() instanceof Role.Resigning && !member.process().believesPrimary() && member.steps.isSettled()) {
+      member.changeRole(Role::resigned);
+      toResign.end(resign -> resign.complete(null));
+    }
+  }
+
+  /**
+   * Completes the requests that have succeeded or can no longer succeed.
+   *
+   * @return whether the member has to act at once
+   */
+  public boolean complete() {
+    completeResignations();
+    MembershipView view = member.process().view();
+    if (toJoin.isOpen() && !toLeave.isOpen() && member.isActive() && member.steps.isSettled()
+        && view.contains(member.self)) {
+      toJoin.end(join -> join.complete(view));
+    } else if (member.goal() instanceof Goal.Terminal) {
+      failJoins(new IllegalStateException(member.self + " was failed or superseded while it joined"));
+    }
+    return completeLeaves();
+  }
+
+  private boolean completeLeaves() {
+    if (member.goal() instanceof Goal.Leave && !member.process().isRunning() && member.steps.isSettled()) {
+      member.changeGoal(goal -> goal.left(toJoin.isOpen()));
+      toLeave.end(leave -> leave.complete(null));
+      return true;
+    }
+    return false;
+  }
+
+  /**
+   * Handles a failed join: a person must repair the store before it can succeed. The member gives up a join that the
+   * application asked for. A member that joins again after a failure has no caller to inform, and keeps trying.
+   *
+   * @return whether the member has given it up
+   */
+  boolean giveUpJoin(Throwable reason) {
+    boolean begun = member.process().isRunning();
+    boolean givesUp =
+        member.steps.isSettled() && toJoin.isOpen() && (!begun || reason instanceof DamagedValueException);
+    if (givesUp) {
+      String text = Objects.requireNonNullElse(reason.getMessage(), reason.toString());
+      Complaint why = new Complaint(Code.JOIN_FAILED, "the join was given up: " + text);
+      if (begun || toLeave.isOpen()) {
+        member.changeGoal(goal -> goal.mustLeave(why));
+        // Another join waits for the end of this incarnation, which has stopped its actors and elections for good.
+        toLeave.ask();
+      } else {
+        member.changeGoal(goal -> goal.mustStayOut(why));
+      }
+      member.log.warn("join given up {} because=\"{}\"", member.logId(), text);
+      failJoins(reason);
+    }
+    return givesUp;
+  }
+
+  public void close() {
+    CancellationException closed = new CancellationException(member.self + " was closed");
+    failJoins(closed);
+    toLeave.end(leave -> leave.completeExceptionally(closed));
+    toResign.end(resign -> resign.completeExceptionally(closed));
+  }
+
+  private void failJoins(Throwable reason) {
+    toJoin.end(join -> join.completeExceptionally(reason));
+  }
+
+  /**
+   * A request of the application, and the futures that wait for it. A future that the caller has cancelled is not
+   * kept, but the request stays open.
+   */
+  private final class Request<T> {
+    private final String name;
+    /** In the order of the calls. Callers cancel on their own threads. */
+    private final Set<CompletableFuture<T>> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
+    private boolean open;
+
+    Request(String name) {
+      this.name = name;
+    }
+
+    boolean isOpen() {
+      return open;
+    }
+
+    @SuppressWarnings("CollectionUndefinedEquality") // The set compares futures by identity, which is intended.
+    CompletableFuture<T> ask() {
+      open = true;
+      CompletableFuture<T> future = new CompletableFuture<>();
+      waiting.add(future);
+      future.whenComplete((value, failure) -> waiting.remove(future));
+      return future;
+    }
+
+    void end(Consumer<CompletableFuture<T>> completion) {
+      open = false;
+      List.copyOf(waiting).forEach(future -> member.events.then(name, () -> completion.accept(future)));
+      waiting.clear();
+    }
+  }
+}

@@ -1,0 +1,136 @@
+package dev.rollcall.runtime.membership;
+
+import dev.rollcall.MemberSettings;
+import dev.rollcall.protocol.schema.Failures;
+import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.Transaction;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delays the next join of a node that fails repeatedly. Otherwise a process that crashes soon after each start would
+ * constantly change the view, move actors and cause elections. The store counts the failures, because a different
+ * process of the node notices each one. A node does not wait if the cluster may need it: if no primary sends
+ * heartbeats, or if more nodes fail repeatedly than are Active, as after several power cycles.
+ *
+ * <p>Wall clocks only affect how long a node waits, and never beyond {@link MemberSettings#rejoinDelay}.
+ */
+public final class RejoinDelay {
+  /** How many failures in a row cause no delay. */
+  static final int FREE = 3;
+
+  private static final int MOST_DOUBLINGS = 20;
+
+  private final MemberContext member;
+  private final Duration longest;
+  private final Deadline over;
+  private final Deadline primarySilent;
+  private Instant end = Instant.EPOCH;
+  private @Nullable Heartbeat primaryBeat;
+  private long counted;
+
+  public RejoinDelay(MemberContext member) {
+    this.member = member;
+    this.longest = member.settings.rejoinDelay();
+    this.over = member.clock.deadline();
+    this.primarySilent = member.clock.deadline();
+  }
+
+  /**
+   * Counts the failure of an incarnation. This must come before this process removes the record: other members learn
+   * from the count that the node did not leave. So a node without a delay counts, too.
+   *
+   * @return false if that met a conflict, so the record must stay for now
+   */
+  boolean count(long incarnation) {
+    if (incarnation == counted) {
+      return true;
+    }
+    over.off();
+    Keys keys = member.node.keys();
+    long now = nowMillis();
+    try (Transaction transaction = member.node.begin()) {
+      long before = read(new Registry(transaction, keys, member.damage::found))
+          .filter(failures -> isRecent(failures, now)).map(Failures::count).orElse(0L);
+      Registry.writable(transaction, keys).countFailure(member.self, before, now);
+      if (transaction.tryCommit() instanceof CommitOutcome.Conflict) {
+        return false;
+      }
+    }
+    // After an unknown outcome, too: counting twice would be worse than a lost count.
+    counted = incarnation;
+    return true;
+  }
+
+  /** Returns why the node may not join yet, and for how long; empty if it may. */
+  Optional<String> reason() {
+    if (longest.isZero()) {
+      return Optional.empty();
+    }
+    Optional<Failures> damping =
+        member.readLenient(registry -> read(registry).filter(failures -> failures.count() > FREE
+            && registry.readable(() -> registry.record(member.self) == null, false)
+            && primaryBeats(registry) && !isOneOfMany(registry)));
+    if (damping.isPresent() && !over.isSet()) {
+      Duration left = left(damping.get());
+      over.in(left);
+      end = member.node.wallClock().instant().plus(left).truncatedTo(ChronoUnit.SECONDS);
+    }
+    return damping.filter(failures -> !over.isDue()).map(failures -> "the end of its delay, at " + end + ": it failed "
+        + failures.count() + " times, each within " + calm().toSeconds() + " s of the last");
+  }
+
+  private boolean primaryBeats(Registry registry) {
+    Optional<Heartbeat> beat = registry.readable(
+        () -> registry.primary().holder().flatMap(holder -> registry.heartbeat(holder.node())), Optional.empty());
+    if (beat.isPresent() && !beat.get().equals(primaryBeat)) {
+      primaryBeat = beat.get();
+      primarySilent.in(member.config.failureTimeout());
+    }
+    return beat.isPresent() && !primarySilent.isDue();
+  }
+
+  private boolean isOneOfMany(Registry registry) {
+    long now = nowMillis();
+    long failing = registry.failures().values().stream()
+        .filter(failures -> failures.count() > FREE && isRecent(failures, now)).count();
+    return failing > registry.active().size();
+  }
+
+  /** Treats a damaged count as no failures; the next failure overwrites it. */
+  private Optional<Failures> read(Registry registry) {
+    return registry.readable(() -> registry.failures(member.self), Optional.empty());
+  }
+
+  private Duration left(Failures failures) {
+    long doublings = Math.min(failures.count() - FREE - 1, MOST_DOUBLINGS);
+    Duration delay = shorter(longest, member.config.failureTimeout().multipliedBy(1L << doublings));
+    Duration since = Duration.ofMillis(Math.max(0, nowMillis() - failures.atMillis()));
+    return since.compareTo(delay) > 0 ? Duration.ZERO : delay.minus(since);
+  }
+
+  private boolean isRecent(Failures failures, long nowMillis) {
+    return nowMillis - failures.atMillis() <= calm().toMillis();
+  }
+
+  /** Returns the time without a failure after which the count starts again at 1. */
+  private Duration calm() {
+    return longest.multipliedBy(2);
+  }
+
+  private long nowMillis() {
+    return member.node.wallClock().millis();
+  }
+
+  private static Duration shorter(Duration a, Duration b) {
+    return a.compareTo(b) < 0 ? a : b;
+  }
+}

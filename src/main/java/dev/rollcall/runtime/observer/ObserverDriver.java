@@ -1,0 +1,278 @@
+package dev.rollcall.runtime.observer;
+
+import dev.rollcall.ClusterObserver;
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.DamagedValueException;
+import dev.rollcall.MemberInfo;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipChange;
+import dev.rollcall.MembershipChange.Kind;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.PrimaryInfo;
+import dev.rollcall.UnsupportedFormatException;
+import dev.rollcall.protocol.ChangeWatch;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.PrimaryRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.dispatch.ChangeEvents;
+import dev.rollcall.runtime.dispatch.Events.Event;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.loop.FailureLog;
+import dev.rollcall.runtime.loop.MemberClock;
+import dev.rollcall.runtime.loop.WatchSignal;
+import dev.rollcall.runtime.view.ViewComparison;
+import dev.rollcall.store.Backoff;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A {@link ClusterObserver} without its thread. Each call of {@link #run} does the work that is due: it reads the store
+ * and tells the listener. One thread at a time may use it, except for methods that are documented as thread-safe.
+ */
+public final class ObserverDriver implements AutoCloseable {
+  private static final MemberSettings SETTINGS = MemberSettings.of(MembershipConfig.DEFAULT);
+  /** How long a lost watch may hide a change, and how long the location of an actor is trusted. */
+  static final Duration REFRESH = SETTINGS.refreshInterval();
+  static final Duration TIMEOUT = MembershipConfig.DEFAULT.stepTimeout();
+
+  private final Store store;
+  private final Keys keys;
+  private final MembershipListener listener;
+  private final InstantSource wallClock;
+  private final MemberClock clock;
+  private final FailureLog failures;
+  private final WatchSignal signal;
+  private final Deadline deadline;
+  private final Deadline retry;
+  private final Backoff pauses;
+  private final Queue<Event> untold = new ArrayDeque<>();
+  private Map<Bytes, DamagedValueException> damaged = Map.of();
+  private List<CompletableFuture<Void>> watches = List.of();
+  private volatile Known known = new Known(MembershipView.NONE, Collections.emptySortedMap(), PrimaryRecord.NONE);
+  private volatile long readNanos;
+  private volatile @Nullable Complaint complaint =
+      new Complaint(Code.STORE_UNREACHABLE, "the store was not read yet");
+  private volatile boolean closed;
+
+  /** The state of the cluster at one time. Immutable. */
+  record Known(MembershipView view, SortedMap<NodeId, MemberInfo> members, PrimaryRecord primary) {}
+
+  /**
+   * @param clock monotonic nanoseconds
+   * @param random returns numbers from 0 (inclusive) to 1 (exclusive), to keep observers out of step
+   * @param wake requests a call of {@link #run} soon; any thread may call it
+   */
+  public ObserverDriver(Store store, Keys keys, MembershipListener listener, LongSupplier clock,
+      InstantSource wallClock,
+      DoubleSupplier random, Runnable wake) {
+    this.store = store;
+    this.keys = keys;
+    this.listener = listener;
+    this.wallClock = wallClock;
+    this.clock = new MemberClock(clock, REFRESH, random);
+    this.failures = new FailureLog(LoggerFactory.getLogger(ClusterObserver.class), "cluster=" + keys.cluster());
+    this.signal = new WatchSignal(this.clock, SETTINGS.pollInterval(), wake);
+    this.deadline = this.clock.deadline();
+    this.retry = this.clock.deadline();
+    this.pauses = this.clock.backoff();
+  }
+
+  /**
+   * Does all work that is due.
+   *
+   * @return after how many nanoseconds to call again, unless the observer is woken earlier
+   */
+  public long run() {
+    tell();
+    if (closed) {
+      return Deadline.NEVER;
+    }
+    if (retry.isAhead()) {
+      return retry.left();
+    }
+    signal.set(deadline);
+    if (deadline.isDue()) {
+      try {
+        read();
+      } catch (UnsupportedFormatException e) {
+        // The complaint says so. The format may be known again after a restore.
+      }
+      tell();
+    }
+    return retry.isSet() ? retry.left() : deadline.left();
+  }
+
+  /**
+   * Reads the store now. After a failure, the next run tries again after a pause.
+   *
+   * @throws UnsupportedFormatException if this release does not know the format of the data
+   */
+  void read() {
+    Map<Bytes, DamagedValueException> found = new HashMap<>();
+    try {
+      advance(found);
+      complaint = null;
+      readNanos = clock.now();
+      retry.off();
+      pauses.reset();
+      deadline.in(clock.refresh(REFRESH));
+    } catch (StoreUnavailableException e) {
+      failed(new Complaint(Code.STORE_UNREACHABLE, "the store did not answer: " + e.getMessage()));
+    } catch (DamagedValueException e) {
+      found.put(e.key(), e);
+      failed(new Complaint(Code.DAMAGED_KEY, String.valueOf(e.getMessage())));
+    } catch (RuntimeException e) {
+      failed(new Complaint(Code.STEP_FAILED, "reading the cluster ended with " + e));
+      if (e instanceof UnsupportedFormatException) {
+        throw e;
+      }
+      failures.error("observation failed", "; will retry", e);
+    } finally {
+      tellDamage(found);
+    }
+  }
+
+  private void failed(Complaint why) {
+    complaint = why;
+    stopWatching();
+    deadline.now();
+    retry.in(pauses.next());
+  }
+
+  private void tellDamage(Map<Bytes, DamagedValueException> found) {
+    found.forEach((key, damage) -> {
+      if (!damaged.containsKey(key)) {
+        untold.add(new Event("damaged", told -> told.damaged(Keys.describe(key), damage.problem())));
+      }
+    });
+    damaged = found;
+  }
+
+  /** Reads what changed, or everything if the store no longer has the changes, and watches for the next change. */
+  private void advance(Map<Bytes, DamagedValueException> found) {
+    stopWatching();
+    Known before = known;
+    Known after;
+    List<Event> events = new ArrayList<>();
+    try (Transaction transaction = store.begin(TIMEOUT)) {
+      Registry registry = new Registry(transaction.snapshot(), keys, damage -> {
+        found.put(damage.key(), damage);
+        if (keys.nodes().contains(damage.key())) {
+          // Without this record a member would seem to be gone.
+          throw damage;
+        }
+      });
+      registry.readAhead(keys.format(), keys.viewNumber(), keys.primary());
+      registry.format();
+      PrimaryRecord primary = registry.readable(registry::primary, before.primary);
+      after = follow(registry, before, primary, events);
+      watches = List.of(transaction.watch(keys.viewNumber()), transaction.watch(keys.primary()));
+      transaction.tryCommit();
+    }
+    // Only now, because after a failure the next read must find the same changes.
+    known = after;
+    Optional<PrimaryInfo> former = before.primary.info();
+    Optional<PrimaryInfo> next = after.primary.info();
+    boolean changed = !former.equals(next);
+    former.filter(lost -> changed)
+        .ifPresent(lost -> untold.add(new Event("primaryLost", told -> told.primaryLost(lost))));
+    untold.addAll(events);
+    next.filter(elected -> changed)
+        .ifPresent(elected -> untold.add(new Event("primaryElected", told -> told.primaryElected(elected))));
+    signal.polled(!events.isEmpty() || changed, ChangeWatch.firstOf(watches));
+  }
+
+  /** Returns what is known after the changes, and adds their events. */
+  private Known follow(Registry registry, Known before, PrimaryRecord primary, List<Event> events) {
+    MembershipView old = before.view;
+    if (registry.viewNumber() == old.number()) {
+      return new Known(old, before.members, primary);
+    }
+    List<MembershipChange> changes = old.number() == 0 ? List.of() : registry.changesSince(old.number());
+    boolean complete = old.number() + changes.size() == registry.viewNumber();
+    MembershipView view = complete ? old.after(changes) : registry.view();
+    if (!complete) {
+      long recent = wallClock.millis() - SETTINGS.forgetAfter().toMillis();
+      changes = new ViewComparison(registry, recent, true).changes(old, view);
+    }
+    SortedMap<NodeId, MemberInfo> members = new TreeMap<>(before.members);
+    for (MembershipChange change : changes) {
+      if (change.kind() == Kind.JOINED) {
+        members.put(change.node(),
+            new MemberInfo(change.node(), change.incarnation(), change.address(), change.tags()));
+      } else {
+        members.remove(change.node());
+      }
+    }
+    events.addAll(complete ? ChangeEvents.oneByOne(old, changes, view) : ChangeEvents.together(old, changes, view));
+    return new Known(view, Collections.unmodifiableSortedMap(members), primary);
+  }
+
+  private void tell() {
+    if (listener == MembershipListener.SILENT) {
+      // It needs no view of each change, which may take long to make.
+      untold.clear();
+    }
+    for (Event event = untold.poll(); event != null && !closed; event = untold.poll()) {
+      try {
+        event.call().accept(listener);
+      } catch (Throwable e) {
+        failures.warn("listener failed", " event=" + event.name(), e);
+      }
+    }
+  }
+
+  private void stopWatching() {
+    watches.forEach(watch -> watch.cancel(true));
+    watches = List.of();
+  }
+
+  /** Returns the latest state. Thread-safe. */
+  Known known() {
+    return known;
+  }
+
+  /** Returns why the latest read failed, or why changes are seen late; empty if all is well. Thread-safe. */
+  Optional<Complaint> complaint() {
+    return Optional.ofNullable(complaint).or(signal::complaint);
+  }
+
+  /** Returns whether the latest state was read lately. Thread-safe. */
+  public boolean isCurrent() {
+    return !closed && complaint == null && clock.since(readNanos).compareTo(REFRESH.multipliedBy(2)) <= 0;
+  }
+
+  /** Tells the listener nothing from now on. Thread-safe. */
+  void silence() {
+    closed = true;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    stopWatching();
+  }
+}

@@ -1,0 +1,113 @@
+package dev.rollcall.runtime.observer;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorLocation;
+import dev.rollcall.ClusterObserver;
+import dev.rollcall.Complaint;
+import dev.rollcall.LeaderInfo;
+import dev.rollcall.MemberInfo;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.PrimaryInfo;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.loop.FailureLog;
+import dev.rollcall.runtime.loop.MemberThread;
+import dev.rollcall.runtime.view.Locations;
+import dev.rollcall.store.Store;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.ThreadLocalRandom;
+import org.slf4j.LoggerFactory;
+
+/** Runs an {@link ObserverDriver} on its own thread. Thread-safe. */
+public final class RunningObserver implements ClusterObserver {
+  private static final Duration LONGEST_CLOSE = Duration.ofSeconds(5);
+
+  private final Keys keys;
+  private final ObserverDriver driver;
+  private final ActorLocations actors;
+  private final ActorLocations leaders;
+  private final MemberThread thread;
+
+  private RunningObserver(Store store, Keys keys, MembershipListener listener) {
+    this.keys = keys;
+    this.thread = new MemberThread(work -> {
+      Thread created = new Thread(work, "rollcall-" + keys.cluster() + "-observer");
+      created.setDaemon(true);
+      return created;
+    }, new FailureLog(LoggerFactory.getLogger(ClusterObserver.class), "cluster=" + keys.cluster()));
+    this.driver = new ObserverDriver(store, keys, listener, System::nanoTime, InstantSource.system(),
+        () -> ThreadLocalRandom.current().nextDouble(), thread::wake);
+    this.actors = new ActorLocations(store, keys, System::nanoTime, driver::known);
+    this.leaders = new ActorLocations(store, keys.elections(), System::nanoTime, driver::known);
+  }
+
+  /** Opens an observer; {@link ClusterObserver#open} explains the parameters. */
+  public static ClusterObserver open(Store store, String cluster, MembershipListener listener) {
+    RunningObserver observer = new RunningObserver(
+        Objects.requireNonNull(store, "store"), new Keys(cluster), Objects.requireNonNull(listener, "listener"));
+    observer.driver.read();
+    observer.thread.start(observer.driver::run, observer.driver::close);
+    return observer;
+  }
+
+  @Override
+  public String cluster() {
+    return keys.cluster();
+  }
+
+  @Override
+  public MembershipView view() {
+    return driver.known().view();
+  }
+
+  @Override
+  public SortedMap<NodeId, MemberInfo> members() {
+    return driver.known().members();
+  }
+
+  @Override
+  public Optional<PrimaryInfo> primary() {
+    return driver.known().primary().info();
+  }
+
+  @Override
+  public Optional<ActorLocation> locate(ActorId actor) {
+    return actors.locate(Objects.requireNonNull(actor, "actor"));
+  }
+
+  @Override
+  public Optional<ActorLocation> locateAgain(ActorLocation wrong) {
+    return actors.locateAgain(Objects.requireNonNull(wrong, "wrong"));
+  }
+
+  @Override
+  public Optional<LeaderInfo> leader(String election) {
+    return leaders.locate(Locations.electionId(election)).map(found -> new LeaderInfo(found.host(), found.epoch()));
+  }
+
+  @Override
+  public boolean isCurrent() {
+    return driver.isCurrent() && !thread.isDead();
+  }
+
+  @Override
+  public Optional<Complaint> complaint() {
+    return driver.complaint();
+  }
+
+  @Override
+  public void close() {
+    driver.silence();
+    thread.end();
+    try {
+      thread.awaitEnd(LONGEST_CLOSE);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,199 @@
+package dev.rollcall.runtime.primary;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.migration.ActorActions;
+import dev.rollcall.migration.ForgetActors;
+import dev.rollcall.migration.GoneHosts;
+import dev.rollcall.migration.VacantActors;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.NodeForget;
+import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Leftovers;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Transaction;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Queue;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Removes old data while this member is primary, so that ids that are used only once do not fill the store: the records
+ * of Failed nodes that stay away, the remaining keys of nodes without a record, and the placements of actors without a
+ * host. The same of elections, and the counters of their former leaders.
+ *
+ * <p>For nodes it measures {@link MemberSettings#forgetAfter} on its own monotonic clock, from when it first saw the
+ * same data; a later primary starts again. A Failed record keeps its incarnation. So if two reads show the same record,
+ * the node was Failed all the time in between.
+ *
+ * <p>TLA+: {@code NodeForget}, {@code ForgetActors}; the remaining keys of a node without a record are not in the spec.
+ */
+public final class CleanupTask extends MemberTask {
+  /**
+   * How many times it reads all records within {@code forgetAfter}. That is rare, because there may be ten thousand
+   * records.
+   */
+  private static final int READS = 8;
+
+  /** How many elections of a former leader are taken after each read. */
+  private static final int MOST_TAKEN = 500;
+
+  private final Duration forgetAfter;
+  /** A node that waits before it joins again has no record, but its failure count must stay. */
+  private final Duration keepLeft;
+  private final Duration pause;
+  private final VacantActors vacant;
+  private final NodeContext ofElections;
+  private final VacantActors vacantElections;
+  private final Consumer<ActorId> clear;
+  private final Sightings<NodeId, Long> failed = new Sightings<>();
+  private final Sightings<NodeId, Map<Bytes, Bytes>> gone = new Sightings<>();
+  /** The former leaders of elections for which no living member stands. */
+  private final Sightings<ActorHost, Boolean> formerLeaders = new Sightings<>();
+  private Queue<Runnable> removals = new ArrayDeque<>();
+
+  /** @param clear takes an election, and gives it up unless this member is a candidate */
+  public CleanupTask(MemberContext member, Consumer<ActorId> clear, ActorActions actorActions) {
+    super(member);
+    this.clear = clear;
+    this.forgetAfter = settings.forgetAfter();
+    this.keepLeft = longer(forgetAfter, settings.rejoinDelay().multipliedBy(2));
+    this.pause = longer(settings.pollInterval(), forgetAfter.dividedBy(READS));
+    this.vacant = new VacantActors(
+        member.node, actorActions.action(ForgetActors.class), member.damage::found);
+    this.ofElections = member.node.forElections();
+    this.vacantElections = new VacantActors(
+        ofElections, ActorActions.OF_ELECTIONS.action(ForgetActors.class), member.damage::found);
+  }
+
+  /** Remembers since when the data of each node or process has been unchanged. */
+  private static final class Sightings<K, V> {
+    private Map<K, Sighting<V>> seen = Map.of();
+
+    private record Sighting<V>(V what, long sinceNanos) {}
+
+    void see(Map<K, V> found, long nowNanos, BiConsumer<K, Duration> age) {
+      Map<K, Sighting<V>> next = new TreeMap<>();
+      found.forEach((node, what) -> {
+        Sighting<V> before = seen.get(node);
+        long since = before != null && before.what.equals(what) ? before.sinceNanos : nowNanos;
+        next.put(node, new Sighting<>(what, since));
+        age.accept(node, Duration.ofNanos(nowNanos - since));
+      });
+      seen = next;
+    }
+  }
+
+  @Override
+  protected long run() {
+    if (!member.process().believesPrimary() || !member.hasLease()) {
+      deadline.off();
+      return Deadline.NEVER;
+    }
+    if (!deadline.isSet()) {
+      // Not at once: a new primary, its application and the other members have more urgent work for the store.
+      deadline.in(settings.pollInterval());
+    }
+    if (deadline.isDue()) {
+      deadline.in(pause);
+      removals = poll();
+    }
+    if (!removals.isEmpty()) {
+      removals.remove().run();
+    }
+    return removals.isEmpty() ? deadline.left() : 0;
+  }
+
+  /** Returns what to do, one step at a time. */
+  private Queue<Runnable> poll() {
+    long began = clock.now();
+    Keys keys = member.node.keys();
+    Map<NodeId, Long> failedNow = new TreeMap<>();
+    Map<NodeId, Map<Bytes, Bytes>> left;
+    try (Transaction transaction = member.node.begin()) {
+      Map<NodeId, NodeRecord> records = new Registry(transaction.snapshot(), keys, member.damage::found).records();
+      records.forEach((node, record) -> {
+        if (record.state() == NodeState.FAILED) {
+          failedNow.put(node, record.incarnation());
+        }
+      });
+      left = Leftovers.read(transaction.snapshot(), keys, records.keySet());
+    }
+    Queue<Runnable> due = new ArrayDeque<>();
+    failed.see(failedNow, began, (node, age) -> {
+      if (age.compareTo(forgetAfter) >= 0) {
+        due.add(() -> forget(node));
+      }
+    });
+    gone.see(left, began, (node, age) -> {
+      if (age.compareTo(keepLeft) >= 0) {
+        due.add(() -> remove(node, left.getOrDefault(node, Map.of())));
+      }
+    });
+    due.add(() -> forget(vacant));
+    due.add(() -> forget(vacantElections));
+    due.add(this::forgetLeaders);
+    return due;
+  }
+
+  private void forget(NodeId node) {
+    member.take(NodeForget.class, node, outcome -> {
+      if (outcome instanceof StepOutcome.Performed) {
+        log.info("forgets {} target={} failedFor={}", member.logId(), node, forgetAfter);
+      }
+    });
+  }
+
+  private void forget(VacantActors vacant) {
+    if (vacant.forget(member.process(), forgetAfter)) {
+      removals.add(() -> forget(vacant));
+    }
+  }
+
+  /**
+   * Removes the counters of former leaders. An election for which no living member stands would keep its former leader
+   * forever. So this member takes it, and gives it up.
+   */
+  private void forgetLeaders() {
+    Map<ActorHost, Boolean> left = new TreeMap<>();
+    GoneHosts.forget(ofElections, member.damage::found).forEach(leader -> left.put(leader, true));
+    formerLeaders.see(left, clock.now(), (leader, age) -> {
+      if (age.compareTo(forgetAfter) >= 0) {
+        removals.add(() -> takeFrom(leader));
+      }
+    });
+  }
+
+  private void takeFrom(ActorHost leader) {
+    try (Transaction transaction = member.node.begin()) {
+      new Placements(transaction.snapshot(), ofElections.keys(), member.damage::found)
+          .placedAt(leader, null, MOST_TAKEN).forEach(election -> removals.add(() -> clear.accept(election)));
+    }
+  }
+
+  /** Removes these keys. If this fails, the next poll finds them again. */
+  private void remove(NodeId node, Map<Bytes, Bytes> left) {
+    try (Transaction transaction = member.node.begin()) {
+      if (Leftovers.remove(transaction, member.node.keys(), node, left)) {
+        transaction.tryCommit();
+      }
+    }
+  }
+
+  private static Duration longer(Duration a, Duration b) {
+    return a.compareTo(b) > 0 ? a : b;
+  }
+}

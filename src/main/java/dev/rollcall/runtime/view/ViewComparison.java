@@ -1,0 +1,87 @@
+package dev.rollcall.runtime.view;
+
+import dev.rollcall.MembershipChange;
+import dev.rollcall.MembershipChange.Kind;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
+import dev.rollcall.protocol.schema.Failures;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Registry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Finds out what happened between two views when the store no longer has the changes. Lives as long as its registry.
+ *
+ * @param recentMillis a failure of a node counts only if it came after this time
+ * @param withDetails whether the changes need the addresses and tags of nodes that joined, which may take all records
+ */
+public record ViewComparison(Registry registry, long recentMillis, boolean withDetails) {
+  /** How many records are read one by one. */
+  private static final int FEW = 16;
+
+  /** Returns the differences: first the processes that have ended, then those that joined. */
+  public List<MembershipChange> changes(MembershipView before, MembershipView after) {
+    SortedSet<NodeId> restarted = after.restartedSince(before);
+    List<MembershipChange> changes = ended(before, after, union(before.membersWithout(after), restarted));
+    changes.addAll(joined(after, union(after.membersWithout(before), restarted)));
+    return changes;
+  }
+
+  /**
+   * Returns the nodes whose process has ended between two views, and whether it failed. The node may have joined again in
+   * between.
+   */
+  private List<MembershipChange> ended(MembershipView before, MembershipView after, SortedSet<NodeId> ended) {
+    SortedSet<NodeId> unclear = new TreeSet<>(ended);
+    unclear.removeIf(node -> !after.contains(node) && registry.state(node) == NodeState.FAILED);
+    List<MembershipChange> changes = new ArrayList<>();
+    for (NodeId node : ended) {
+      long incarnation = before.incarnation(node);
+      boolean failed = !unclear.contains(node)
+          || registry.readable(() -> registry.evicted(node), 0L) != incarnation && hasCountedFailure(node);
+      changes.add(new MembershipChange(after.number(), node, failed ? Kind.FAILED : Kind.LEFT, incarnation));
+    }
+    return changes;
+  }
+
+  /**
+   * Returns whether the node has failed lately. Its next process counts the failure before it removes the Failed
+   * record. An old failure does not count, because a process of an earlier release does not record that it was asked to
+   * leave.
+   */
+  private boolean hasCountedFailure(NodeId node) {
+    Optional<Failures> count = registry.readable(() -> registry.failures(node), Optional.empty());
+    return count.isPresent() && count.get().atMillis() >= recentMillis;
+  }
+
+  private List<MembershipChange> joined(MembershipView after, SortedSet<NodeId> joined) {
+    if (withDetails && joined.size() > FEW) {
+      registry.records();
+    }
+    List<MembershipChange> changes = new ArrayList<>();
+    for (NodeId node : joined) {
+      long incarnation = after.incarnation(node);
+      Optional<NodeRecord> record = withDetails ? record(node, incarnation) : Optional.empty();
+      changes.add(new MembershipChange(after.number(), node, Kind.JOINED, incarnation,
+          record.map(NodeRecord::address).orElse(""), record.map(NodeRecord::applicationTags).orElse(Tags.NONE)));
+    }
+    return changes;
+  }
+
+  private Optional<NodeRecord> record(NodeId node, long incarnation) {
+    return registry.readable(() -> Optional.ofNullable(registry.record(node)), Optional.<NodeRecord>empty())
+        .filter(found -> found.incarnation() == incarnation);
+  }
+
+  private static SortedSet<NodeId> union(SortedSet<NodeId> some, SortedSet<NodeId> more) {
+    SortedSet<NodeId> union = new TreeSet<>(some);
+    union.addAll(more);
+    return union;
+  }
+}

@@ -1,0 +1,101 @@
+package dev.rollcall.runtime.view;
+
+import dev.rollcall.MembershipChange;
+import dev.rollcall.MembershipChange.Kind;
+import dev.rollcall.MembershipView;
+import dev.rollcall.protocol.ChangeWatch;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.dispatch.ChangeEvents;
+import java.util.List;
+
+/**
+ * Tells the listener each change of the members once, in order, with the view right after it. The changes come from the
+ * store. Where one is missing there, the views before and after the gap are compared. Not thread-safe.
+ */
+final class ViewEvents {
+  private final MemberContext member;
+  /** The latest view of which the listener was told, or is told next. */
+  private MembershipView told = MembershipView.NONE;
+  private boolean begins;
+
+  ViewEvents(MemberContext member) {
+    this.member = member;
+  }
+
+  /** Forgets everything, because this node is no longer a member. */
+  void reset() {
+    told = MembershipView.NONE;
+    begins = false;
+  }
+
+  /** Notes the first view of a membership. Call this before a step may replace that view. */
+  void noteFirst() {
+    if (told.number() == 0) {
+      told = member.process().view();
+      begins = told.number() > 0;
+    }
+  }
+
+  /** Returns the number of the view whose successors are news; the greatest number if there is no view yet. */
+  long since() {
+    return told.number() == 0 ? Long.MAX_VALUE : told.number();
+  }
+
+  /** Tells that this node is a member now. The other members of its first view are not news. */
+  void begin() {
+    if (begins) {
+      begins = false;
+      MembershipView first = told;
+      MembershipChange own = new MembershipChange(first.number(), member.self, Kind.JOINED,
+          member.process().incarnation(), member.node.address(), member.node.tags());
+      log(first);
+      member.events.tell("viewChanged", listener -> listener.viewChanged(MembershipView.NONE, first));
+      member.events.tell("changed", listener -> listener.changed(own, first));
+      member.events.tell("joined", listener -> listener.joined(member.self, first));
+    }
+  }
+
+  /**
+   * Tells what led to the view that this member has adopted.
+   *
+   * @param seen what was read after {@link #since}
+   * @return whether all of it is told; if not, the store has to be read again
+   */
+  boolean follow(ChangeWatch.Seen seen) {
+    MembershipView adopted = member.process().view();
+    if (adopted.number() <= told.number()) {
+      return true;
+    }
+    boolean complete = told.number() + seen.changes().size() >= seen.viewNumber();
+    List<MembershipChange> next =
+        seen.changes().stream().filter(change -> change.viewNumber() <= adopted.number()).toList();
+    if (!next.isEmpty()) {
+      tellEach(next, adopted);
+    }
+    if (!complete && told.number() < adopted.number()) {
+      compareWith(adopted);
+    }
+    log(told);
+    return told.number() == adopted.number();
+  }
+
+  private void log(MembershipView view) {
+    member.log.info("view {} number={} members={}", member.logId(), view.number(), view.size());
+  }
+
+  private void tellEach(List<MembershipChange> changes, MembershipView adopted) {
+    MembershipView before = told;
+    told = before.number() + changes.size() == adopted.number() ? adopted : before.after(changes);
+    member.events.tell(ChangeEvents.oneByOne(before, changes, told));
+  }
+
+  /** Tells the differences between the last view that was told and this one. */
+  private void compareWith(MembershipView after) {
+    long recent = member.node.wallClock().millis() - member.settings.forgetAfter().toMillis();
+    boolean isHeard = member.events.hasListener();
+    List<MembershipChange> changes =
+        member.readLenient(registry -> new ViewComparison(registry, recent, isHeard).changes(told, after));
+    member.events.tell(ChangeEvents.together(told, changes, after));
+    told = after;
+  }
+}

@@ -1,0 +1,246 @@
+package dev.rollcall.runtime.view;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.NodeState;
+import dev.rollcall.PrimaryInfo;
+import dev.rollcall.protocol.ChangeWatch;
+import dev.rollcall.protocol.ClockReading;
+import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.SyncViews;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.PrimaryRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.loop.WatchSignal;
+import dev.rollcall.store.ReadView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the view and the primary in the store. Watches report changes; the task also polls from time to time, in case
+ * a watch is lost. TLA+: {@code SyncViews}.
+ */
+public final class ViewSync extends MemberTask {
+  private final ChangeWatch watch;
+  private final WatchSignal signal;
+  private final ViewEvents events;
+  private final Deadline pause;
+  private @Nullable PrimaryRecord office;
+  private long seenView;
+  /** Whether the next poll is only for the case that a watch was lost. */
+  private boolean isRefresh;
+  private volatile @Nullable Vacancy vacancy;
+  private volatile Optional<PrimaryInfo> primary = Optional.empty();
+  private long incarnation;
+  private long evicted;
+  private CompletableFuture<Void> primaryChanges = new CompletableFuture<>();
+
+  /** When the member found that there is no primary: on its monotonic clock, and for people. */
+  private record Vacancy(long sinceNanos, Instant since) {}
+
+  public ViewSync(MemberContext member) {
+    super(member);
+    this.watch = new ChangeWatch(member.node, member.damage::found);
+    this.signal = new WatchSignal(member);
+    this.events = new ViewEvents(member);
+    this.pause = clock.deadline();
+  }
+
+  /** Returns the primary, as last read by this member. Thread-safe. */
+  public Optional<PrimaryInfo> primary() {
+    return primary;
+  }
+
+  /** Returns whether a watch has reported another primary record than the one that was read last; true only once. */
+  public boolean takeNewOffice() {
+    boolean isNew = primaryChanges.isDone() && !primaryChanges.isCompletedExceptionally();
+    if (isNew) {
+      primaryChanges = new CompletableFuture<>();
+    }
+    return isNew;
+  }
+
+  /** Does not read the store for this time. */
+  public void pause(Duration time) {
+    pause.in(time);
+  }
+
+  /** Returns the primary record as last read; null if it was not read since the process joined. */
+  public @Nullable
+  PrimaryRecord office() {
+    return office;
+  }
+
+  public boolean isEvicted() {
+    return member.process().isRunning() && member.process().incarnation() == evicted;
+  }
+
+  /** Complains of a failed watch, and if there has been no primary for more than a poll interval. */
+  @Override
+  public Stream<Complaint> complaints() {
+    return Stream.concat(signal.complaint().stream(), Stream.ofNullable(vacancy)
+        .filter(found -> member.state().lifecycle().nodeState() == NodeState.ACTIVE
+            && clock.since(found.sinceNanos).compareTo(settings.pollInterval()) > 0)
+        .map(found -> new Complaint(
+            Code.NO_PRIMARY, "no primary since " + found.since.truncatedTo(ChronoUnit.MILLIS))));
+  }
+
+  @Override
+  protected Runnable readAlong(ClockReading began, ReadView snapshot) {
+    if (!isRefresh || !isDueSoon()) {
+      return NOTHING_READ;
+    }
+    Keys keys = member.node.keys();
+    Registry registry = new Registry(snapshot, keys, member.damage::found);
+    registry.readAhead(keys.viewNumber(), keys.eviction(member.self));
+    boolean isUnchanged = registry.readable(registry::viewNumber, seenView) == seenView
+        && Objects.equals(registry.<@Nullable PrimaryRecord>readable(registry::primary, office), office)
+        && registry.readable(() -> registry.evicted(member.self), evicted) == evicted;
+    return () -> {
+      if (!isUnchanged) {
+        pollAgain();
+      } else if (member.process().view().number() == seenView) {
+        deadline.in(refreshInterval());
+      }
+    };
+  }
+
+  /** Reads the store again soon, because this process knows that something changed. Thread-safe. */
+  public void pollAgain() {
+    signal.tell();
+  }
+
+  /**
+   * Tells the listener at once that this member is no longer primary, unless it has heard that. It must hear that before
+   * it hears that the lease is back, or that a resignation is complete.
+   */
+  public void lostOffice() {
+    if (primary.filter(held -> held.node().equals(member.self)).isPresent()) {
+      held(Optional.empty());
+    }
+    pollAgain();
+  }
+
+  @Override
+  public long run() {
+    if (member.process().incarnation() != incarnation) {
+      stop();
+      incarnation = member.process().incarnation();
+    }
+    if (!member.process().isRunning()) {
+      return Deadline.NEVER;
+    }
+    events.noteFirst();
+    if (signal.set(deadline)) {
+      isRefresh = false;
+    }
+    if (pause.isAhead()) {
+      return pause.left();
+    }
+    if (deadline.isDue()) {
+      poll();
+    }
+    return deadline.left();
+  }
+
+  public void close() {
+    watch.close();
+  }
+
+  private void stop() {
+    watch.close();
+    signal.forgetFailure();
+    deadline.off();
+    office = null;
+    vacancy = null;
+    seenView = 0;
+    isRefresh = false;
+    events.reset();
+    held(Optional.empty());
+  }
+
+  private void poll() {
+    isRefresh = false;
+    ChangeWatch.Seen seen = watch.poll(events.since());
+    primaryChanges = seen.primaryMayHaveChanged();
+    signal.polled(learn(seen), seen.mayHaveChanged());
+    events.begin();
+    if (member.lifecycle().nodeState().isMember() && seen.viewNumber() > member.process().view().number()) {
+      member.take(SyncViews.class, outcome -> synced(outcome, seen));
+    } else {
+      upToDate(seen);
+    }
+  }
+
+  /** Records what was read, and returns whether it is new. */
+  private boolean learn(ChangeWatch.Seen seen) {
+    boolean news = seen.viewNumber() != seenView || !seen.primary().equals(office);
+    if (news) {
+      member.noteChange();
+    }
+    seenView = seen.viewNumber();
+    office = seen.primary();
+    evicted = seen.evicted();
+    if (seen.primary().holder().isPresent()) {
+      vacancy = null;
+    } else if (vacancy == null) {
+      vacancy = new Vacancy(clock.now(), member.node.wallClock().instant());
+    }
+    held(seen.primary().info().filter(holder -> !isFormer(holder)));
+    return news;
+  }
+
+  /** Returns whether this process was elected and stepped down since. Its next heartbeat tells the store. */
+  private boolean isFormer(PrimaryInfo holder) {
+    return holder.node().equals(member.self) && holder.incarnation() == member.process().incarnation()
+        && !member.process().believesPrimary();
+  }
+
+  /** Shorter while there is no primary, so that a lost watch does not hide the next one for long. */
+  private Duration refreshInterval() {
+    Duration poll = settings.pollInterval();
+    Duration refresh = settings.refreshInterval();
+    return clock.refresh(vacancy != null && poll.compareTo(refresh) < 0 ? poll : refresh);
+  }
+
+  private void synced(StepOutcome outcome, ChangeWatch.Seen seen) {
+    if (outcome instanceof StepOutcome.Performed) {
+      upToDate(seen);
+    } else {
+      // No watch reports a change that was already seen.
+      deadline.in(backoff.next());
+    }
+  }
+
+  /** Sets the next deadline only after all changes were told, which may take one more read. */
+  private void upToDate(ChangeWatch.Seen seen) {
+    if (!events.follow(seen)) {
+      signal.tell();
+    }
+    backoff.reset();
+    deadline.in(refreshInterval());
+    isRefresh = true;
+  }
+
+  private void held(Optional<PrimaryInfo> now) {
+    Optional<PrimaryInfo> before = primary;
+    primary = now;
+    if (before.equals(now)) {
+      return;
+    }
+    before.ifPresent(former -> member.events.tell("primaryLost", listener -> listener.primaryLost(former)));
+    now.ifPresent(elected -> {
+      log.info("primary {} holder={} term={}", member.logId(), elected.node(), elected.term());
+      member.events.tell("primaryElected", listener -> listener.primaryElected(elected));
+    });
+  }
+}

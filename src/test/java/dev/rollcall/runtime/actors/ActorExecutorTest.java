@@ -1,0 +1,92 @@
+package dev.rollcall.runtime.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.TestCluster;
+import dev.rollcall.runtime.TestMember;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Calls about different actors at the same time. */
+class ActorExecutorTest {
+  private static final List<ActorId> ACTORS = IntStream.range(0, 8).mapToObj(i -> ActorId.of("a" + i)).toList();
+
+  private final TestCluster cluster = new TestCluster();
+  private final ExecutorService threads = Executors.newFixedThreadPool(ACTORS.size());
+  private final Queue<String> heard = new ConcurrentLinkedQueue<>();
+  private final CountDownLatch starting = new CountDownLatch(ACTORS.size());
+  private final CountDownLatch mayStart = new CountDownLatch(1);
+
+  @AfterEach
+  void close() {
+    mayStart.countDown();
+    cluster.close();
+    threads.shutdown();
+  }
+
+  private final class Slow implements ActorListener {
+    @Override
+    public void activated(ActorId actor, long epoch) {
+      starting.countDown();
+      try {
+        mayStart.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+      heard.add("activated " + actor);
+    }
+
+    @Override
+    public void deactivated(ActorId actor, long epoch) {
+      heard.add("deactivated " + actor);
+    }
+  }
+
+  @Test
+  void when_a_call_about_an_actor_waits_for_the_member_to_leave_then_it_is_told_at_once() throws Exception {
+    CompletableFuture<ClusterMember> started = new CompletableFuture<>();
+    CompletableFuture<Throwable> thrown = new CompletableFuture<>();
+    TestMember member =
+        cluster.start("n1", builder -> builder.actorExecutor(threads).actorListener(new ActorListener() {
+          @Override
+          public void activated(ActorId actor, long epoch) {
+            thrown.complete(catchThrowable(() -> started.join().leave().join()));
+          }
+        }));
+    started.complete(member.member());
+    member.member().join().join();
+    member.member().actors().activate(ACTORS.get(0)).join();
+    assertThat(Await.result(thrown)).isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
+  void when_actors_have_an_executor_then_they_start_side_by_side_and_no_other_event_waits() throws Exception {
+    TestMember member = cluster.start("n1", builder -> builder.actorListener(new Slow()).actorExecutor(threads));
+    member.member().join().join();
+    ACTORS.forEach(actor -> member.member().actors().activate(actor).join());
+    starting.await();
+    cluster.start("n2").member().join().join();
+    Await.until(() -> "n1 hears of n2: " + member.heard().events(),
+        () -> member.heard().events().contains("joined n2"));
+    assertThat(heard).isEmpty();
+    mayStart.countDown();
+    member.member().leave().join();
+    assertThat(heard).as("leaving waits for all of them").hasSize(2 * ACTORS.size());
+    for (ActorId actor : ACTORS) {
+      assertThat(heard).containsSubsequence("activated " + actor, "deactivated " + actor);
+    }
+  }
+}

@@ -1,0 +1,355 @@
+package dev.rollcall.runtime.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorRefusedException;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.Refusal;
+import dev.rollcall.migration.MigrationQueue;
+import dev.rollcall.migration.MigrationResult;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.status.ClusterStatus;
+import dev.rollcall.status.StatusReader;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemoryStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** An actor for which the application's {@code activated} throws does not run there: it is tried elsewhere, or later. */
+@Timeout(60)
+class ActorStartTest {
+  private static final ActorId A = ActorId.of("a");
+  private static final ActorId B = ActorId.of("b");
+  private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
+  private static final Duration TIMEOUT = ManualMember.CONFIG.failureTimeout();
+
+  private final MemoryStore store = new MemoryStore();
+  private final WayToStore way = new WayToStore(store);
+  private final ManualMember n1 = new ManualMember("n1", store);
+  private final ManualMember n2 = new ManualMember("n2", way);
+  private final ManualMember n3 = new ManualMember("n3", store);
+
+  private void joined(ManualMember... members) {
+    for (ManualMember member : members) {
+      member.driver().join();
+      ManualMember.pass(POLL.multipliedBy(2), members);
+    }
+    assertThat(members[0].driver().primary().orElseThrow().node()).isEqualTo(members[0].context().self());
+  }
+
+  private static void cannotStart(ManualMember member, Throwable thrown) {
+    cannotStart(member, () -> ActorStartTest.<RuntimeException>raise(thrown));
+  }
+
+  /** This happens as its start fails. */
+  private static void cannotStart(ManualMember member, Runnable meanwhile) {
+    member.heard().onEvent(event -> {
+      if (event.startsWith("activated a ")) {
+        meanwhile.run();
+        throw new IllegalStateException("a test's failure");
+      }
+    });
+  }
+
+  @SuppressWarnings("unchecked")
+  private static <T extends Throwable> void raise(Throwable thrown) throws T {
+    throw (T) thrown;
+  }
+
+  /** When each of them tries to start it from now on, in vain. */
+  private static List<Duration> tries(ManualMember... members) {
+    List<Duration> tries = new ArrayList<>();
+    for (ManualMember member : members) {
+      member.heard().onEvent(event -> {
+        if (event.startsWith("activated a ")) {
+          tries.add(Duration.ofNanos(members[0].context().clock().getAsLong()));
+          throw new IllegalStateException("a test's failure");
+        }
+      });
+    }
+    return tries;
+  }
+
+  private static boolean runs(ManualMember member) {
+    return member.driver().actors().runs(A);
+  }
+
+  private ClusterStatus status() {
+    return new StatusReader(store, "test").read().orElseThrow();
+  }
+
+  static Stream<Throwable> failures() {
+    return Stream.of(new IllegalStateException("no licence"), new NoClassDefFoundError("Cart"),
+        new StackOverflowError(),
+        new IOException("disk full"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("failures")
+  void it_runs_elsewhere_at_once_and_is_not_told_to_stop(Throwable thrown) {
+    joined(n1, n2, n3);
+    cannotStart(n2, thrown);
+    n2.driver().actors().activate(A).join();
+    assertThat(n2.driver().actors().locate(A).join().orElseThrow().host()).as("it is released")
+        .isEqualTo(new ActorHost(n2.context().self(), n2.driver().process().incarnation()).released());
+    assertThat(runs(n2)).isFalse();
+    assertThat(n2.driver().actors().fence(A)).isEmpty();
+    assertThat(n2.driver().actors().running()).isEmpty();
+    assertThat(n2.driver().actors().count()).isZero();
+    ManualMember.pass(POLL.multipliedBy(2), n1, n2, n3);
+    assertThat(runs(n1) || runs(n3)).isTrue();
+    assertThat(n2.heard().events()).contains("activated a 1").noneMatch(event -> event.startsWith("deactivated"));
+    assertThat(n2.driver().health().complaints()).singleElement().satisfies(complaint -> {
+      assertThat(complaint.code()).isEqualTo(Code.ACTOR_START_FAILED);
+      assertThat(complaint.text()).contains("activated threw for a", thrown.toString());
+    });
+    ManualMember.pass(TIMEOUT, n1, n2, n3);
+    assertThat(List.of(n1, n2, n3)).allMatch(member -> member.driver().health().isHealthy());
+  }
+
+  @Test
+  void a_lone_node_tries_again_after_a_pause() {
+    joined(n1);
+    cannotStart(n1, new IllegalStateException("not yet"));
+    n1.driver().actors().activate(A).join();
+    n1.pass(POLL.dividedBy(2));
+    n1.heard().onEvent(event -> {});
+    assertThat(n1.heard().events()).doesNotContain("activated a 2");
+    assertThat(status().actorsReleased()).isEqualTo(1);
+    n1.pass(POLL.multipliedBy(2));
+    assertThat(n1.heard().events()).contains("activated a 2");
+    assertThat(runs(n1)).isTrue();
+    assertThat(status().actorsReleased()).isZero();
+    n1.pass(TIMEOUT);
+    assertThat(n1.driver().health().isHealthy()).isTrue();
+  }
+
+  @Test
+  void an_actor_that_no_node_can_start_is_tried_ever_more_rarely_and_harms_no_other() {
+    joined(n1, n2, n3);
+    List<Duration> tries = tries(n1, n2, n3);
+    n2.driver().actors().activate(A).join();
+    ManualMember.pass(POLL.multipliedBy(3).dividedBy(2), n1, n2, n3);
+    assertThat(tries).as("a second node tries at the primary's next poll").hasSize(2);
+    ManualMember.pass(Duration.ofMinutes(30), n1, n2, n3);
+    List<Duration> pauses = new ArrayList<>();
+    for (int i = 2; i < tries.size(); i++) {
+      pauses.add(tries.get(i).minus(tries.get(i - 1)));
+    }
+    for (int i = 1; i < pauses.size(); i++) {
+      assertThat(pauses.get(i)).as("pauses %s", pauses).isGreaterThan(pauses.get(i - 1).minus(POLL));
+    }
+    assertThat(pauses.get(0)).isLessThan(POLL.multipliedBy(3));
+    assertThat(pauses.get(pauses.size() - 1)).isBetween(RestartDelay.LONGEST,
+        RestartDelay.LONGEST.plus(POLL.multipliedBy(2)));
+    assertThat(status().actorsReleased()).isEqualTo(1);
+    assertThat(n1.driver().health().complaints()).singleElement()
+        .satisfies(complaint -> assertThat(complaint.toString()).matches(
+            "ACTOR_START_FAILED: actors cannot be started \\(1\\); a has failed \\d+ times"));
+    n3.driver().actors().activate(B).join();
+    n3.driver().close();
+    ManualMember.pass(TIMEOUT.plus(POLL.multipliedBy(4)), n1, n2);
+    assertThat(n1.driver().actors().runs(B) || n2.driver().actors().runs(B)).isTrue();
+    n1.driver().leave();
+    ManualMember.pass(TIMEOUT.multipliedBy(2), n1, n2);
+    assertThat(n1.driver().health().complaints()).as("another node is primary").isEmpty();
+  }
+
+  @Test
+  void it_is_tried_at_each_node_however_many_actors_that_has() {
+    joined(n1, n2, n3);
+    n3.driver().actors().activate(B).join();
+    n3.driver().actors().activate(ActorId.of("c")).join();
+    cannotStart(n1, new IllegalStateException("a test's failure"));
+    cannotStart(n2, new IllegalStateException("a test's failure"));
+    n2.driver().actors().activate(A).join();
+    ManualMember.pass(POLL.multipliedBy(4), n1, n2, n3);
+    assertThat(runs(n3)).isTrue();
+  }
+
+  @Test
+  void actors_that_fail_together_are_not_tried_again_together() {
+    assertThat(sixthTry(0.1)).isLessThan(sixthTry(0.5));
+    assertThat(sixthTry(0.5)).isLessThan(sixthTry(0.9));
+  }
+
+  /** How long after the fifth, where chance draws this number. */
+  private static Duration sixthTry(double random) {
+    ManualMember alone = new ManualMember("n1", new MemoryStore());
+    alone.draws(random);
+    alone.driver().join();
+    alone.pass(POLL.multipliedBy(2));
+    List<Duration> tries = tries(alone);
+    alone.driver().actors().activate(A).join();
+    alone.pass(Duration.ofMinutes(5));
+    return tries.get(5).minus(tries.get(4));
+  }
+
+  @Test
+  void it_is_released_once_the_store_is_back() {
+    joined(n1, n2, n3);
+    cannotStart(n2, way::cut);
+    n2.driver().actors().activate(A).join();
+    ManualMember.pass(POLL.multipliedBy(2), n1, n2, n3);
+    assertThat(status().actorsReleased()).isZero();
+    assertThat(runs(n2)).isFalse();
+    assertThat(n2.complainsOf(Code.ACTOR_START_FAILED)).isTrue();
+    way.heal();
+    ManualMember.pass(POLL.multipliedBy(3), n1, n2, n3);
+    assertThat(runs(n1) || runs(n3)).isTrue();
+    assertThat(n2.heard().events()).noneMatch(event -> event.startsWith("deactivated"));
+  }
+
+  @Test
+  void an_activation_asked_for_meanwhile_does_not_keep_it_from_being_released() {
+    joined(n1, n2, n3);
+    cannotStart(n2, way::cut);
+    n2.driver().actors().activate(A).join();
+    ManualMember.pass(POLL, n1, n2, n3);
+    assertThatThrownBy(() -> n2.driver().actors().activate(A).join()).hasCauseInstanceOf(ActorRefusedException.class)
+        .hasMessageContaining("STORE_UNAVAILABLE");
+    way.heal();
+    ManualMember.pass(POLL.multipliedBy(4), n1, n2, n3);
+    assertThat(runs(n1) || runs(n3)).isTrue();
+  }
+
+  @Test
+  void it_runs_elsewhere_if_its_node_loses_its_lease_and_is_failed_before_it_is_released() {
+    joined(n1, n2, n3);
+    cannotStart(n2, way::cut);
+    n2.driver().actors().activate(A).join();
+    ManualMember.pass(TIMEOUT.plus(POLL.multipliedBy(6)), n1, n2, n3);
+    assertThat(n2.heard().events()).contains("leaseLost");
+    assertThat(runs(n1) || runs(n3)).isTrue();
+    way.heal();
+    ManualMember.pass(TIMEOUT.multipliedBy(3), n1, n2, n3);
+    assertThat(List.of(n1, n2, n3)).allMatch(member -> member.driver().health().isHealthy());
+    assertThat(n2.heard().events()).noneMatch(event -> event.startsWith("deactivated"));
+  }
+
+  static Stream<Consumer<ManualMember>> endings() {
+    return Stream.of(member -> member.driver().leave(), member -> member.driver().close());
+  }
+
+  @ParameterizedTest
+  @MethodSource("endings")
+  void it_runs_elsewhere_if_its_node_ends_before_it_is_released(Consumer<ManualMember> ending) {
+    joined(n1, n2, n3);
+    cannotStart(n2, () -> ending.accept(n2));
+    try {
+      n2.driver().actors().activate(A).join();
+    } catch (CompletionException | CancellationException e) {
+      // The member was closed.
+    }
+    ManualMember.pass(TIMEOUT.plus(POLL.multipliedBy(6)), n1, n2, n3);
+    assertThat(runs(n1) || runs(n3)).isTrue();
+    assertThat(n2.heard().events()).noneMatch(event -> event.startsWith("deactivated"));
+  }
+
+  @Test
+  void it_may_be_deactivated_before_it_is_released_and_activated_again_later() {
+    joined(n1, n2, n3);
+    cannotStart(n2, way::cut);
+    n2.driver().actors().activate(A).join();
+    way.heal();
+    n2.driver().actors().deactivate(A).join();
+    ManualMember.pass(TIMEOUT.multipliedBy(2), n1, n2, n3);
+    assertThat(n1.driver().actors().locate(A).join()).isEmpty();
+    assertThat(n2.driver().health().isHealthy()).isTrue();
+    n2.heard().onEvent(event -> {});
+    n2.driver().actors().activate(A).join();
+    ManualMember.pass(POLL, n1, n2, n3);
+    assertThat(runs(n2)).isTrue();
+  }
+
+  @Test
+  void while_it_waits_for_its_next_start_no_node_can_deactivate_it() {
+    joined(n1);
+    cannotStart(n1, new IllegalStateException("not yet"));
+    n1.driver().actors().activate(A).join();
+    n1.pass(POLL.dividedBy(2));
+    assertThatThrownBy(() -> n1.driver().actors().deactivate(A).join()).cause()
+        .isInstanceOfSatisfying(ActorRefusedException.class,
+            refused -> assertThat(refused.reason()).isEqualTo(Refusal.NOT_PLACED_HERE));
+    n1.heard().onEvent(event -> {});
+    n1.pass(POLL.multipliedBy(2));
+    n1.driver().actors().deactivate(A).join();
+    assertThat(n1.heard().events()).endsWith("activated a 2", "deactivated a 2");
+    n1.driver().actors().activate(A).join();
+    assertThat(runs(n1)).isTrue();
+  }
+
+  @Test
+  void it_may_be_given_up_for_good_where_it_cannot_start() {
+    joined(n1, n2, n3);
+    n2.heard().onEvent(event -> {
+      if (event.startsWith("activated a ")) {
+        n2.driver().actors().deactivate(A);
+      }
+    });
+    n2.driver().actors().activate(A).join();
+    ManualMember.pass(TIMEOUT, n1, n2, n3);
+    assertThat(n1.driver().actors().locate(A).join()).isEmpty();
+    assertThat(n2.heard().events()).contains("deactivated a 1");
+  }
+
+  /** More than are read at once. */
+  @Test
+  void hundreds_that_cannot_be_started_do_not_keep_the_primary_busy() {
+    joined(n1);
+    n1.heard().onEvent(event -> {
+      if (event.startsWith("activated ")) {
+        throw new IllegalStateException("a test's failure");
+      }
+    });
+    int many = 2 * MigrationQueue.BATCH + 1;
+    for (int i = 0; i < many; i++) {
+      n1.driver().actors().activate(ActorId.of("a" + i)).join();
+    }
+    n1.pass(POLL.multipliedBy(8));
+    assertThat(n1.driver().health().complaints()).anyMatch(complaint -> complaint.code() == Code.ACTOR_START_FAILED
+        && complaint.text().contains("(" + many + ")"));
+    assertThat(n1.migration().orElseThrow().results())
+        .noneMatch(result -> result instanceof MigrationResult.NoCapacity);
+  }
+
+  @Test
+  void it_is_released_once_its_placement_can_be_read() {
+    joined(n1, n2);
+    Bytes key = new Keys("test").actors().placement(A);
+    List<Bytes> sound = new ArrayList<>();
+    cannotStart(n2, () -> sound.add(put(key, Bytes.of((byte) 9))));
+    n2.driver().actors().activate(A).join();
+    ManualMember.pass(POLL.multipliedBy(2), n1, n2);
+    assertThat(n2.driver().health().complainsOf(Code.DAMAGED_KEY)).isTrue();
+    put(key, sound.get(0));
+    ManualMember.pass(TIMEOUT, n1, n2);
+    assertThat(runs(n1)).isTrue();
+  }
+
+  /** What was there before. */
+  private Bytes put(Bytes key, Bytes value) {
+    try (Transaction transaction = store.begin()) {
+      Bytes before = transaction.get(key);
+      transaction.set(key, value);
+      transaction.tryCommit();
+      return before;
+    }
+  }
+}

@@ -1,0 +1,204 @@
+package dev.rollcall.runtime.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
+import dev.rollcall.LeastLoaded;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeLoad;
+import dev.rollcall.PlacementStrategy;
+import dev.rollcall.Tags;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class BalanceTaskTest {
+  private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
+
+  private final MemoryStore store = new MemoryStore();
+  private final ManualMember[] members =
+      IntStream.rangeClosed(1, 4).mapToObj(i -> new ManualMember("n" + i, store)).toArray(ManualMember[]::new);
+
+  /** Has the others take all actors of a node that leaves and joins again, so that it has none. */
+  private void restartFirst() {
+    members[0].driver().leave();
+    ManualMember.pass(LEASE, members);
+    assertThat(members[0].driver().actors().count()).isZero();
+    members[0].driver().join();
+    ManualMember.pass(LEASE, members);
+  }
+
+  private void activate(ManualMember at, int from, int to) {
+    IntStream.range(from, to).forEach(i -> at.driver().actors().activate(ActorId.of("a" + i)).join());
+  }
+
+  private IntSummaryStatistics loads() {
+    return Stream.of(members).mapToInt(member -> member.driver().actors().count()).summaryStatistics();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"400, 10", "6, 1", "3, 1", "41, 2"})
+  void when_a_node_has_joined_then_it_has_its_share_within_a_minute(int actors, int difference) {
+    ManualMember.join(members);
+    for (int i = 0; i < members.length; i++) {
+      members[i].draws(i / 4.0);
+      activate(members[i], actors * i / 4, actors * (i + 1) / 4);
+    }
+    restartFirst();
+    ManualMember.pass(Duration.ofMinutes(1), members);
+    IntSummaryStatistics even = loads();
+    assertThat(even.getSum()).isEqualTo(actors);
+    assertThat(even.getMax() - even.getMin()).isLessThanOrEqualTo(difference);
+    int heard = Stream.of(members).mapToInt(member -> member.heard().events().size()).sum();
+    ManualMember.pass(LEASE.multipliedBy(20), members);
+    assertThat(Stream.of(members).mapToInt(member -> member.heard().events().size()).sum()).as("and then rests")
+        .isEqualTo(heard);
+  }
+
+  @Test
+  void when_the_view_has_just_changed_then_no_actor_moves() {
+    ManualMember.join(members);
+    activate(members[0], 0, 40);
+    restartFirst();
+    int before = loads().getMax();
+    ManualMember.pass(LEASE.dividedBy(2), members);
+    assertThat(loads().getMax()).isEqualTo(before);
+    assertThat(members[0].driver().actors().count()).isZero();
+  }
+
+  @Test
+  void when_the_application_has_activated_actors_then_they_stay() {
+    ManualMember.join(members);
+    activate(members[1], 0, 40);
+    ManualMember.pass(LEASE.multipliedBy(20), members);
+    assertThat(members[1].driver().actors().count()).isEqualTo(40);
+    Actors others = members[2].driver().actors();
+    assertThat(others.count()).isZero();
+    assertThat(Arrays.stream(members).flatMap(member -> member.heard().events().stream()))
+        .noneMatch(event -> event.startsWith("deactivated"));
+  }
+
+  @Test
+  void when_the_application_asks_again_for_an_actor_while_the_store_is_away_then_the_actor_stays() {
+    WayToStore way = new WayToStore(store);
+    members[1] = new ManualMember("n2", way);
+    ManualMember.join(members);
+    activate(members[1], 0, 40);
+    way.cut();
+    for (int i = 0; i < 40; i++) {
+      assertThat(members[1].driver().actors().activate(ActorId.of("a" + i))).isCompletedExceptionally();
+    }
+    way.heal();
+    ManualMember.pass(LEASE.multipliedBy(20), members);
+    assertThat(members[1].driver().actors().count()).isEqualTo(40);
+  }
+
+  @Test
+  void when_the_strategy_names_no_node_for_some_actors_then_the_others_move() {
+    members[1] = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> {
+      Map<ActorId, NodeId> chosen = new HashMap<>(new LeastLoaded().choose(candidates, loads));
+      chosen.replaceAll((actor, node) -> actor.value().endsWith("0") ? null : node);
+      return chosen;
+    });
+    ManualMember.join(members);
+    activate(members[0], 0, 40);
+    members[0].driver().actors();
+    members[2].driver().leave();
+    members[3].driver().leave();
+    ManualMember.pass(LEASE, members);
+    restartFirst();
+    assertThat(members[1].driver().actors().count()).isEqualTo(40);
+    ManualMember.pass(Duration.ofMinutes(1), members);
+    assertThat(members[0].driver().actors().count()).isBetween(15, 25);
+  }
+
+  @Test
+  void when_the_application_activates_actors_while_the_strategy_chooses_then_they_stay() {
+    AtomicBoolean asks = new AtomicBoolean();
+    members[1] = new ManualMember("n2", store, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> {
+      if (asks.get()) {
+        candidates.forEach(candidate -> members[1].driver().actors().activate(candidate.actor()).join());
+      }
+      return new LeastLoaded().choose(candidates, loads);
+    });
+    ManualMember[] two = Arrays.copyOf(members, 2);
+    ManualMember.join(two);
+    activate(two[0], 0, 40);
+    two[0].driver().leave();
+    ManualMember.pass(LEASE, two);
+    asks.set(true);
+    two[0].driver().join();
+    ManualMember.pass(LEASE.multipliedBy(20), two);
+    assertThat(two[1].driver().actors().count()).isEqualTo(40);
+  }
+
+  @Test
+  void when_the_counter_of_a_node_is_damaged_then_its_actors_stay() {
+    ManualMember[] two = Arrays.copyOf(members, 2);
+    ManualMember.join(two);
+    activate(two[0], 0, 40);
+    two[0].driver().leave();
+    ManualMember.pass(LEASE, two);
+    two[0].driver().join();
+    ActorHost host = new ActorHost(two[1].context().self(), two[1].driver().process().incarnation());
+    StoreFixture.commit(store,
+        transaction -> transaction.set(two[1].context().keys().actors().host(host), Bytes.of((byte) 9)));
+    ManualMember.pass(LEASE.multipliedBy(20), two);
+    assertThat(two[1].driver().actors().count()).isEqualTo(40);
+  }
+
+  /** Only some of them are compared each time, and those of one zone may be few by chance. */
+  @Test
+  void when_one_of_many_nodes_has_too_few_actors_then_only_it_is_given_some() {
+    Random random = new Random(1);
+    PlacementStrategy zones = new PlacementStrategy() {
+      @Override
+      public Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, SortedMap<NodeId, Long> loads) {
+        return LeastLoaded.acrossZones("zone").chooseAmong(candidates, loads.entrySet().stream()
+            .map(load -> new NodeLoad(load.getKey(), load.getValue(),
+                Tags.NONE.with("zone", load.getKey().value().substring(0, 1))))
+            .toList());
+      }
+    };
+    ManualMember[] many = IntStream.range(0, 90)
+        .mapToObj(
+            i -> new ManualMember("abc".charAt(i / 30) + "" + i, store, Runnable::run, Runnable::run, Runnable::run,
+                zones))
+        .toArray(ManualMember[]::new);
+    for (ManualMember member : many) {
+      member.draws(random.nextDouble());
+      member.driver().join();
+    }
+    ManualMember.pass(LEASE.multipliedBy(2), many);
+    IntStream.range(0, 900).forEach(i -> many[0].driver().actors().place(ActorId.of("a" + i)).join());
+    ManualMember.pass(LEASE.multipliedBy(20), many);
+    assertThat(Stream.of(many).mapToInt(member -> member.driver().actors().count())).containsOnly(10);
+    assertThat(Stream.of(many).flatMap(member -> member.heard().events().stream()))
+        .noneMatch(event -> event.startsWith("deactivated"));
+    many[0].driver().leave();
+    ManualMember.pass(LEASE, many);
+    many[0].driver().join();
+    ManualMember.pass(LEASE.multipliedBy(40), many);
+    assertThat(Stream.of(many).mapToInt(member -> member.driver().actors().count()))
+        .allMatch(count -> count >= 8 && count <= 12);
+  }
+}

@@ -1,0 +1,127 @@
+package dev.rollcall.runtime.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.Complaint;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeLoad;
+import dev.rollcall.Tags;
+import dev.rollcall.migration.DueActors;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** How long an actor that nodes could not start waits for the next node. There are three nodes. */
+class RestartDelayTest {
+  private static final ActorId A = ActorId.of("a");
+  private static final ActorId B = ActorId.of("b");
+  private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
+  private static final Duration TIMEOUT = ManualMember.CONFIG.failureTimeout();
+  private static final NodeId[] NODES = {NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3")};
+
+  private final ManualMember primary = new ManualMember("n1", new MemoryStore());
+  private final RestartDelay delay = new RestartDelay(primary.core());
+  private int failures;
+  /** The nodes that are known to have failed to start the actor that was moved last. */
+  private Set<NodeId> failedAt;
+
+  /** Returns the actors that may be moved now, after this node has released these. */
+  private List<MigrationCandidate> ready(NodeId node, ActorId... actors) {
+    TreeMap<NodeId, NodeLoad> loads = new TreeMap<>();
+    Arrays.stream(NODES).forEach(each -> loads.put(each, new NodeLoad(each, 0, Tags.NONE)));
+    List<MigrationCandidate> due =
+        Arrays.stream(actors).map(actor -> new MigrationCandidate(actor, new ActorHost(node, 2).released())).toList();
+    List<MigrationCandidate> ready = delay.ready(new DueActors(due, List.of(), true, due.size(), loads, List.of()));
+    delay.passed();
+    return ready;
+  }
+
+  /** Has the next node fail to start it, and returns how long it then waits. */
+  private Duration failsAgain(ActorId actor) {
+    NodeId node = NODES[failures++ % NODES.length];
+    Duration waited = Duration.ZERO;
+    List<MigrationCandidate> ready = ready(node, actor);
+    while (ready.isEmpty()) {
+      assertThat(waited).isLessThan(RestartDelay.LONGEST.multipliedBy(2));
+      primary.pauses(POLL.dividedBy(2));
+      waited = waited.plus(POLL.dividedBy(2));
+      ready = ready(node, actor);
+    }
+    failedAt = ready.get(0).failedAt();
+    delay.moved(actor);
+    return waited;
+  }
+
+  @Test
+  void when_nodes_fail_to_start_it_one_after_another_then_it_waits_twice_as_long_each_time_up_to_five_minutes() {
+    assertThat(failsAgain(A)).isZero();
+    for (int i = 0; i < 7; i++) {
+      assertThat(failsAgain(A)).isEqualTo(POLL.multipliedBy(1L << i));
+    }
+    assertThat(failsAgain(A)).isEqualTo(RestartDelay.LONGEST);
+    assertThat(failsAgain(A)).isEqualTo(RestartDelay.LONGEST);
+  }
+
+  @Test
+  void when_it_has_not_failed_for_long_then_it_moves_at_once_again() {
+    failsAgain(A);
+    failsAgain(A);
+    primary.pauses(RestartDelay.LONGEST);
+    delay.passed();
+    assertThat(failsAgain(A)).isEqualTo(POLL.multipliedBy(2));
+    primary.pauses(RestartDelay.LONGEST.multipliedBy(2).plusMillis(1));
+    delay.passed();
+    assertThat(failsAgain(A)).isZero();
+  }
+
+  @Test
+  void when_another_member_was_primary_meanwhile_then_it_moves_at_once_again() {
+    failsAgain(A);
+    failsAgain(A);
+    assertThat(delay.complaint()).isPresent();
+    delay.forget();
+    assertThat(delay.complaint()).isEmpty();
+    assertThat(failsAgain(A)).isZero();
+  }
+
+  @Test
+  void when_actors_fail_repeatedly_then_the_complaint_names_the_worst_until_a_failure_timeout_later() {
+    failsAgain(A);
+    failsAgain(B);
+    assertThat(delay.complaint()).as("each failed once").isEmpty();
+    failsAgain(B);
+    failsAgain(A);
+    failsAgain(B);
+    assertThat(delay.complaint()).map(Complaint::text)
+        .contains("actors cannot be started (2); b has failed 3 times");
+    failsAgain(A);
+    failsAgain(A);
+    assertThat(delay.complaint()).map(Complaint::text)
+        .contains("actors cannot be started (2); a has failed 4 times");
+    primary.pauses(TIMEOUT);
+    delay.passed();
+    assertThat(delay.complaint()).map(Complaint::text)
+        .contains("actors cannot be started (1); a has failed 4 times");
+    primary.pauses(Duration.ofMillis(1));
+    delay.passed();
+    assertThat(delay.complaint()).isEmpty();
+  }
+
+  @Test
+  void when_a_node_could_not_start_it_then_the_next_choice_knows_that_until_all_nodes_have_failed() {
+    failsAgain(A);
+    assertThat(failedAt).containsExactly(NODES[0]);
+    failsAgain(A);
+    assertThat(failedAt).containsExactlyInAnyOrder(NODES[0], NODES[1]);
+    failsAgain(A);
+    assertThat(failedAt).containsExactly(NODES[2]);
+  }
+}

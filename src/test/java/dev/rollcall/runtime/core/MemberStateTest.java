@@ -1,0 +1,89 @@
+package dev.rollcall.runtime.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.NodeState;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+/** Every transition from every state. A row lists the next state for each source state; "-" means that it throws. */
+class MemberStateTest {
+  private static final Complaint WHY = new Complaint(Complaint.Code.EVICTED, "evicted");
+  private static final List<Lifecycle> LIFECYCLES = List.of(new Lifecycle.Out(), new Lifecycle.Joining(),
+      new Lifecycle.Active(), new Lifecycle.Leaving(), new Lifecycle.Expelled(NodeState.ACTIVE));
+  private static final List<Goal> GOALS = List.of(new Goal.None(), new Goal.Member(), new Goal.Leave(Optional.empty()),
+      new Goal.Leave(Optional.of(WHY)), new Goal.Terminal(WHY));
+  private static final List<Role> ROLES = List.of(new Role.Follower(), new Role.Candidate(), new Role.Probing(),
+      new Role.Primary(), new Role.Resigning(new Role.Probing()));
+
+  private static <S> String row(List<S> sources, UnaryOperator<S> transition) {
+    return sources.stream().map(source -> {
+      try {
+        return name(transition.apply(source));
+      } catch (IllegalStateException e) {
+        return "-";
+      }
+    }).collect(Collectors.joining(" "));
+  }
+
+  private static String name(Object state) {
+    String detail = state instanceof Role.Resigning resigning ? "/" + name(resigning.next())
+        : state instanceof Goal.Leave leave && leave.why().isPresent() ? "/Terminal" : "";
+    return state.getClass().getSimpleName() + detail;
+  }
+
+  @Test
+  void when_a_step_has_an_outcome_then_the_lifecycle_follows_or_throws() {
+    assertThat(row(LIFECYCLES, state -> state.joined(false))).isEqualTo("Joining - - - -");
+    assertThat(row(LIFECYCLES, state -> state.joined(true))).isEqualTo("Active - - - -");
+    assertThat(row(LIFECYCLES, Lifecycle::admitted)).isEqualTo("- Active - - -");
+    assertThat(row(LIFECYCLES, Lifecycle::leaving)).isEqualTo("- Leaving Leaving - -");
+    assertThat(row(LIFECYCLES, Lifecycle::left)).isEqualTo("- Out Out Out -");
+    assertThat(row(LIFECYCLES, Lifecycle::expelled)).isEqualTo("- Expelled Expelled Expelled Expelled");
+    assertThat(row(LIFECYCLES, state -> state.corrected(NodeState.JOINING))).isEqualTo("- - - - Joining");
+    assertThat(row(LIFECYCLES, state -> state.corrected(NodeState.ACTIVE))).isEqualTo("- - - - Active");
+    assertThat(row(LIFECYCLES, state -> state.corrected(NodeState.LEAVING))).isEqualTo("- - - - Leaving");
+    assertThat(row(LIFECYCLES, state -> state.corrected(NodeState.FAILED))).isEqualTo("- - - - -");
+    assertThat(row(LIFECYCLES, Lifecycle::recovered)).isEqualTo("- - - - Out");
+  }
+
+  @Test
+  void when_a_process_is_expelled_then_it_shows_the_state_that_it_last_knew() {
+    assertThat(LIFECYCLES).map(Lifecycle::nodeState)
+        .containsExactly(NodeState.LEFT, NodeState.JOINING, NodeState.ACTIVE, NodeState.LEAVING, NodeState.ACTIVE);
+    assertThat(new Lifecycle.Leaving().expelled().expelled().nodeState()).isEqualTo(NodeState.LEAVING);
+  }
+
+  @Test
+  void when_the_goal_changes_then_only_a_join_ends_a_terminal_state() {
+    assertThat(row(GOALS, Goal::askedToJoin)).isEqualTo("Member Member Leave Leave Member");
+    assertThat(row(GOALS, Goal::askedToLeave)).isEqualTo("Leave Leave Leave Leave/Terminal Leave/Terminal");
+    assertThat(row(GOALS, goal -> goal.mustLeave(WHY))).isEqualTo("- Leave/Terminal Leave/Terminal Leave/Terminal -");
+    assertThat(row(GOALS, goal -> goal.mustStayOut(WHY))).isEqualTo("- Terminal - - Terminal");
+    assertThat(row(GOALS, goal -> goal.left(false))).isEqualTo("- - None Terminal -");
+    assertThat(row(GOALS, goal -> goal.left(true))).isEqualTo("- - Member Member -");
+  }
+
+  @Test
+  void when_the_role_changes_then_a_resignation_stays_open_until_it_is_complete() {
+    assertThat(row(ROLES, Role::campaigns)).isEqualTo("Candidate - - - -");
+    assertThat(row(ROLES, Role::probes)).isEqualTo("- Probing - - -");
+    assertThat(row(ROLES, Role::leads)).isEqualTo("Primary Primary Primary Primary Resigning/Follower");
+    assertThat(row(ROLES, Role::follows)).isEqualTo("Follower Follower Follower Follower Resigning/Follower");
+    assertThat(row(ROLES, Role::askedToResign))
+        .isEqualTo("Resigning/Follower Resigning/Candidate Resigning/Probing Resigning/Follower Resigning/Probing");
+    assertThat(row(ROLES, Role::resigned)).isEqualTo("- - - - Probing");
+    assertThat(ROLES).map(Role::isProbing).containsExactly(false, false, true, false, true);
+  }
+
+  @Test
+  void when_a_transition_is_illegal_then_the_message_names_both_states() {
+    assertThatIllegalStateException().isThrownBy(() -> new Lifecycle.Out().admitted())
+        .withMessage("illegal transition from Out[] to Active[]");
+  }
+}

@@ -1,0 +1,123 @@
+package dev.rollcall.runtime.detect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
+import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.PrimaryRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.SharedSettings;
+import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * How many polls a member leaves a dead primary to the members near it. The cluster has the nodes n10 to n21; each
+ * watches four successors.
+ */
+class AccusationDelayTest {
+  private static final Keys KEYS = new Keys("test");
+  private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
+  private static final Duration STEP = POLL.dividedBy(5);
+  /** When the lease of the primary is over on any clock. */
+  private static final Duration SILENT = ManualMember.CONFIG.silenceAfter(ManualMember.CONFIG.leaseDuration());
+
+  private final MemoryStore store = new MemoryStore();
+  /** Of the other nodes; they state the level of this release. */
+  private Tags tags = SharedSettings.of(ManualMember.CONFIG).in(Tags.NONE);
+
+  private static long pollsLeft(double random, String self, String primary, List<String> alsoDead) {
+    return new AccusationDelayTest().polls(random, NodeId.of(self), NodeId.of(primary),
+        alsoDead.stream().map(NodeId::of).toList());
+  }
+
+  private long polls(double random, NodeId self, NodeId primary, List<NodeId> alsoDead) {
+    List<NodeId> others =
+        IntStream.rangeClosed(10, 21).mapToObj(i -> NodeId.of("n" + i)).filter(node -> !node.equals(self)).toList();
+    StoreFixture.commit(store, transaction -> {
+      WritableRegistry registry = Registry.writable(transaction, KEYS);
+      registry.requireFormat();
+      for (NodeId node : others) {
+        registry.putRecord(node, new NodeRecord(NodeState.ACTIVE, registry.nextIncarnation(), "",
+            Optional.of(ManualMember.CONFIG.leaseDuration()), tags));
+      }
+      registry.installView();
+      registry.putPrimary(PrimaryRecord.NONE
+          .elect(new PrimaryRecord.Holder(primary, registry.existingRecord(primary).incarnation(), 0)));
+    });
+    ManualMember member = new ManualMember(self.value(), store);
+    member.draws(random);
+    member.driver().join();
+    AtomicLong accused = new AtomicLong();
+    member.heard().onEvent(event -> accused.compareAndSet(
+        0, event.equals("suspected " + primary) ? member.context().clock().getAsLong() : 0));
+    for (int step = 0; step < 100; step++) {
+      int beat = step;
+      StoreFixture.commit(store, transaction -> others.forEach(node -> {
+        boolean lives = !node.equals(primary) && !alsoDead.contains(node);
+        WritableRegistry registry = Registry.writable(transaction, KEYS);
+        registry.putHeartbeat(node, new Heartbeat(registry.existingRecord(node).incarnation(), lives ? 1 + beat : 1));
+      }));
+      member.pass(STEP);
+      if (accused.get() > 0) {
+        return Math.round((double) (accused.get() - SILENT.toNanos()) / POLL.toNanos());
+      }
+    }
+    throw new AssertionError("it never accuses the primary: " + member.heard().events());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n11,n15", "n10,n14", "n20,n12", "n21,n13", "n18,n10", "n17,n21"})
+  void when_fewer_than_four_members_are_between_them_then_it_accuses_at_once(String self, String primary) {
+    assertThat(pollsLeft(0.5, self, primary, List.of())).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n10,n15", "n16,n21", "n19,n12", "n17,n10", "n15,n14", "n10,n21"})
+  void when_more_members_are_between_them_then_it_leaves_the_primary_to_them(String self, String primary) {
+    assertThat(pollsLeft(0.5, self, primary, List.of())).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n10,n15,n12", "n16,n21,n20", "n19,n12,n21", "n19,n12,n10", "n19,n12,n11"})
+  void when_members_between_them_are_dead_then_they_do_not_count(String self, String primary, String dead) {
+    assertThat(pollsLeft(0.5, self, primary, List.of(dead))).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"n12,n17,n10", "n12,n17,n20", "n19,n12,n15", "n19,n12,n18", "n19,n12,n13"})
+  void when_members_elsewhere_are_dead_then_nothing_changes(String self, String primary, String dead) {
+    assertThat(pollsLeft(0.5, self, primary, List.of(dead))).isEqualTo(2);
+  }
+
+  /** It would fail the primary at once, so all wait until it may be failed. */
+  @Test
+  void when_a_node_is_of_an_earlier_release_then_members_wait_for_the_failure_timeout_before_the_same_delays() {
+    AccusationDelayTest near = new AccusationDelayTest();
+    near.tags = Tags.NONE;
+    assertThat(near.polls(0.5, NodeId.of("n11"), NodeId.of("n15"), List.of())).isEqualTo(2);
+    AccusationDelayTest far = new AccusationDelayTest();
+    far.tags = Tags.NONE;
+    assertThat(far.polls(0.5, NodeId.of("n10"), NodeId.of("n15"), List.of())).isEqualTo(4);
+  }
+
+  @Test
+  void when_members_are_far_away_then_they_do_not_accuse_together() {
+    assertThat(pollsLeft(0, "n10", "n15", List.of())).isEqualTo(1);
+    assertThat(pollsLeft(0.7, "n10", "n15", List.of())).isBetween(2L,
+        (long) FailureDetection.AccusationDelay.MOST_POLLS);
+  }
+}

@@ -1,0 +1,409 @@
+package dev.rollcall.runtime.detect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
+import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.SharedSettings;
+import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.SwitchedProbes;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which members fail a dead node, and how soon. */
+class FailureDetectionTest {
+  private static final Keys KEYS = new Keys("test");
+  private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
+  private static final Duration TIMEOUT = ManualMember.CONFIG.failureTimeout();
+  /** When the lease of another member is over on any clock. */
+  private static final Duration SILENT = ManualMember.CONFIG.silenceAfter(ManualMember.CONFIG.leaseDuration());
+  /** Short enough for the bounds of the settings. */
+  private static final Duration STEP = ManualMember.SETTINGS.electionSlot().dividedBy(4);
+
+  private final MemoryStore store = new MemoryStore();
+
+  private ManualMember[] joined(int count) {
+    ManualMember[] members = IntStream.range(0, count)
+        .mapToObj(i -> new ManualMember("n" + (10 + i), store)).toArray(ManualMember[]::new);
+    ManualMember.join(members);
+    ManualMember.pass(POLL, members);
+    assertThat(members).allMatch(member -> member.driver().process().view().size() == count);
+    return members;
+  }
+
+  private static boolean isPrimary(ManualMember member) {
+    return member.driver().process().isPrimary(member.context().reading());
+  }
+
+  private Registry registry() {
+    return new Registry(store.snapshot(), KEYS);
+  }
+
+  private static long accusers(String of, ManualMember... members) {
+    return Arrays.stream(members).filter(member -> member.heard().events().contains("suspected " + of)).count();
+  }
+
+  @Test
+  void when_the_primary_dies_then_another_is_elected_within_the_bound_and_it_is_failed_at_the_failure_timeout() {
+    ManualMember[] all = joined(12);
+    ManualMember[] living = Arrays.copyOfRange(all, 1, 12);
+    ManualMember.passInSteps(STEP, SILENT.minus(POLL), living);
+    assertThat(accusers("n10", living)).as("it may still hold a lease").isZero();
+    ManualMember.passInSteps(STEP, ManualMember.SETTINGS.failoverBound(ManualMember.CONFIG).minus(SILENT).plus(POLL),
+        living);
+    assertThat(living).filteredOn(FailureDetectionTest::isPrimary).hasSize(1);
+    assertThat(accusers("n10", Arrays.copyOfRange(all, 1, 8))).as("those far from it leave it to the others").isZero();
+    assertThat(accusers("n10", living)).isPositive();
+    assertThat(registry().state(NodeId.of("n10"))).as("it may come back").isEqualTo(NodeState.ACTIVE);
+    assertThat(living).allMatch(member -> member.driver().process().view().size() == 12);
+
+    ManualMember.passInSteps(STEP,
+        TIMEOUT.plus(POLL).minus(ManualMember.SETTINGS.failoverBound(ManualMember.CONFIG)).plus(STEP), living);
+    assertThat(living).allMatch(member -> member.heard().events().contains("failed n10"));
+    assertThat(living).flatExtracting(ManualMember::measured).filteredOn(line -> line.startsWith("MarkNodeFailed"))
+        .containsOnlyOnce("MarkNodeFailed performed 0").hasSizeLessThanOrEqualTo(ManualMember.CONFIG.successors());
+    assertThat(living).filteredOn(FailureDetectionTest::isPrimary).hasSize(1);
+    assertThat(living[10].heard().events()).filteredOn(event -> event.startsWith("primaryElected")).hasSize(2);
+  }
+
+  @Test
+  void when_the_primary_stands_still_for_longer_than_its_lease_then_it_loses_the_office_but_no_seat_and_no_actor() {
+    ManualMember[] all = joined(5);
+    ManualMember former = all[0];
+    ManualMember[] others = Arrays.copyOfRange(all, 1, 5);
+    ActorId actor = ActorId.of("cart");
+    assertThat(former.driver().actors().activate(actor)).isCompletedWithValue(1L);
+    MembershipView view = registry().view();
+    for (ManualMember member : all) {
+      member.heard().clear();
+    }
+    Duration stood =
+        ManualMember.timeUntil(() -> Arrays.stream(others).anyMatch(FailureDetectionTest::isPrimary), STEP, others);
+    assertThat(stood).isLessThan(TIMEOUT.minus(POLL.dividedBy(2)));
+    former.pauses(stood);
+    former.pass(Duration.ofMillis(1));
+    String next = registry().primary().holder().orElseThrow().node().value();
+    assertThat(former.heard().events())
+        .containsExactly("leaseLost", "primaryLost n10", "leaseRegained", "primaryElected " + next);
+    ManualMember.pass(TIMEOUT.multipliedBy(2), all);
+    assertThat(registry().view()).isEqualTo(view);
+    assertThat(former.driver().actors().runs(actor)).isTrue();
+    assertThat(former.driver().actors().running()).containsEntry(actor, 1L);
+    assertThat(all).flatExtracting(member -> member.heard().events())
+        .noneMatch(event -> event.startsWith("failed") || event.startsWith("viewChanged"));
+    assertThat(all).filteredOn(FailureDetectionTest::isPrimary).hasSize(1).doesNotContain(former);
+    assertThat(all).allMatch(member -> member.driver().health().isHealthy());
+  }
+
+  /** A process of an earlier release fails a node as soon as it is suspected. */
+  @Test
+  void when_a_member_is_of_an_earlier_release_then_all_wait_for_the_failure_timeout() {
+    ManualMember[] all = joined(8);
+    all[3].isOfAnEarlierRelease();
+    ManualMember[] living = Arrays.copyOfRange(all, 1, 8);
+    ManualMember.passInSteps(STEP, TIMEOUT.minus(POLL), living);
+    assertThat(accusers("n10", living)).isZero();
+    ManualMember.passInSteps(
+        STEP, POLL.multipliedBy(2).plus(ManualMember.SETTINGS.electionSlot().multipliedBy(4)), living);
+    assertThat(living).filteredOn(FailureDetectionTest::isPrimary).hasSize(1);
+    assertThat(registry().state(NodeId.of("n10"))).isEqualTo(NodeState.FAILED);
+    assertThat(accusers("n10", Arrays.copyOfRange(all, 1, 4))).as("those far from it leave it to the others").isZero();
+    assertThat(living).flatExtracting(ManualMember::triedInVain).isEmpty();
+  }
+
+  @Test
+  void when_a_vote_and_its_count_conflict_with_other_steps_then_they_are_repeated_before_the_next_poll() {
+    WayToStore way = new WayToStore(store);
+    ManualMember n1 = new ManualMember("n1", store);
+    ManualMember n2 = new ManualMember("n2", way);
+    ManualMember.join(n1, n2);
+    Map<String, List<Long>> tries = new HashMap<>();
+    List<Bytes> keys = List.of(KEYS.node(NodeId.of("n1")), KEYS.heartbeat(NodeId.of("n1")));
+    way.onCall(call -> {
+      boolean votes = call.isWriteOf(KEYS.suspicion(NodeId.of("n1"), NodeId.of("n2")));
+      if (votes || call.isWriteOf(keys.get(0))) {
+        List<Long> times = tries.computeIfAbsent(votes ? "suspected n1" : "failed n1", event -> new ArrayList<>());
+        times.add(n2.context().clock().getAsLong());
+        if (times.size() < 3) {
+          StoreFixture.commit(store, transaction -> keys.forEach(key -> transaction.set(key, transaction.get(key))));
+        }
+      }
+    });
+    n2.pass(TIMEOUT.plus(POLL.multipliedBy(2)));
+    assertThat(n2.heard().events()).containsSubsequence("suspected n1", "failed n1");
+    assertThat(tries).hasSize(2).allSatisfy((event, times) -> {
+      assertThat(times).as(event).hasSize(3);
+      assertThat(Duration.ofNanos(times.get(2) - times.get(0))).isLessThan(POLL.dividedBy(4));
+    });
+  }
+
+  @Test
+  void when_the_members_next_to_a_dead_primary_have_problems_then_the_others_fail_it_a_few_polls_later() {
+    ManualMember[] all = joined(12);
+    ManualMember[] living = Arrays.copyOfRange(all, 1, 12);
+    ManualMember[] near = Arrays.copyOfRange(all, 8, 12);
+    Duration pause = ManualMember.CONFIG.leaseDuration().multipliedBy(11).dividedBy(20);
+    Duration most = TIMEOUT.plus(POLL.multipliedBy(FailureDetection.AccusationDelay.MOST_POLLS + 2));
+    for (Duration passed = Duration.ZERO; passed.compareTo(most) < 0; passed = passed.plus(pause)) {
+      for (ManualMember member : near) {
+        member.pauses(pause.minusMillis(1));
+        member.pass(Duration.ofMillis(1));
+      }
+      ManualMember.pass(pause, Arrays.copyOfRange(all, 1, 8));
+    }
+    assertThat(accusers("n10", near)).isZero();
+    assertThat(accusers("n10", living)).isPositive();
+    assertThat(registry().record(NodeId.of("n10")).state()).isEqualTo(NodeState.FAILED);
+  }
+
+  @Test
+  void when_neighbours_die_together_then_the_cluster_recovers_within_the_bound() {
+    ManualMember[] all = joined(20);
+    ManualMember[] living = Arrays.copyOfRange(all, 13, 20);
+    ManualMember.passInSteps(STEP, ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 13), living);
+    assertThat(living).allMatch(member -> member.driver().process().view().size() == living.length);
+    assertThat(living).filteredOn(FailureDetectionTest::isPrimary).hasSize(1);
+  }
+
+  private void dead(int count) {
+    dead(count, SharedSettings.of(ManualMember.CONFIG).in(Tags.NONE));
+  }
+
+  /** Writes the records of nodes that run no more. */
+  private void dead(int count, Tags tags) {
+    StoreFixture.commit(store, transaction -> {
+      WritableRegistry registry = Registry.writable(transaction, KEYS);
+      registry.requireFormat();
+      for (int i = 0; i < count; i++) {
+        NodeId node = NodeId.of("m" + (1000 + i));
+        long incarnation = registry.nextIncarnation();
+        registry.putRecord(node, new NodeRecord(
+            NodeState.ACTIVE, incarnation, "", Optional.of(ManualMember.CONFIG.leaseDuration()), tags));
+        registry.putHeartbeat(node, new Heartbeat(incarnation, 1));
+      }
+      registry.installView();
+    });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void when_few_nodes_come_back_after_a_power_cycle_then_they_fail_all_others_within_the_bound(boolean earlier) {
+    int count = 100;
+    dead(count, earlier ? Tags.NONE : SharedSettings.of(ManualMember.CONFIG).in(Tags.NONE));
+    ManualMember[] back = {new ManualMember("a", store), new ManualMember("n", store), new ManualMember("z", store)};
+    for (ManualMember member : back) {
+      member.driver().join();
+    }
+    // No record has to be taken over first, which takes one of the two failure timeouts.
+    ManualMember.passInSteps(
+        STEP, ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, count).minus(TIMEOUT), back);
+    assertThat(back).allMatch(member -> member.driver().state() == NodeState.ACTIVE);
+    assertThat(registry().active()).hasSize(back.length);
+    assertThat(back).filteredOn(FailureDetectionTest::isPrimary).hasSize(1);
+  }
+
+  @Test
+  void when_a_dead_node_is_failed_then_the_complaint_about_the_primary_ends() {
+    ManualMember[] all = joined(3);
+    ManualMember last = all[2];
+    last.pass(TIMEOUT.minus(POLL));
+    assertThat(last.driver().health().isHealthy()).isTrue();
+    last.pass(POLL.multipliedBy(5));
+    assertThat(isPrimary(last)).isTrue();
+    assertThat(last.complainsOf(Code.NO_PRIMARY)).isFalse();
+    assertThat(last.driver().process().view().size()).isEqualTo(1);
+    ManualMember.join(new ManualMember("n10", store));
+    last.pass(POLL);
+    assertThat(last.driver().process().view().size()).isEqualTo(2);
+    assertThat(isPrimary(last)).as("it stays when another comes back").isTrue();
+  }
+
+  /** Neither half has a quorum to fail the primary. */
+  @Test
+  void when_the_primary_dies_in_a_split_network_then_it_is_failed_once_one_side_is_larger() {
+    SwitchedProbes[] links = Stream.generate(SwitchedProbes::new).limit(5).toArray(SwitchedProbes[]::new);
+    ManualMember[] all = IntStream.range(0, 5)
+        .mapToObj(i -> new ManualMember("n" + (i + 1), store, ManualMember.SETTINGS, links[i]))
+        .toArray(ManualMember[]::new);
+    ManualMember.join(all);
+    for (int i = 1; i < links.length; i++) {
+      links[i].cutFrom(i < 3 ? new String[] {"n1", "n4", "n5"} : new String[] {"n1", "n2", "n3"});
+    }
+    ManualMember[] living = Arrays.copyOfRange(all, 1, 5);
+    ManualMember.timeUntil(() -> accusers("n1", living) > 0, STEP, living);
+    assertThat(living).noneMatch(member -> member.complainsOf(Code.NO_PRIMARY));
+    ManualMember.pass(POLL.multipliedBy(3), living);
+    assertThat(living).allMatch(member -> member.driver().health().complaints().contains(new Complaint(Code.NO_PRIMARY,
+        "the primary n1 is silent, and no other could be elected")));
+    assertThat(registry().state(NodeId.of("n1"))).isEqualTo(NodeState.ACTIVE);
+    all[1].driver().leave();
+    ManualMember.passInSteps(STEP, STEP.multipliedBy(4), living);
+    assertThat(registry().state(NodeId.of("n1"))).isEqualTo(NodeState.FAILED);
+  }
+
+  @Test
+  void when_it_takes_longer_than_a_poll_to_fail_many_then_each_is_suspected_and_failed_once() {
+    WayToStore way = new WayToStore(store);
+    ManualMember last = new ManualMember("n2", way);
+    int count = 20;
+    dead(count);
+    last.driver().join();
+    last.pass(POLL);
+    way.onCall(call -> last.pauses(Duration.ofMillis(call.name().equals("tryCommit") ? 300 : 0)));
+    last.pass(TIMEOUT.plus(POLL.multipliedBy(10)));
+    assertThat(last.driver().process().view().size()).isEqualTo(1);
+    assertThat(last.heard().events()).filteredOn(event -> event.startsWith("suspected")).hasSize(count)
+        .doesNotHaveDuplicates();
+    assertThat(last.triedInVain()).isEmpty();
+  }
+
+  @Test
+  void when_many_die_together_then_a_member_asks_only_once_whether_others_are_of_an_earlier_release() {
+    WayToStore way = new WayToStore(store);
+    ManualMember last = new ManualMember("n2", way);
+    dead(20);
+    last.driver().join();
+    last.pass(POLL);
+    Map<Long, Integer> transactions = new HashMap<>();
+    List<Long> votes = new ArrayList<>();
+    way.onCall(call -> {
+      long now = last.context().clock().getAsLong();
+      if (call.name().equals(WayToStore.BEGIN)) {
+        transactions.merge(now, 1, Integer::sum);
+      } else if (call.name().equals("set") && Keys.describe((Bytes) call.arguments().get(0)).contains("suspicions")) {
+        votes.add(now);
+      }
+    });
+    last.pass(SILENT.plus(POLL));
+    assertThat(votes).hasSize(20);
+    assertThat(transactions.get(votes.get(0))).as("the poll, the question and the first vote").isEqualTo(3);
+  }
+
+  @Test
+  void when_members_start_or_resume_together_then_their_polls_are_spread_over_the_interval() {
+    assertThat(untilNextPoll(0.9, Duration.ZERO).minus(untilNextPoll(0.1, Duration.ZERO)))
+        .isBetween(POLL.dividedBy(2), POLL);
+    Duration pause = POLL.multipliedBy(3).dividedBy(2);
+    assertThat(untilNextPoll(0.9, pause).minus(untilNextPoll(0.1, pause)))
+        .isBetween(POLL.dividedBy(2), POLL);
+  }
+
+  /** From the first poll after its start, or after a later pause, to the next, where chance draws this number. */
+  private static Duration untilNextPoll(double random, Duration pause) {
+    MemoryStore store = new MemoryStore();
+    ManualMember.join(new ManualMember("n1", store));
+    WayToStore way = new WayToStore(store);
+    ManualMember n2 = new ManualMember("n2", way);
+    n2.draws(random);
+    n2.driver().join();
+    if (!pause.isZero()) {
+      n2.pass(POLL);
+      n2.pauses(pause);
+    }
+    Duration atOnce = Duration.ofMillis(1);
+    n2.pass(atOnce);
+    long began = n2.context().clock().getAsLong();
+    AtomicLong next = new AtomicLong();
+    AtomicBoolean commits = new AtomicBoolean();
+    way.onCall(call -> {
+      commits.set(!call.name().equals(WayToStore.BEGIN) && (commits.get() || call.name().equals("tryCommit")));
+      // Only a poll commits nothing.
+      if (call.name().equals("close") && !commits.get()) {
+        next.compareAndSet(0, n2.context().clock().getAsLong());
+      }
+    });
+    n2.pass(POLL.multipliedBy(2));
+    return Duration.ofNanos(next.get() - began);
+  }
+
+  @Test
+  void when_a_node_dies_while_it_joins_then_its_record_is_closed_at_the_failure_timeout() {
+    ManualMember[] members = joined(2);
+    SwitchedProbes links = new SwitchedProbes();
+    links.cutFrom("n10", "n11");
+    ManualMember joining = new ManualMember("n12", store, ManualMember.SETTINGS, links);
+    joining.driver().join();
+    joining.pass(STEP);
+    assertThat(joining.driver().state()).isEqualTo(NodeState.JOINING);
+    ManualMember.pass(TIMEOUT.plus(POLL), members);
+    assertThat(registry().state(NodeId.of("n12"))).isNotEqualTo(NodeState.JOINING);
+  }
+
+  /** Those next to the primary always pause, so they accuse no other node. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void when_only_members_far_from_a_dead_primary_can_act_then_few_of_them_do(boolean earlier) {
+    ManualMember[] all = joinedAtRandom(60, new Random(7));
+    if (earlier) {
+      all[30].isOfAnEarlierRelease();
+    }
+    ManualMember.pass(POLL, all);
+    ManualMember[] far = Arrays.copyOfRange(all, 1, 56);
+    Duration pause = ManualMember.CONFIG.leaseDuration().multipliedBy(11).dividedBy(20);
+    Duration most = TIMEOUT.plus(POLL.multipliedBy(5));
+    for (Duration passed = Duration.ZERO; passed.compareTo(most) < 0; passed = passed.plus(pause)) {
+      for (ManualMember near : Arrays.copyOfRange(all, 56, 60)) {
+        near.pauses(pause.minusMillis(1));
+        near.pass(Duration.ofMillis(1));
+      }
+      ManualMember.passInSteps(STEP, pause, far);
+    }
+    assertThat(registry().state(NodeId.of("n10"))).isEqualTo(NodeState.FAILED);
+    assertThat(far).filteredOn(FailureDetectionTest::isPrimary).hasSize(1);
+    for (String step : List.of("DetectFailure", "MarkNodeFailed", "ElectPrimary")) {
+      assertThat(far).flatExtracting(ManualMember::measured).filteredOn(line -> line.startsWith(step)).as(step)
+          .hasSizeBetween(1, 3);
+    }
+  }
+
+  private ManualMember[] joinedAtRandom(int count, Random random) {
+    ManualMember[] members =
+        IntStream.range(0, count).mapToObj(i -> new ManualMember("n" + (10 + i), store)).toArray(ManualMember[]::new);
+    for (ManualMember member : members) {
+      member.draws(random.nextDouble());
+    }
+    ManualMember.join(members);
+    return members;
+  }
+
+  @Test
+  void when_primaries_die_at_any_moment_then_another_is_elected_within_the_bound() {
+    Random random = new Random(11);
+    for (int kill = 0; kill < 50; kill++) {
+      ManualMember[] all = new FailureDetectionTest().joinedAtRandom(2 + random.nextInt(6), random);
+      ManualMember.passInSteps(STEP, POLL.plusNanos((long) (POLL.toNanos() * random.nextDouble())), all);
+      ManualMember[] living = Arrays.copyOfRange(all, 1, all.length);
+      assertThat(ManualMember.timeUntil(
+          () -> Arrays.stream(living).anyMatch(FailureDetectionTest::isPrimary), STEP, living)).as("kill %d", kill)
+          .isLessThanOrEqualTo(ManualMember.SETTINGS.failoverBound(ManualMember.CONFIG));
+    }
+  }
+}

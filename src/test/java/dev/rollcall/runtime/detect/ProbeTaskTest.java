@@ -1,0 +1,106 @@
+package dev.rollcall.runtime.detect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.SwitchedProbes;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Which peers a member probes. */
+class ProbeTaskTest {
+  private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
+  private static final int COUNT = 8;
+
+  private final MemoryStore store = new MemoryStore();
+  private final WayToStore way = new WayToStore(store);
+  private final SwitchedProbes[] probes = new SwitchedProbes[COUNT];
+  private final ManualMember[] members = new ManualMember[COUNT];
+
+  @BeforeEach
+  void all_join() {
+    for (int i = 0; i < COUNT; i++) {
+      probes[i] = new SwitchedProbes();
+      members[i] = new ManualMember("n" + (i + 1), i == 2 ? way : store, ManualMember.SETTINGS, probes[i]);
+    }
+    ManualMember.join(members);
+    ManualMember.pass(POLL.multipliedBy(2), members);
+  }
+
+  private static Map<NodeId, String> peers(int... numbers) {
+    Map<NodeId, String> peers = new HashMap<>();
+    for (int number : numbers) {
+      peers.put(NodeId.of("n" + number), "n" + number + ":1");
+    }
+    return peers;
+  }
+
+  @Test
+  void the_primary_probes_all_and_a_member_those_that_it_watches() {
+    assertThat(probes[0].probed()).isEqualTo(peers(2, 3, 4, 5, 6, 7, 8));
+    assertThat(probes[2].probed()).isEqualTo(peers(1, 4, 5, 6, 7));
+    assertThat(probes[2].incarnation()).isEqualTo(members[2].driver().process().incarnation());
+  }
+
+  @Test
+  void when_a_member_leaves_then_it_probes_none_and_is_not_probed() {
+    members[2].driver().leave();
+    ManualMember.pass(POLL.multipliedBy(2), members);
+    assertThat(probes[2].probed()).isEmpty();
+    assertThat(probes[2].incarnation()).isZero();
+    assertThat(probes[0].probed()).isEqualTo(peers(2, 4, 5, 6, 7, 8));
+    assertThat(probes[1].probed()).isEqualTo(peers(1, 4, 5, 6, 7));
+  }
+
+  @Test
+  void when_the_store_is_away_then_a_member_probes_the_same_peers() {
+    way.cut();
+    members[2].pass(POLL.multipliedBy(10));
+    assertThat(probes[2].probed()).isEqualTo(peers(1, 4, 5, 6, 7));
+  }
+
+  @Test
+  void when_a_record_is_damaged_then_its_node_is_probed_again_once_it_is_repaired() {
+    Bytes key = new Keys("test").node(NodeId.of("n5"));
+    Bytes record = StoreFixture.read(store, key);
+    StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.of((byte) 99)));
+    members[7].driver().leave();
+    ManualMember.pass(POLL.multipliedBy(2), members[0], members[7]);
+    assertThat(probes[0].probed()).isEqualTo(peers(2, 3, 4, 6, 7));
+    StoreFixture.commit(store, transaction -> transaction.set(key, record));
+    ManualMember.pass(POLL.multipliedBy(4), members[0]);
+    assertThat(probes[0].probed()).isEqualTo(peers(2, 3, 4, 5, 6, 7));
+  }
+
+  @Test
+  void when_a_member_is_elected_then_it_probes_all_at_once_until_it_resigns() {
+    ManualMember.pass(POLL.dividedBy(3), members);
+    members[0].driver().leave();
+    members[0].pass(Duration.ofMillis(1));
+    ManualMember.timeUntil(() -> primary().isPresent(), ManualMember.SETTINGS.electionSlot(), members);
+    int elected = primary().getAsInt();
+    assertThat(probes[elected].probed()).hasSize(COUNT - 2);
+    probes[elected].cutFrom("n1", "n2", "n3", "n4", "n5", "n6", "n7", "n8");
+    ManualMember.pass(POLL.multipliedBy(2), members);
+    probes[elected].heal();
+    ManualMember.pass(POLL.multipliedBy(2), members);
+    assertThat(members[elected].driver().process().believesPrimary()).isFalse();
+    assertThat(members[elected].driver().primary()).isPresent();
+    assertThat(probes[elected].probed()).hasSizeLessThan(COUNT - 2);
+  }
+
+  private OptionalInt primary() {
+    return IntStream.range(0, COUNT).filter(i -> members[i].driver().process().believesPrimary()).findFirst();
+  }
+}

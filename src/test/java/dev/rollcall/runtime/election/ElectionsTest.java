@@ -1,0 +1,327 @@
+package dev.rollcall.runtime.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Election;
+import dev.rollcall.ElectionListener;
+import dev.rollcall.Fence;
+import dev.rollcall.LeaderInfo;
+import dev.rollcall.StaleFenceException;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class ElectionsTest {
+  static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
+  static final Duration SOON = ManualMember.SETTINGS.electionSlot().multipliedBy(4);
+  private static final Duration FAILOVER =
+      ManualMember.SETTINGS.failoverBound(ManualMember.CONFIG).plus(Duration.ofSeconds(1));
+  static final Duration STEP = ManualMember.SETTINGS.electionSlot().dividedBy(4);
+
+  private final MemoryStore store = new MemoryStore();
+  private final List<String> heard = new ArrayList<>();
+
+  static Election reports(ManualMember member) {
+    return member.driver().election("reports");
+  }
+
+  /** @param heard gets what it is told */
+  static ElectionListener listener(String name, List<String> heard) {
+    return new ElectionListener() {
+      @Override
+      public void gained(long term) {
+        heard.add(name + " gained " + term);
+      }
+
+      @Override
+      public void lost(long term) {
+        heard.add(name + " lost " + term);
+      }
+    };
+  }
+
+  private ManualMember[] joined(int count) {
+    ManualMember[] members =
+        IntStream.rangeClosed(1, count).mapToObj(i -> new ManualMember("n" + i, store)).toArray(ManualMember[]::new);
+    ManualMember.join(members);
+    return members;
+  }
+
+  /** The first of these leads, and the others stand, too. */
+  private ManualMember[] standing(int count) {
+    ManualMember[] members = joined(count);
+    for (ManualMember member : members) {
+      reports(member).listen(listener(member.context().self().value(), heard));
+      reports(member).campaign();
+      ManualMember.passInSteps(STEP, SOON, members);
+    }
+    assertThat(reports(members[0]).isLeader()).isTrue();
+    return members;
+  }
+
+  static Duration timeUntilLeads(ManualMember member, ManualMember... members) {
+    return ManualMember.timeUntil(() -> reports(member).isLeader(), STEP, members);
+  }
+
+  @Test
+  void when_a_member_campaigns_then_it_leads_and_has_a_fence() {
+    ManualMember n1 = joined(1)[0];
+    reports(n1).listen(listener("n1", heard));
+    CompletableFuture<Long> campaign = reports(n1).campaign();
+    assertThat(campaign).isNotDone();
+    n1.pass(SOON);
+    assertThat(campaign).isCompletedWithValue(1L);
+    assertThat(reports(n1).campaign()).as("it leads already").isCompletedWithValue(1L);
+    assertThat(reports(n1).fence().orElseThrow().token()).isEqualTo(1);
+    assertThat(reports(n1).leader().join()).map(LeaderInfo::term).contains(1L);
+    reports(n1).listen(listener("late", heard));
+    assertThat(heard).containsExactly("n1 gained 1", "late gained 1");
+  }
+
+  @Test
+  void when_a_member_stands_before_it_has_joined_then_it_leads_once_it_has() {
+    ManualMember n1 = new ManualMember("n1", store);
+    CompletableFuture<Long> campaign = reports(n1).campaign();
+    n1.pass(SOON);
+    assertThat(campaign).isNotDone();
+    n1.driver().join();
+    n1.pass(ManualMember.SETTINGS.pollInterval());
+    assertThat(campaign).isCompletedWithValue(1L);
+  }
+
+  @Test
+  void when_the_leader_resigns_then_another_leads_at_once_and_the_old_fence_is_refused() {
+    ManualMember[] members = standing(3);
+    Fence old = reports(members[0]).fence().orElseThrow();
+    CompletableFuture<Void> resigned = reports(members[0]).resign();
+    ManualMember.passInSteps(STEP, SOON, members);
+    assertThat(resigned).isCompleted();
+    assertThat(heard.subList(0, 2)).containsExactly("n1 gained 1", "n1 lost 1");
+    assertThat(heard).hasSize(3);
+    assertThat(List.of(members).stream().filter(member -> reports(member).isLeader())).hasSize(1);
+    assertThat(reports(members[0]).isLeader()).isFalse();
+    try (Transaction transaction = store.begin()) {
+      assertThatThrownBy(() -> old.check(transaction)).isInstanceOf(StaleFenceException.class)
+          .hasMessageContainingAll("led the election reports in term 1, which is over", "leads in term 2");
+    }
+  }
+
+  @Test
+  void when_the_leader_leaves_then_another_leads_before_it_has_left() {
+    ManualMember[] members = standing(2);
+    members[0].heard().onEvent(event -> heard.add("n1 heard " + event));
+    members[0].driver().leave();
+    ManualMember.passInSteps(STEP, LEASE, members);
+    assertThat(heard).containsSubsequence("n1 lost 1", "n1 heard left n1");
+    assertThat(reports(members[1]).isLeader()).isTrue();
+    members[0].driver().join();
+    members[1].driver().leave();
+    ManualMember.passInSteps(STEP, LEASE, members);
+    assertThat(reports(members[0]).isLeader()).as("it still stands").isTrue();
+  }
+
+  @Test
+  void when_the_leader_dies_then_all_its_elections_are_led_again_within_the_failover_bound_and_a_second() {
+    ManualMember[] members = joined(4);
+    List<String> names = IntStream.range(0, 2 * ElectionTask.BATCH).mapToObj(i -> "job-" + i).toList();
+    for (ManualMember member : members) {
+      names.forEach(name -> member.driver().election(name).campaign());
+      ManualMember.passInSteps(STEP, SOON, members);
+    }
+    assertThat(names).allMatch(name -> members[0].driver().election(name).isLeader());
+    ManualMember[] others = {members[1], members[2], members[3]};
+    ManualMember.passInSteps(STEP, LEASE.multipliedBy(3), members);
+    Duration took = ManualMember.timeUntil(() -> names.stream().allMatch(
+        name -> List.of(others).stream().anyMatch(member -> member.driver().election(name).isLeader())), STEP, others);
+    assertThat(took).isLessThan(FAILOVER);
+    assertThat(others).allMatch(member -> names.stream()
+        .filter(name -> member.driver().election(name).isLeader()).count() > names.size() / 5);
+  }
+
+  @Test
+  void when_members_stand_for_many_elections_at_the_same_time_then_they_share_them_and_hardly_any_try_is_in_vain() {
+    AtomicInteger commits = new AtomicInteger();
+    ManualMember[] members = IntStream.rangeClosed(1, 4).mapToObj(i -> {
+      WayToStore way = new WayToStore(store);
+      way.onCall(call -> commits.addAndGet(call.name().equals("tryCommit") ? 1 : 0));
+      return new ManualMember("n" + i, way);
+    }).toArray(ManualMember[]::new);
+    ManualMember.join(members);
+    List<String> names = IntStream.range(0, 400).mapToObj(i -> "job-" + i).toList();
+    commits.set(0);
+    for (ManualMember member : members) {
+      names.forEach(name -> member.driver().election(name).campaign());
+    }
+    ManualMember.passInSteps(Duration.ofMillis(1), SOON, members);
+    assertThat(members).allMatch(
+        member -> names.stream().filter(name -> member.driver().election(name).isLeader()).count() > 50);
+    assertThat(names).allMatch(
+        name -> List.of(members).stream().anyMatch(member -> member.driver().election(name).isLeader()));
+    assertThat(commits).hasValueLessThan(names.size() * 11 / 10);
+  }
+
+  @Test
+  void when_a_campaign_is_cancelled_then_the_member_does_not_lead_later() {
+    ManualMember[] members = standing(1);
+    ManualMember n2 = new ManualMember("n2", store);
+    n2.driver().join();
+    CompletableFuture<Long> campaign = reports(n2).campaign();
+    CompletableFuture<Long> other = reports(n2).campaign();
+    ManualMember.pass(LEASE, members[0], n2);
+    campaign.cancel(false);
+    reports(members[0]).resign();
+    ManualMember.pass(LEASE, members[0], n2);
+    assertThat(other).as("another reason to stand").isCompletedWithValue(2L);
+    reports(members[0]).campaign();
+    CompletableFuture<Long> third = reports(members[0]).campaign();
+    ManualMember.pass(LEASE, members[0], n2);
+    third.cancel(false);
+    reports(n2).resign();
+    ManualMember.pass(LEASE, members[0], n2);
+    assertThat(reports(members[0]).isLeader()).isTrue();
+  }
+
+  @Test
+  void when_the_only_campaign_is_cancelled_or_times_out_then_nobody_stands() {
+    ManualMember[] members = joined(2);
+    reports(members[0]).campaign();
+    ManualMember.pass(LEASE, members);
+    reports(members[1]).campaign().cancel(false);
+    reports(members[1]).campaign().completeExceptionally(new TimeoutException());
+    ManualMember.pass(LEASE, members);
+    reports(members[0]).resign();
+    ManualMember.pass(LEASE, members);
+    assertThat(reports(members[1]).leader().join()).isEmpty();
+  }
+
+  @Test
+  void when_a_member_resigns_while_it_waits_then_its_campaign_is_cancelled() {
+    ManualMember[] members = joined(2);
+    reports(members[0]).campaign();
+    ManualMember.pass(LEASE, members);
+    CompletableFuture<Long> campaign = reports(members[1]).campaign();
+    ManualMember.pass(LEASE, members);
+    assertThat(reports(members[1]).resign()).isCompleted();
+    assertThat(campaign).isCancelled();
+  }
+
+  @Test
+  void when_a_member_resigns_and_stands_again_then_it_leads_again() {
+    ManualMember n1 = standing(1)[0];
+    CompletableFuture<Void> resigned = reports(n1).resign();
+    CompletableFuture<Long> again = reports(n1).campaign();
+    n1.pass(SOON);
+    assertThat(resigned).isCompleted();
+    assertThat(again).isCompletedWithValue(2L);
+    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1", "n1 gained 2");
+  }
+
+  @Test
+  void when_a_listener_throws_then_the_others_hear_it_and_the_member_leads() {
+    ManualMember n1 = joined(1)[0];
+    reports(n1).listen(new ElectionListener() {
+      @Override
+      public void gained(long term) {
+        throw new IllegalStateException("a test's failure");
+      }
+
+      @Override
+      public void lost(long term) {
+        throw new IllegalStateException("a test's failure");
+      }
+    });
+    reports(n1).listen(listener("n1", heard));
+    reports(n1).campaign();
+    n1.pass(SOON);
+    assertThat(reports(n1).isLeader()).isTrue();
+    reports(n1).resign();
+    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1");
+  }
+
+  @Test
+  void when_a_service_cannot_start_then_another_member_leads_and_this_one_stands_again_later() {
+    ManualMember[] members = joined(2);
+    AtomicBoolean isBroken = new AtomicBoolean(true);
+    reports(members[0]).openWhileLeading(() -> {
+      if (isBroken.get()) {
+        throw new IllegalStateException("a test's failure");
+      }
+      return () -> heard.add("closed");
+    });
+    ManualMember.pass(SOON, members);
+    assertThat(reports(members[0]).isLeader()).isFalse();
+    reports(members[1]).campaign();
+    ManualMember.pass(SOON, members);
+    assertThat(reports(members[1]).isLeader()).isTrue();
+    isBroken.set(false);
+    ManualMember.pass(LEASE.multipliedBy(2), members);
+    reports(members[1]).resign();
+    assertThat(timeUntilLeads(members[0], members)).isLessThan(SOON);
+    reports(members[0]).resign();
+    assertThat(heard).containsExactly("closed");
+  }
+
+  @Test
+  void when_a_service_never_starts_then_its_member_complains_all_the_time_and_no_longer_once_it_does() {
+    ManualMember n1 = joined(1)[0];
+    AtomicBoolean isBroken = new AtomicBoolean(true);
+    reports(n1).openWhileLeading(() -> {
+      if (isBroken.get()) {
+        throw new IllegalStateException("no printer");
+      }
+      return () -> {};
+    });
+    for (long steps = LEASE.multipliedBy(4).dividedBy(SOON); steps > 0; steps--) {
+      n1.pass(SOON);
+      assertThat(n1.driver().health().complaints()).containsExactly(new Complaint(Complaint.Code.JOB_FAILED,
+          "the job of election reports threw, so others may lead: java.lang.IllegalStateException: no printer"));
+    }
+    isBroken.set(false);
+    n1.pass(LEASE.multipliedBy(2));
+    assertThat(reports(n1).isLeader()).isTrue();
+    assertThat(n1.driver().health().complaints()).isEmpty();
+  }
+
+  @Test
+  void when_a_member_resigns_then_its_services_end_and_only_new_ones_start_later() {
+    ManualMember n1 = joined(1)[0];
+    for (int i = 1; i <= 3; i++) {
+      String service = "service " + i;
+      reports(n1).openWhileLeading(() -> {
+        heard.add(service);
+        return () -> heard.add(service + " closed");
+      });
+      n1.pass(SOON);
+      reports(n1).resign();
+      n1.pass(SOON);
+    }
+    assertThat(heard).containsExactly("service 1", "service 1 closed", "service 2", "service 2 closed", "service 3",
+        "service 3 closed");
+  }
+
+  @Test
+  void when_the_driver_is_closed_then_open_campaigns_are_cancelled_and_the_listener_hears_the_end() {
+    ManualMember[] members = standing(2);
+    CompletableFuture<Long> campaign = reports(members[1]).campaign();
+    members[1].driver().close();
+    members[0].driver().close();
+    assertThat(campaign).isCancelled();
+    assertThat(heard).containsExactly("n1 gained 1", "n1 lost 1");
+    assertThat(reports(members[0]).isLeader()).isFalse();
+    assertThat(reports(members[0]).campaign()).isCancelled();
+  }
+}

@@ -1,0 +1,72 @@
+package dev.rollcall.runtime.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.NodeState;
+import dev.rollcall.protocol.SendHeartbeat;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.core.Goal;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.view.ViewSync;
+import dev.rollcall.store.Seeds;
+import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.store.memory.ScriptedStore;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What a member does when a clone of its machine runs, and that it never believes so without reason. */
+class ClonedMemberTest {
+  private final MemoryStore store = new MemoryStore();
+
+  @Test
+  void when_the_original_sends_heartbeats_then_the_clone_gives_up_and_stays_out() {
+    ManualMember original = new ManualMember("n1", store);
+    ManualMember.join(original);
+    ManualMember machine = new ManualMember("n1", store);
+    MemberContext clone = machine.core();
+    clone.steps.observe(fresh -> original.driver().process());
+    clone.changeLifecycle(lifecycle -> lifecycle.joined(true));
+    clone.changeGoal(Goal::askedToJoin);
+    RecoverTask recoverTask = new RecoverTask(clone, new ViewSync(clone), new RejoinDelay(clone));
+    recoverTask.run();
+    original.pass(ManualMember.SETTINGS.heartbeatInterval().multipliedBy(2));
+    MemorySnapshot contents = store.snapshot();
+
+    clone.take(SendHeartbeat.class, outcome -> {});
+    recoverTask.run();
+
+    assertThat(clone.process().isRunning()).isFalse();
+    assertThat(clone.goal()).isInstanceOf(Goal.Terminal.class);
+    assertThat(machine.heard().events()).containsExactly("superseded");
+    assertThat(store.snapshot()).isEqualTo(contents);
+    original.pass(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
+    assertThat(original.driver().state()).isEqualTo(NodeState.ACTIVE);
+    assertThat(original.heard().events()).doesNotContain("superseded");
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.rollcall.store.Seeds#seeds")
+  void when_there_is_no_clone_then_no_lost_reply_makes_a_member_give_up(long seed) {
+    String repeat = Seeds.announce("ClonedMemberTest", seed);
+    SplittableRandom random = new SplittableRandom(seed);
+    ManualMember member = new ManualMember("n1", new ScriptedStore(store, transaction -> switch (random.nextInt(6)) {
+      case 0 -> Fault.UNKNOWN_COMMITTED;
+      case 1 -> Fault.UNKNOWN_NOT_COMMITTED;
+      case 2 -> Fault.unavailableAt(random.nextInt(5));
+      case 3 -> Fault.CONFLICT;
+      default -> Fault.NONE;
+    }));
+    member.driver().join();
+    member.pass(ManualMember.CONFIG.leaseDuration().multipliedBy(200));
+    assertThat(member.driver().state()).as(repeat).isEqualTo(NodeState.ACTIVE);
+    assertThat(member.heard().events()).as(repeat).doesNotContain("superseded", "failed n1");
+    assertThat(new Registry(store.snapshot(), new Keys("test")).record(member.context().self()).incarnation())
+        .as(repeat).isEqualTo(member.driver().process().incarnation());
+  }
+}

@@ -1,0 +1,62 @@
+package dev.rollcall.runtime.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.NodeState;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.memory.MemoryStore;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+
+/** How often the log says what a join waits for. */
+class JoinStatusTest {
+  private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
+
+  private final ManualMember n1 = new ManualMember("n1", new MemoryStore());
+  private final List<String> logged = new ArrayList<>();
+  private final JoinStatus status = n1.part(
+      (Logger) Proxy.newProxyInstance(
+          Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
+            logged.add(arguments[2].toString());
+            return null;
+          }),
+      (member, reachability, actors) -> new JoinStatus(member, reachability));
+
+  private void waitsForIncarnation(long incarnation) {
+    status.waitsForUnwatchable(new NodeRecord(NodeState.ACTIVE, incarnation, ""));
+  }
+
+  @Test
+  void when_a_wait_begins_then_the_log_says_so_once() {
+    status.waitsForStore();
+    n1.pauses(LEASE);
+    status.waitsForStore();
+    assertThat(logged).containsExactly("the store, which cannot be reached");
+    status.waitsForNothing();
+    status.waitsForStore();
+    assertThat(logged).hasSize(2);
+  }
+
+  @Test
+  void when_the_reason_changes_all_the_time_then_the_log_says_so_once_a_lease() {
+    for (int i = 0; i < 40; i++) {
+      status.waitsForStore();
+      waitsForIncarnation(i);
+      n1.pauses(LEASE.dividedBy(10));
+    }
+    assertThat(logged).hasSizeBetween(4, 5);
+  }
+
+  @Test
+  void when_another_process_takes_the_place_of_the_first_then_the_log_says_so() {
+    waitsForIncarnation(1);
+    n1.pauses(LEASE);
+    waitsForIncarnation(2);
+    assertThat(logged).hasSize(2).last().asString().contains("incarnation 2");
+  }
+}

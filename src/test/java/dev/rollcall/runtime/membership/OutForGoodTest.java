@@ -1,0 +1,137 @@
+package dev.rollcall.runtime.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.MemberHealth;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.doctor.Eviction;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** What the probes of an orchestrator see: whether a member is ready, and whether only a restart can make it so. */
+class OutForGoodTest {
+  private static final Keys KEYS = new Keys("test");
+  private static final Duration REFRESH = ManualMember.SETTINGS.refreshInterval();
+  private static final Duration LONG = ManualMember.CONFIG.failureTimeout().multipliedBy(3);
+
+  private final MemoryStore store = new MemoryStore();
+  private final WayToStore way = new WayToStore(store);
+
+  private ManualMember joined(MemberSettings settings) {
+    ManualMember n1 = new ManualMember("n1", way, settings);
+    assertNoNeedToRestart(n1);
+    ManualMember.join(n1);
+    assertThat(n1.driver().health().isReady()).isTrue();
+    assertThat(n1.driver().health().needsRestart()).isFalse();
+    return n1;
+  }
+
+  private static void assertNoNeedToRestart(ManualMember member) {
+    MemberHealth health = member.driver().health();
+    assertThat(health.isReady()).isFalse();
+    assertThat(health.needsRestart()).isFalse();
+    assertThat(health.complaints()).isEmpty();
+  }
+
+  /** Also checks that another call of join ends it. */
+  private void assertOut(ManualMember member, Code code) {
+    member.pass(LONG);
+    MemberHealth health = member.driver().health();
+    assertThat(health.state()).isEqualTo(NodeState.LEFT);
+    assertThat(health.complaints()).extracting(Complaint::code).containsExactly(code);
+    assertThat(health.isReady()).isFalse();
+    assertThat(health.needsRestart()).isTrue();
+    member.driver().join();
+    assertThat(member.driver().health().needsRestart()).isFalse();
+  }
+
+  private void fail(NodeId node) {
+    StoreFixture.commit(store, transaction -> Registry.writable(transaction, KEYS).fail(node));
+  }
+
+  @Test
+  void when_the_application_asks_a_member_to_leave_then_it_is_not_ready_and_needs_no_restart() {
+    ManualMember n1 = joined(ManualMember.SETTINGS);
+    n1.driver().leave();
+    n1.pass(LONG);
+    assertNoNeedToRestart(n1);
+  }
+
+  @Test
+  void when_a_member_is_evicted_then_it_needs_a_restart_once_it_has_left() {
+    ManualMember n1 = joined(ManualMember.SETTINGS);
+    assertThat(Eviction.ask(store, KEYS.cluster(), n1.context().self(), n1.driver().process().incarnation())).isTrue();
+    List<Boolean> whileLeaving = new ArrayList<>();
+    n1.heard().onEvent(event -> whileLeaving.add(n1.driver().health().needsRestart()));
+    n1.pass(REFRESH);
+    assertThat(n1.heard().events()).contains("evicted");
+    assertThat(whileLeaving.get(0)).isFalse();
+    assertOut(n1, Code.EVICTED);
+  }
+
+  @Test
+  void when_a_member_is_failed_after_it_was_evicted_then_it_needs_a_restart() {
+    ManualMember n1 = joined(ManualMember.SETTINGS);
+    Eviction.ask(store, KEYS.cluster(), n1.context().self(), n1.driver().process().incarnation());
+    fail(n1.context().self());
+    assertOut(n1, Code.EVICTED);
+  }
+
+  @Test
+  void when_another_process_runs_as_the_node_then_the_older_one_needs_a_restart() {
+    ManualMember n1 = joined(ManualMember.SETTINGS);
+    ManualMember twin = new ManualMember("n1", store);
+    twin.driver().join();
+    twin.pass(LONG);
+    assertThat(twin.driver().health().isReady()).isTrue();
+    assertOut(n1, Code.SUPERSEDED);
+  }
+
+  @Test
+  void when_a_member_is_failed_and_may_not_rejoin_then_it_needs_a_restart() {
+    ManualMember n1 = joined(ManualMember.SETTINGS.withRejoin(false));
+    fail(n1.context().self());
+    assertOut(n1, Code.REJOIN_OFF);
+  }
+
+  @Test
+  void when_a_join_is_given_up_because_data_cannot_be_read_then_the_process_needs_a_restart() {
+    StoreFixture.commit(store, transaction -> transaction.set(KEYS.format(), Bytes.of((byte) 99)));
+    ManualMember n1 = new ManualMember("n1", store);
+    n1.driver().join();
+    n1.pass(REFRESH);
+    MemberHealth health = n1.driver().health();
+    assertThat(health.complainsOf(Code.JOIN_FAILED)).isTrue();
+    assertThat(health.needsRestart()).isTrue();
+  }
+
+  @Test
+  void when_the_thread_of_a_member_has_died_then_the_process_needs_a_restart() {
+    List<Complaint> dead = List.of(new Complaint(Code.THREAD_DEAD, ""));
+    assertThat(new MemberHealth(NodeState.FAILED, Duration.ZERO, true, true, dead).needsRestart()).isTrue();
+  }
+
+  @Test
+  void when_the_store_is_away_then_a_member_is_ready_until_its_lease_is_over_and_needs_no_restart() {
+    ManualMember n1 = joined(ManualMember.SETTINGS);
+    way.cut();
+    n1.pass(ManualMember.CONFIG.leaseDuration().dividedBy(2));
+    assertThat(n1.driver().health().isReady()).isTrue();
+    n1.pass(LONG);
+    assertThat(n1.driver().health().isReady()).isFalse();
+    assertThat(n1.driver().health().needsRestart()).isFalse();
+  }
+}

@@ -1,0 +1,192 @@
+package dev.rollcall.runtime.primary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Election;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.migration.MigrateActors;
+import dev.rollcall.protocol.schema.Failures;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the primary removes from the store, and when. */
+class CleanupTaskTest {
+  private static final Keys KEYS = new Keys("test");
+  private static final NodeId N2 = NodeId.of("n2");
+  private static final Duration FORGET_AFTER = Duration.ofMinutes(16);
+  private static final Duration STEP = Duration.ofSeconds(5);
+  /** The primary looks so often, and measures from when it first looked. */
+  private static final Duration LOOK = FORGET_AFTER.dividedBy(8);
+
+  private final MemoryStore store = new MemoryStore();
+  private final ManualMember n1 = member("n1", FORGET_AFTER);
+
+  private ManualMember member(String id, Duration forgetAfter) {
+    return new ManualMember(id, store, ManualMember.SETTINGS.withForgetAfter(forgetAfter));
+  }
+
+  @BeforeEach
+  void one_is_primary() {
+    n1.driver().join();
+    n1.pass(STEP);
+  }
+
+  private Registry registry() {
+    return new Registry(store.snapshot(), KEYS);
+  }
+
+  private static Duration timeUntil(BooleanSupplier condition, ManualMember... members) {
+    Duration passed = Duration.ZERO;
+    while (!condition.getAsBoolean()) {
+      assertThat(passed).isLessThan(FORGET_AFTER.multipliedBy(10));
+      ManualMember.pass(STEP, members);
+      passed = passed.plus(STEP);
+    }
+    return passed;
+  }
+
+  private void joinsAndDies() {
+    ManualMember n2 = member("n2", FORGET_AFTER);
+    n2.driver().join();
+    timeUntil(() -> n2.driver().state() == NodeState.ACTIVE, n1, n2);
+    timeUntil(() -> registry().state(N2) == NodeState.FAILED, n1);
+  }
+
+  private boolean isForgotten() {
+    return registry().record(N2) == null;
+  }
+
+  @Test
+  void when_a_node_stays_failed_for_long_enough_then_its_record_is_removed_and_it_can_join_again() {
+    joinsAndDies();
+    assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(LOOK).plus(STEP));
+    ManualMember n2 = member("n2", FORGET_AFTER);
+    n2.driver().join();
+    ManualMember.pass(STEP, n2, n1);
+    assertThat(n1.driver().process().view().size()).isEqualTo(2);
+  }
+
+  @Test
+  void when_a_node_fails_again_then_the_time_starts_again() {
+    joinsAndDies();
+    n1.pass(FORGET_AFTER.dividedBy(2));
+    joinsAndDies();
+    assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(LOOK).plus(STEP));
+  }
+
+  @Test
+  void when_a_primary_is_elected_again_then_it_removes_no_record_that_it_has_not_seen_for_long_enough() {
+    joinsAndDies();
+    n1.pass(FORGET_AFTER.dividedBy(2));
+    n1.driver().leave();
+    n1.pass(STEP);
+    ManualMember n3 = member("n3", FORGET_AFTER);
+    n3.driver().join();
+    assertThat(timeUntil(this::isForgotten, n3)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(LOOK).plus(STEP));
+  }
+
+  @Test
+  void when_a_primary_is_elected_again_then_it_looks_at_once() {
+    joinsAndDies();
+    n1.driver().leave();
+    n1.pass(STEP);
+    n1.driver().join();
+    assertThat(timeUntil(this::isForgotten, n1)).isBetween(FORGET_AFTER, FORGET_AFTER.plus(STEP));
+  }
+
+  /** A node that waits before it joins again has no record. */
+  @Test
+  void when_a_node_has_no_record_then_its_failures_count_for_twice_the_longest_delay() {
+    ManualMember hasty = member("n0", Duration.ofSeconds(10));
+    n1.driver().leave();
+    n1.pass(STEP);
+    hasty.driver().join();
+    hasty.pass(STEP);
+    StoreFixture.commit(store, transaction -> transaction.set(KEYS.failures(N2), new Failures(4, 0).encode()));
+    Duration keep = MemberSettings.of(ManualMember.CONFIG).rejoinDelay().multipliedBy(2);
+    assertThat(timeUntil(() -> registry().failures(N2).isEmpty(), hasty)).isBetween(keep,
+        keep.plus(STEP.multipliedBy(2)));
+  }
+
+  @Test
+  void when_actors_have_no_host_for_long_enough_then_all_of_them_are_forgotten_at_once() {
+    n1.pass(Duration.ofMinutes(1));
+    for (int i = 0; i <= 2 * MigrateActors.MOST; i++) {
+      ActorId actor = ActorId.of("a" + i);
+      n1.driver().actors().activate(actor).join();
+      n1.driver().actors().deactivate(actor).join();
+    }
+    assertThat(timeUntil(() -> vacant() <= MigrateActors.MOST + 1, n1))
+        .isBetween(FORGET_AFTER, FORGET_AFTER.plus(LOOK).plus(STEP));
+    assertThat(timeUntil(() -> vacant() == 0, n1)).isLessThanOrEqualTo(STEP);
+  }
+
+  @Test
+  void when_elections_have_no_leader_for_long_enough_then_they_are_forgotten() {
+    n1.pass(Duration.ofMinutes(1));
+    for (int i = 0; i < 3; i++) {
+      Election election = n1.driver().election("e" + i);
+      CompletableFuture<Long> elected = election.campaign();
+      n1.pass(STEP);
+      assertThat(elected).isCompletedWithValue(1L);
+      election.resign();
+      n1.pass(STEP);
+    }
+    assertThat(elections().all()).hasSize(3);
+    assertThat(timeUntil(() -> elections().all().isEmpty(), n1))
+        .isBetween(FORGET_AFTER.minus(STEP.multipliedBy(6)), FORGET_AFTER.plus(LOOK).plus(STEP));
+  }
+
+  @Test
+  void when_a_leader_is_gone_and_others_have_its_elections_then_its_counter_is_removed() {
+    ManualMember n2 = member("n2", FORGET_AFTER);
+    n2.driver().join();
+    timeUntil(() -> n2.driver().state() == NodeState.ACTIVE, n1, n2);
+    n2.driver().election("e").campaign();
+    timeUntil(() -> n2.driver().election("e").isLeader(), n1, n2);
+    n1.driver().election("e").campaign();
+    timeUntil(() -> n1.driver().election("e").isLeader(), n1);
+    assertThat(elections().loads()).hasSize(2);
+    timeUntil(() -> elections().loads().size() == 1, n1);
+    assertThat(elections().loads()).containsOnlyKeys(elections().placement(ActorId.of("e")).host().orElseThrow());
+  }
+
+  @Test
+  void when_a_leader_is_gone_and_no_member_stands_for_its_elections_then_they_are_forgotten() {
+    ManualMember n2 = member("n2", FORGET_AFTER);
+    n2.driver().join();
+    timeUntil(() -> n2.driver().state() == NodeState.ACTIVE, n1, n2);
+    for (int i = 0; i < 3; i++) {
+      n2.driver().election("job-" + i).campaign();
+    }
+    timeUntil(() -> n2.driver().election("job-2").isLeader(), n1, n2);
+    assertThat(elections().all()).hasSize(3);
+    assertThat(timeUntil(() -> elections().vacant(elections().all().keySet()).size() == 3, n1))
+        .isBetween(FORGET_AFTER, FORGET_AFTER.plus(ManualMember.CONFIG.failureTimeout()).plus(LOOK.multipliedBy(2)));
+    assertThat(n1.driver().election("job-1").isLeader()).isFalse();
+    timeUntil(() -> elections().all().isEmpty(), n1);
+    assertThat(elections().loads()).hasSizeLessThanOrEqualTo(1);
+    assertThat(n1.driver().election("job-1").campaign()).isNotDone();
+    timeUntil(() -> n1.driver().election("job-1").isLeader(), n1);
+  }
+
+  private Placements elections() {
+    return new Placements(store.snapshot(), KEYS.elections());
+  }
+
+  private int vacant() {
+    return store.snapshot().getRange(KEYS.actors().vacatedBefore(Long.MAX_VALUE)).size();
+  }
+}

@@ -1,0 +1,113 @@
+package dev.rollcall.runtime.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.protocol.DeadNodeRemoval;
+import dev.rollcall.protocol.schema.EarlierRelease;
+import dev.rollcall.protocol.schema.Failures;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.SwitchedProbes;
+import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a member is told of others that come and go while it does not look. */
+class MemberChangesTest {
+  private static final Keys KEYS = new Keys("test");
+  private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
+  private static final Duration SOON = Duration.ofMillis(100);
+
+  private final MemoryStore store = new MemoryStore();
+  private final ManualMember n1 = new ManualMember("n1", store);
+  private final ManualMember n2 = new ManualMember("n2", store);
+
+  @BeforeEach
+  void both_are_members() {
+    ManualMember.join(n1, n2);
+    n1.pass(POLL);
+    n1.heard().clear();
+  }
+
+  /** Has a member leave and join again at once. */
+  private static void restart(ManualMember member) {
+    member.driver().leave();
+    ManualMember.timeUntil(() -> member.driver().state() == NodeState.LEFT, SOON, member);
+    join(member);
+  }
+
+  private static void join(ManualMember member) {
+    member.driver().join();
+    ManualMember.timeUntil(() -> member.driver().state() == NodeState.ACTIVE, SOON, member);
+  }
+
+  @Test
+  void when_a_node_has_left_and_joined_again_in_between_then_both_are_told() {
+    restart(n2);
+    n1.pass(SOON);
+    assertThat(n1.heard().events()).containsExactly("viewChanged [n1]", "left n2", "viewChanged [n1, n2]", "joined n2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"PT0S", "PT5M"})
+  void when_a_node_has_died_and_joined_again_in_between_then_both_are_told(Duration rejoinDelay) {
+    ManualMember next = new ManualMember("n2", store, ManualMember.SETTINGS.withRejoinDelay(rejoinDelay));
+    join(next);
+    n1.pass(SOON);
+    assertThat(n1.heard().events()).containsExactly("viewChanged [n1]", "failed n2", "viewChanged [n1, n2]",
+        "joined n2");
+    n1.heard().clear();
+    restart(next);
+    n1.pass(SOON);
+    assertThat(n1.heard().events()).as("the failure is over").contains("left n2").doesNotContain("failed n2");
+  }
+
+  @Test
+  void when_a_node_has_died_and_its_next_process_still_waits_then_it_is_told_as_failed() {
+    StoreFixture.commit(store, transaction -> Registry.writable(transaction, KEYS).fail(n2.context().self()));
+    SwitchedProbes links = new SwitchedProbes();
+    links.cutFrom("n1");
+    ManualMember next = new ManualMember("n2", store, ManualMember.SETTINGS, links);
+    next.driver().join();
+    next.pass(SOON);
+    assertThat(next.driver().state()).isEqualTo(NodeState.JOINING);
+    n1.pass(SOON);
+    assertThat(n1.heard().events()).containsExactly("viewChanged [n1]", "failed n2");
+  }
+
+  @Test
+  void when_an_operator_removes_a_dead_node_then_it_is_told_as_failed() {
+    ManualMember operator = new ManualMember("n2", store);
+    DeadNodeRemoval removal = new DeadNodeRemoval(operator.context());
+    for (int i = 0; i < 100 && removal.advance().record().isPresent(); i++) {
+      operator.pauses(POLL);
+    }
+    n1.pass(SOON);
+    assertThat(n1.heard().events()).containsExactly("viewChanged [n1]", "failed n2");
+  }
+
+  /** A process of an earlier release does not record that it was asked to leave. */
+  @ParameterizedTest
+  @ValueSource(strings = {"PT1H", "P2D"})
+  void when_a_process_of_an_earlier_release_leaves_then_only_a_recent_failure_is_held_against_it(Duration ago) {
+    NodeId node = n2.context().self();
+    StoreFixture.commit(store, transaction -> {
+      transaction.set(KEYS.failures(node), new Failures(1, -ago.toMillis()).encode());
+      WritableRegistry registry = Registry.writable(transaction, KEYS);
+      registry.putRecord(node, null);
+      registry.withdraw(node);
+      EarlierRelease.installView(transaction, KEYS);
+    });
+    n1.pass(SOON);
+    assertThat(n1.heard().events())
+        .containsExactly("viewChanged [n1]", ago.compareTo(Duration.ofDays(1)) > 0 ? "left n2" : "failed n2");
+  }
+}

@@ -1,0 +1,140 @@
+package dev.rollcall.runtime.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.MembershipChange;
+import dev.rollcall.MembershipChange.Kind;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
+import dev.rollcall.protocol.schema.EarlierRelease;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.OtherNodes;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Seeds;
+import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A listener is told each change of the members once, in order, however many came between two looks at the store. */
+class ViewEventsTest {
+  private static final Keys KEYS = new Keys("test");
+  private static final Duration SOON = Duration.ofMillis(1);
+  private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
+
+  private final MemoryStore store = new MemoryStore();
+  private final WayToStore way = new WayToStore(store);
+  private final ManualMember n1 =
+      new ManualMember("n1", way, ManualMember.SETTINGS.withRefreshInterval(Duration.ofDays(1)));
+
+  @ParameterizedTest
+  @MethodSource("dev.rollcall.store.Seeds#seeds")
+  void when_others_come_and_go_then_a_member_is_told_each_change_in_order(long seed) {
+    String repeat = Seeds.announce("ViewEventsTest", seed);
+    ManualMember.join(n1);
+    n1.heard().clear();
+    OtherNodes others = new OtherNodes(store, KEYS, seed);
+    for (int round = 0; round < 50; round++) {
+      others.changeSome(20);
+      n1.pass(SOON);
+      assertThat(n1.heard().changes()).as(repeat).isEqualTo(others.changes());
+    }
+    List<String> named = others.changes().stream()
+        .map(change -> change.kind().name().toLowerCase(java.util.Locale.ROOT) + " " + change.node()).toList();
+    assertThat(n1.heard().events()).as(repeat).filteredOn(event -> !event.startsWith("viewChanged")).isEqualTo(named);
+    assertThat(n1.driver().process().view()).isEqualTo(new Registry(store.snapshot(), KEYS).view());
+  }
+
+  @Test
+  void when_a_member_skips_views_by_a_step_of_its_own_then_it_is_told_what_came_before() {
+    way.watches(watch -> new CompletableFuture<>());
+    ManualMember n2 = new ManualMember("n2", store);
+    ManualMember.join(n1, n2);
+    OtherNodes others = new OtherNodes(store, KEYS, 1);
+    IntStream.range(0, 3).forEach(i -> others.change(NodeId.of("m1")));
+    n1.pass(POLL);
+    assertThat(n1.heard().events()).as("no watch tells it").endsWith("joined n1");
+    n1.heard().clear();
+    n1.pass(ManualMember.CONFIG.failureTimeout().plus(POLL));
+    assertThat(n1.heard().changes()).extracting(MembershipChange::viewNumber).containsExactly(2L, 3L, 4L, 5L, 6L);
+    assertThat(n1.heard().changes().subList(1, 4)).isEqualTo(others.changes());
+    assertThat(n1.heard().events()).endsWith("viewChanged [m1, n1]", "failed n2");
+  }
+
+  @Test
+  void when_views_follow_each_other_then_each_is_told_with_its_own_members() {
+    List<String> told = new ArrayList<>();
+    MembershipListener listener = new MembershipListener() {
+      @Override
+      public void viewChanged(MembershipView before, MembershipView after) {
+        told.add(before.number() + " to " + after.number() + " " + after.members());
+      }
+
+      @Override
+      public void joined(NodeId node, MembershipView view) {
+        told.add(node + " in " + view.number() + " " + view.members());
+      }
+    };
+    ManualMember.join(n1);
+    n1.heard().forwardTo(listener);
+    OtherNodes others = new OtherNodes(store, KEYS, 1);
+    others.change(NodeId.of("m1"));
+    others.change(NodeId.of("m2"));
+    n1.pass(SOON);
+    assertThat(told).containsExactly("1 to 2 [m1, n1]", "m1 in 2 [m1, n1]", "2 to 3 [m1, m2, n1]",
+        "m2 in 3 [m1, m2, n1]");
+  }
+
+  @Test
+  void when_a_member_of_an_earlier_release_changes_the_view_then_the_views_are_compared() {
+    ManualMember.join(n1);
+    n1.heard().clear();
+    OtherNodes others = new OtherNodes(store, KEYS, 1);
+    others.change(NodeId.of("m1"));
+    StoreFixture.commit(store, transaction -> {
+      Registry.writable(transaction, KEYS)
+          .putRecord(NodeId.of("m2"), new NodeRecord(NodeState.ACTIVE, 70, "m2:1"));
+      EarlierRelease.installView(transaction, KEYS);
+    });
+    others.change(NodeId.of("m3"));
+    n1.pass(SOON);
+    assertThat(n1.heard().events()).containsExactly(
+        "viewChanged [m1, n1]", "joined m1", "viewChanged [m1, m2, m3, n1]", "joined m2", "joined m3");
+    assertThat(n1.heard().changes()).contains(
+        new MembershipChange(4, NodeId.of("m2"), Kind.JOINED, 70, "m2:1", Tags.NONE));
+  }
+
+  @Test
+  void when_a_change_is_damaged_then_it_is_reported_and_the_views_are_compared() {
+    ManualMember.join(n1);
+    n1.heard().clear();
+    new OtherNodes(store, KEYS, 1).change(NodeId.of("m1"));
+    StoreFixture.commit(store, transaction -> transaction.set(KEYS.change(2), Bytes.of((byte) 9)));
+    n1.pass(SOON);
+    assertThat(n1.heard().events())
+        .containsExactly("damaged cluster/test/changes/2", "viewChanged [m1, n1]", "joined m1");
+  }
+
+  @Test
+  void when_a_thousand_changes_come_at_once_then_none_is_dropped() {
+    ManualMember.join(n1);
+    n1.heard().clear();
+    OtherNodes others = new OtherNodes(store, KEYS, 1);
+    IntStream.range(0, 1_000).forEach(i -> others.change(NodeId.of("m" + i % 10)));
+    n1.pass(SOON);
+    assertThat(n1.heard().changes()).isEqualTo(others.changes());
+  }
+}
