@@ -14,12 +14,9 @@ import dev.rollcall.runtime.loop.WatchSignal;
 import dev.rollcall.runtime.ownership.Table;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.StoreUnavailableException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +31,9 @@ public final class ActivationTask extends MemberTask {
   private final ActorPolicy actors;
   private final Arrivals arrivals;
   private final WatchSignal signal;
-  private final AtomicInteger underWay = new AtomicInteger();
-  private final Queue<Failure> failures = new ConcurrentLinkedQueue<>();
   private final WaitingActors waiting;
+  /** The failures of the latest batch, until they are taken. Completes when all its actors were tried. */
+  private CompletableFuture<List<Failure>> batch = CompletableFuture.completedFuture(List.of());
   /**
    * The last arrival that was tried, so that actors that fail do not delay the ones after them. Null to start with the
    * first arrival.
@@ -70,7 +67,7 @@ public final class ActivationTask extends MemberTask {
     if (signal.set(deadline)) {
       isRefresh = false;
     }
-    if (underWay.get() > 0) {
+    if (!batch.isDone()) {
       return Deadline.NEVER;
     }
     List<Failure> failed = takeFailures();
@@ -92,15 +89,12 @@ public final class ActivationTask extends MemberTask {
   }
 
   private List<Failure> takeFailures() {
-    if (failures.isEmpty()) {
-      return List.of();
+    List<Failure> failed = batch.join();
+    if (!failed.isEmpty()) {
+      batch = CompletableFuture.completedFuture(List.of());
+      failed.forEach(failure -> waiting.waits(failure.actor, failure.why));
+      waiting.polled(after == null, failed.size());
     }
-    List<Failure> failed = new ArrayList<>();
-    for (Failure failure = failures.poll(); failure != null; failure = failures.poll()) {
-      failed.add(failure);
-      waiting.waits(failure.actor, failure.why);
-    }
-    waiting.polled(after == null, failed.size());
     return failed;
   }
 
@@ -138,21 +132,31 @@ public final class ActivationTask extends MemberTask {
     if (isRefresh) {
       backoff.reset();
       waiting.forget();
+    } else {
+      List<CompletableFuture<Optional<Failure>>> tries = seen.actors().stream().map(this::activate).toList();
+      batch = CompletableFuture.allOf(tries.toArray(CompletableFuture<?>[]::new))
+          .thenApply(all -> tries.stream().flatMap(tried -> tried.join().stream()).toList());
+      batch.thenRun(signal::tell);
     }
+  }
+
+  private CompletableFuture<Optional<Failure>> activate(ActorId actor) {
     long host = incarnation;
-    underWay.set(seen.actors().size());
-    seen.actors().forEach(actor -> actors.arrive(actor, result -> {
+    CompletableFuture<Optional<Failure>> tried = new CompletableFuture<>();
+    actors.arrive(actor, result -> {
       try {
-        result.ifPresentOrElse(tried -> concluded(actor, host, tried),
-            () -> failures.add(new Failure(actor, "an earlier activation has not ended", false)));
+        tried.complete(result.isPresent() ? failure(actor, host, result.get())
+            : Optional.of(new Failure(actor, "an earlier activation has not ended", false)));
       } finally {
-        done();
+        // The next batch must follow even if this threw.
+        tried.complete(Optional.empty());
       }
-    }));
+    });
+    return tried;
   }
 
   /** Called by the thread that made the try. */
-  private void concluded(ActorId actor, long host, Table.Result result) {
+  private Optional<Failure> failure(ActorId actor, long host, Table.Result result) {
     Throwable thrown = result.thrown();
     try {
       if (result.outcome().equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE))) {
@@ -165,15 +169,9 @@ public final class ActivationTask extends MemberTask {
       thrown = e;
     }
     if (thrown instanceof DamagedValueException) {
-      failures.add(new Failure(actor, String.valueOf(thrown.getMessage()), true));
-    } else if (!(result.outcome() instanceof ActorOutcome.Performed)) {
-      failures.add(new Failure(actor, String.valueOf(thrown != null ? thrown : result.outcome()), false));
+      return Optional.of(new Failure(actor, String.valueOf(thrown.getMessage()), true));
     }
-  }
-
-  private void done() {
-    if (underWay.decrementAndGet() == 0) {
-      signal.tell();
-    }
+    return result.outcome() instanceof ActorOutcome.Performed ? Optional.empty()
+        : Optional.of(new Failure(actor, String.valueOf(thrown != null ? thrown : result.outcome()), false));
   }
 }

@@ -13,10 +13,12 @@ import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.store.Backoff;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.StoreUnavailableException;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -28,8 +30,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -51,13 +51,17 @@ final class PlaceRequests {
   private final ActorContext context;
   private final Supplier<ProcessState> process;
   private final PlacementCall placement;
-  private final Queue<Request> waiting = new ConcurrentLinkedQueue<>();
-  private final AtomicBoolean busy = new AtomicBoolean();
+  private final Owner owner;
+
+  // Guarded by the owner.
+  private final Queue<Request> waiting = new ArrayDeque<>();
+  private boolean isBusy;
 
   PlaceRequests(MemberContext member, Supplier<ProcessState> process, ActorContext context) {
     this.member = member;
     this.context = context;
     this.process = process;
+    this.owner = context.dispatcher.owner;
     this.placement = new PlacementCall(member, context);
   }
 
@@ -88,9 +92,10 @@ final class PlaceRequests {
 
   /** @param answer completes on any thread, and also if the member is closed meanwhile */
   void place(ActorId actor, CompletableFuture<Placement> answer) {
-    add(new Request(actor, answer));
+    owner.change(() -> add(new Request(actor, answer)));
   }
 
+  /** In a change. */
   private void add(Request request) {
     waiting.add(request);
     begin();
@@ -102,13 +107,14 @@ final class PlaceRequests {
   }
 
   private void begin() {
-    if (!waiting.isEmpty() && busy.compareAndSet(false, true)) {
-      context.dispatcher.workers.add(this::placeBatch);
+    if (!waiting.isEmpty() && !isBusy) {
+      isBusy = true;
+      owner.later(() -> context.dispatcher.workers.add(this::placeBatch));
     }
   }
 
   private void placeBatch() {
-    List<Request> batch = next();
+    List<Request> batch = owner.decide(this::next);
     CompletableFuture<?>[] placed = {};
     try {
       placed = place(batch);
@@ -119,10 +125,10 @@ final class PlaceRequests {
     } catch (Throwable e) {
       batch.forEach(request -> request.fail(e));
     }
-    CompletableFuture.allOf(placed).whenComplete((done, failure) -> {
-      busy.set(false);
+    CompletableFuture.allOf(placed).whenComplete((done, failure) -> owner.change(() -> {
+      isBusy = false;
       begin();
-    });
+    }));
   }
 
   /** Takes the next requests, without those that the caller has given up. */
@@ -194,10 +200,10 @@ final class PlaceRequests {
   private void again(Request request, Refusal why) {
     request.tries++;
     if (why == Refusal.NOT_VACANT && request.tries < MOST_TRIES) {
-      waiting.add(request);
+      owner.change(() -> add(request));
     } else if (PASSING.contains(why) && context.triesAgain.test(request.tries)) {
       Duration pause = request.backoff.next();
-      context.dispatcher.owner.change(() -> context.dispatcher.owner.after(pause, () -> context.dispatcher.owner.later(() -> add(request))));
+      owner.change(() -> owner.after(pause, () -> add(request)));
     } else {
       request.refuse(why);
     }

@@ -24,7 +24,6 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +45,8 @@ public final class LeaveTask extends MemberTask {
   private final Deadline succession;
   private @Nullable Drain drain;
 
-  public LeaveTask(MemberContext member, ViewSync viewSync, ActorPolicy actors, ElectionPolicy elections, Supplier<Set<NodeId>> maybeDead, Supplier<CompletionStage<?>> drainApplication) {
+  public LeaveTask(MemberContext member, ViewSync viewSync, ActorPolicy actors, ElectionPolicy elections,
+      Supplier<Set<NodeId>> maybeDead, Supplier<CompletionStage<?>> drainApplication) {
     super(member);
     this.maybeDead = maybeDead;
     this.drainApplication = drainApplication;
@@ -146,7 +146,7 @@ public final class LeaveTask extends MemberTask {
     private final Handover handover = new Handover(member, actors, maybeDead);
     private final CompletableFuture<Void> resigned;
     private final CompletableFuture<Void> stopped;
-    private final AtomicBoolean applicationDone = new AtomicBoolean();
+    private final CompletableFuture<Void> applicationDone = new CompletableFuture<>();
     private final boolean hasLed = elections.hasClaims();
     private boolean applicationAsked;
     private boolean actorsMoved;
@@ -181,7 +181,7 @@ public final class LeaveTask extends MemberTask {
         actorsMoved = holds(() -> actors.directory().load(host) == 0)
             || holds(() -> member.read(Registry::takers).isEmpty());
       }
-      return actorsMoved && applicationDone.get() || isOverdue();
+      return actorsMoved && applicationDone.isDone() || isOverdue();
     }
 
     /** Returns the nanoseconds until the next check, unless something wakes the member earlier. */
@@ -195,7 +195,7 @@ public final class LeaveTask extends MemberTask {
       if (limit.isDue() && !warned) {
         warned = true;
         log.warn("not drained {} after={} actorsMoved={} applicationDone={}", member.logId(),
-            settings.drainTimeout(), actorsMoved, applicationDone);
+            settings.drainTimeout(), actorsMoved, applicationDone.isDone());
       }
       return warned;
     }
@@ -234,7 +234,7 @@ public final class LeaveTask extends MemberTask {
       if (failure != null) {
         log.warn("drain failed {}", member.logId(), failure);
       }
-      applicationDone.set(true);
+      applicationDone.complete(null);
       member.wake.run();
     }
   }
