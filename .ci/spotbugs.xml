@@ -12,6 +12,11 @@
     <Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/>
     <Class name="~dev\.rollcall\.migration\.(ActorActions|ActorAttempt|Arrivals\$Seen|MigrationQueue|VacantActors)"/>
   </Match>
+  <!-- The parts of one member, which share each other. No package of theirs is exported. -->
+  <Match>
+    <Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/>
+    <Class name="~dev\.rollcall\.runtime\.(loop|dispatch|core|view|detect|primary|actors|election|membership|observer)\..*"/>
+  </Match>
   <!-- What one transaction has read; its own package adds to it what the transaction writes. -->
   <Match><Bug pattern="EI_EXPOSE_REP"/><Class name="dev.rollcall.protocol.schema.Registry"/></Match>
   <!-- Nobody depends on the tools' classes but the tools, which pass each other the very objects. -->
@@ -20,7 +25,7 @@
   <!-- The parts of a member run on the member's thread only; what others may read is volatile or atomic there. -->
   <Match>
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
-    <Class name="~dev\.rollcall\.runtime\.(MemberContext|LeaveTask\$Drain|ViewSync|ReliableExecutor|ActivationTask|BalanceTask|ElectionTask|FailureDetection|MigrationTask|PendingRequests\$Request|PrimaryElection|SelfCheck|WaitingActors|WatchSignal)"/>
+    <Class name="~dev\.rollcall\.runtime\.\w+\.(MemberContext|LeaveTask\$Drain|ViewSync|ReliableExecutor|ActivationTask|BalanceTask|ElectionTask|FailureDetection|MigrationTask|PendingRequests\$Request|PrimaryElection|SelfCheck|WaitingActors|WatchSignal)"/>
   </Match>
   <!-- FdbClient's lock guards the number of users. -->
   <Match>
@@ -79,7 +84,7 @@
   <!-- Chance spreads load here, or draws a sample that a seed repeats; it keeps no secret. -->
   <Match>
     <Bug pattern="PREDICTABLE_RANDOM"/>
-    <Class name="~dev\.rollcall\.(runtime\.(MemberBuilder|RunningObserver)|store\.Retries|conformance\.verify\.CoveringJob|tools\.bench\.(LoadThreads|LoadMember))"/>
+    <Class name="~dev\.rollcall\.(runtime\.(MemberBuilder|observer\.RunningObserver)|store\.Retries|conformance\.verify\.CoveringJob|tools\.bench\.(LoadThreads|LoadMember))"/>
   </Match>
   <!-- It is this JVM's own command, and no shell reads it. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.tlc.LocalWorkers"/></Match>

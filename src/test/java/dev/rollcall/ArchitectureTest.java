@@ -2,9 +2,11 @@ package dev.rollcall;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,6 +20,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture.LayerDependencySpecification;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.rollcall.protocol.GuardedAction;
@@ -26,6 +30,7 @@ import dev.rollcall.runtime.observer.RunningObserver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
@@ -35,6 +40,7 @@ import org.junit.jupiter.api.Test;
 /** Who may use what in production code, and how large a file may grow. */
 @AnalyzeClasses(packages = "dev.rollcall", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+  private static final String RUNTIME = "dev.rollcall.runtime";
 
   @ArchTest
   static final ArchRule productionKnowsNoTestsAndNoConformance = noClasses()
@@ -97,8 +103,8 @@ class ArchitectureTest {
         @Override
         public void check(JavaClass action, ConditionEvents events) {
           boolean isTaken = action.getDirectDependenciesToSelf().stream()
-              .anyMatch(use -> use.getOriginClass().getPackageName().equals("dev.rollcall.runtime"));
-          events.add(new SimpleConditionEvent(action, isTaken, "no class in runtime uses " + action.getName()));
+              .anyMatch(use -> use.getOriginClass().getPackageName().startsWith(RUNTIME + "."));
+          events.add(new SimpleConditionEvent(action, isTaken, "no package below runtime uses " + action.getName()));
         }
       });
 
@@ -108,6 +114,33 @@ class ArchitectureTest {
           .ignoreDependency(ClusterMember.class, MemberBuilder.class)
           .ignoreDependency(ClusterObserver.class, RunningObserver.class)
           .because("the API knows what is behind it in one place, where a user begins");
+
+  /** From the bottom to the top. A new package must be listed. */
+  @ArchTest
+  static final ArchRule runtimeDependsOnlyDownwards = layers(List.of(
+      List.of(".loop", ".ownership"),
+      List.of(".dispatch", ".probe"),
+      List.of(".core"),
+      List.of(".view", ".detect"),
+      List.of(".primary", ".actors", ".election", ".observer"),
+      List.of(".membership"),
+      List.of("")));
+
+  /** A package may use those of lower layers, but not the others of its own layer. */
+  private static ArchRule layers(List<List<String>> layers) {
+    LayeredArchitecture rule = layeredArchitecture().consideringOnlyDependenciesInLayers()
+        .ensureAllClassesAreContainedInArchitectureIgnoring(resideOutsideOfPackage(RUNTIME + ".."));
+    List<String> lower = new ArrayList<>();
+    for (List<String> layer : layers) {
+      List<String> packages = layer.stream().map(suffix -> RUNTIME + suffix).toList();
+      for (String name : packages) {
+        LayerDependencySpecification uses = rule.layer(name).definedBy(name).whereLayer(name);
+        rule = lower.isEmpty() ? uses.mayNotAccessAnyLayer() : uses.mayOnlyAccessLayers(lower.toArray(String[]::new));
+      }
+      lower.addAll(packages);
+    }
+    return rule;
+  }
 
   private static DescribedPredicate<JavaClass> startsThreads() {
     return simpleName("Thread").or(simpleName("ThreadFactory")).or(simpleName("ForkJoinPool"))

@@ -128,7 +128,8 @@ public final class MemberDriver implements AutoCloseable {
     PrimaryElection election = new PrimaryElection(member, viewSync, heartbeats, parts.reachability);
     RejoinDelay rejoinDelay = new RejoinDelay(member);
     this.tasks = List.of(
-        new HeartbeatTask(member, viewSync, List.of(detection, viewSync, activationTask, migrationTask, electionTask), selfCheck),
+        new HeartbeatTask(member, viewSync, List.of(detection, viewSync, activationTask, migrationTask, electionTask),
+            selfCheck),
         new RecoverTask(member, viewSync, rejoinDelay),
         new JoinTask(member, viewSync, requests, heartbeats, parts.reachability, selfCheck, rejoinDelay),
         new ProbeTask(member, environment.probes()),

@@ -60,7 +60,8 @@ public final class ActorPolicy implements Policy {
   private final NavigableSet<ActorId> stopped = new TreeSet<>();
 
   /** @param areParallel whether the callbacks run on the executor for actors, and not in order with all events */
-  public ActorPolicy(MemberContext member, ActorContext context, Table.Timing timing, ActorListener listener, boolean areParallel) {
+  public ActorPolicy(MemberContext member, ActorContext context, Table.Timing timing, ActorListener listener,
+      boolean areParallel) {
     this.member = member;
     this.context = context;
     this.owner = context.dispatcher.owner;

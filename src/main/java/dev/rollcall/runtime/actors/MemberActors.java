@@ -26,7 +26,8 @@ public final class MemberActors implements Actors {
   private final BooleanSupplier closed;
 
   /** @param process returns what the process knows and may claim now */
-  public MemberActors(MemberContext member, ActorPolicy policy, Supplier<ProcessState> process, BooleanSupplier closed) {
+  public MemberActors(MemberContext member, ActorPolicy policy, Supplier<ProcessState> process,
+      BooleanSupplier closed) {
     this.member = member;
     this.context = policy.context();
     this.policy = policy;
@@ -99,7 +100,8 @@ public final class MemberActors implements Actors {
   }
 
   private <T> CompletableFuture<T> opened(ActorId actor, boolean isRelease) {
-    return context.dispatcher.futures.servedBy((answer, nanos) -> policy.calls().serveUntil(answer, nanos, actor, isRelease));
+    return context.dispatcher.futures
+        .servedBy((answer, nanos) -> policy.calls().serveUntil(answer, nanos, actor, isRelease));
   }
 
   /**

@@ -3,9 +3,9 @@ package dev.rollcall.runtime.core;
 import static dev.rollcall.runtime.core.MemberState.transition;
 
 /**
- * What a member does about the primary role. It decides only which steps the member tries. Whether the member may act as
- * primary is decided by {@link dev.rollcall.protocol.ProcessState#isPrimary}, which the role follows. Each transition
- * names its source states and throws {@link IllegalStateException} in any other. Immutable.
+ * What a member does about the primary role. It decides only which steps the member tries. Whether the member may act
+ * as primary is decided by {@link dev.rollcall.protocol.ProcessState#isPrimary}, which the role follows. Each
+ * transition names its source states and throws {@link IllegalStateException} in any other. Immutable.
  */
 public sealed interface Role {
   record Follower() implements Role {}

@@ -70,7 +70,8 @@ public final class FailureDetection extends MemberTask {
    * @param primary returns the primary, as last read
    * @param viewChanged called when this member has failed a node
    */
-  public FailureDetection(MemberContext member, Supplier<Optional<PrimaryInfo>> primary, Runnable viewChanged, HeartbeatWatch heartbeats, SelfCheck selfCheck) {
+  public FailureDetection(MemberContext member, Supplier<Optional<PrimaryInfo>> primary, Runnable viewChanged,
+      HeartbeatWatch heartbeats, SelfCheck selfCheck) {
     super(member);
     this.heartbeats = heartbeats;
     this.selfCheck = selfCheck;

@@ -50,7 +50,8 @@ public final class ProbedReachability implements Reachability {
 
   @Override
   public boolean reaches(NodeId node) {
-    return node.equals(self) || probes.answered(node).orElseGet(() -> !isCandidate.getAsBoolean() && !silent.get().contains(node));
+    return node.equals(self)
+        || probes.answered(node).orElseGet(() -> !isCandidate.getAsBoolean() && !silent.get().contains(node));
   }
 
   /** Describes how many nodes of its council the member reaches, and names others. */

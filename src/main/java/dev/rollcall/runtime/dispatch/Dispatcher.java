@@ -48,7 +48,8 @@ public final class Dispatcher {
     this.actorThreads =
         new ReliableExecutor(member, "actors' executor", threads.actorExecutor().orElse(threads.workers()), spare);
     this.electionThreads = new ReliableExecutor(member, "elections' threads", threads.electionExecutor(), spare);
-    this.executors = List.of(workers, actorTransactions, electionTransactions, actorThreads, electionThreads, callbacks);
+    this.executors =
+        List.of(workers, actorTransactions, electionTransactions, actorThreads, electionThreads, callbacks);
     this.owner =
         new Owner(clock, wakeTimer, new LeaseEvents(), thrown -> member.failures.error("task failed", "", thrown));
     this.events = new Events(member, listener, callbacks, owner::nanos);

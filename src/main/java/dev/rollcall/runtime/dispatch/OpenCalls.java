@@ -36,8 +36,7 @@ public final class OpenCalls {
    * @param name the name of the listener's method
    * @return what it threw; null if it returned
    */
-  public @Nullable
-  Throwable run(String name, ActorId subject, Code code) {
+  public @Nullable Throwable run(String name, ActorId subject, Code code) {
     Thread thread = Thread.currentThread();
     Call outer = calls.get(thread);
     try {

@@ -75,7 +75,8 @@ public final class ElectionPolicy implements Policy {
   private @Nullable Complaint terminal;
 
   /** @param candidacyChanged called when the member may try to lead an election, or is no longer a candidate */
-  ElectionPolicy(MemberContext member, BiConsumer<ActorId, Next> candidacyChanged, Dispatcher dispatcher, Table.Timing timing) {
+  ElectionPolicy(MemberContext member, BiConsumer<ActorId, Next> candidacyChanged, Dispatcher dispatcher,
+      Table.Timing timing) {
     this.member = member;
     this.dispatcher = dispatcher;
     this.owner = dispatcher.owner;

@@ -79,7 +79,8 @@ public final class ElectionTask extends MemberTask {
     super(member);
     this.dispatcher = dispatcher;
     this.node = member.node.forElections();
-    this.policy = new ElectionPolicy(member, (election, next) -> tell(() -> changed(election, next)), dispatcher, timing);
+    this.policy =
+        new ElectionPolicy(member, (election, next) -> tell(() -> changed(election, next)), dispatcher, timing);
     this.signal = new WatchSignal(member);
     this.turns = new ElectionTurns(member);
     this.leaders = new OtherLeaders(member, node, turns, this::tell, heartbeats, dispatcher.electionTransactions);

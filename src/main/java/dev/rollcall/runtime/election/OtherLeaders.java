@@ -54,7 +54,8 @@ final class OtherLeaders {
   }
 
   /** @param toDriver has the driver run what a worker has found out */
-  OtherLeaders(MemberContext member, NodeContext node, ElectionTurns turns, Consumer<Runnable> toDriver, HeartbeatWatch heartbeats, ReliableExecutor reads) {
+  OtherLeaders(MemberContext member, NodeContext node, ElectionTurns turns, Consumer<Runnable> toDriver,
+      HeartbeatWatch heartbeats, ReliableExecutor reads) {
     this.member = member;
     this.heartbeats = heartbeats;
     this.reads = reads;

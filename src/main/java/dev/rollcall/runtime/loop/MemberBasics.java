@@ -22,7 +22,8 @@ public class MemberBasics {
   public final Runnable wake;
   private final String logId;
 
-  public MemberBasics(NodeContext node, MemberSettings settings, MemberMetrics metrics, DoubleSupplier random, Runnable wake,
+  public MemberBasics(NodeContext node, MemberSettings settings, MemberMetrics metrics, DoubleSupplier random,
+      Runnable wake,
       Logger log) {
     this.self = node.self();
     this.config = node.config();
@@ -57,7 +58,7 @@ public class MemberBasics {
     return "cluster=" + node.keys().cluster() + " node=" + node.self();
   }
 
-  /** Calls the application's metrics. Their exceptions must not prevent the member from recording a step that it took. */
+  /** Calls the application's metrics. Their exceptions must not keep the member from recording a step. */
   record GuardedMetrics(MemberMetrics metrics, FailureLog failures) implements MemberMetrics {
     @Override
     public void step(String action, String result, Duration took) {

@@ -48,7 +48,8 @@ public final class JoinTask extends MemberTask {
   private boolean lacksQuorum;
   private int changesAtTry;
 
-  public JoinTask(MemberContext member, ViewSync viewSync, PendingRequests requests, HeartbeatWatch heartbeats, ProbedReachability reachability, SelfCheck selfCheck, RejoinDelay rejoinDelay) {
+  public JoinTask(MemberContext member, ViewSync viewSync, PendingRequests requests, HeartbeatWatch heartbeats,
+      ProbedReachability reachability, SelfCheck selfCheck, RejoinDelay rejoinDelay) {
     super(member);
     this.heartbeats = heartbeats;
     this.selfCheck = selfCheck;

@@ -71,7 +71,8 @@ public final class PrimaryElection extends MemberTask {
   private int changesAtTry;
   private volatile Optional<Complaint> complaint = Optional.empty();
 
-  public PrimaryElection(MemberContext member, ViewSync viewSync, HeartbeatWatch heartbeats, ProbedReachability reachability) {
+  public PrimaryElection(MemberContext member, ViewSync viewSync, HeartbeatWatch heartbeats,
+      ProbedReachability reachability) {
     super(member);
     this.heartbeats = heartbeats;
     this.reachability = reachability;

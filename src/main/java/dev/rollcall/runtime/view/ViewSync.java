@@ -75,8 +75,7 @@ public final class ViewSync extends MemberTask {
   }
 
   /** Returns the primary record as last read; null if it was not read since the process joined. */
-  public @Nullable
-  PrimaryRecord office() {
+  public @Nullable PrimaryRecord office() {
     return office;
   }
 
