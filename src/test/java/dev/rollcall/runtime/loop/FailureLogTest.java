@@ -80,6 +80,8 @@ class FailureLogTest {
     while (driver.state() != NodeState.ACTIVE) {
       driver.run();
     }
+    // An open join makes each run read the lease outside any task, so that the whole run fails.
+    driver.join();
     fails.set(true);
     for (int i = 0; i < 10; i++) {
       n1.pauses(ManualMember.SETTINGS.pollInterval().multipliedBy(2));

@@ -146,13 +146,15 @@ class JoinAndLeaveTest {
   }
 
   @Test
-  void aMemberHasOneThreadAndAtMostOneMoreAndNoneOnceItIsClosed() throws Exception {
+  void when_a_member_is_idle_then_it_has_two_threads_and_at_most_one_more_and_none_once_it_is_closed()
+      throws Exception {
     List<TestMember> members = cluster.joined(3);
     for (int i = 0; i < 3; i++) {
       cluster.awaitHeartbeats("n1", 3);
       for (TestMember member : members) {
-        assertThat(member.threads()).doesNotHaveDuplicates().contains("rollcall-test-" + member.id())
-            .isSubsetOf("rollcall-test-" + member.id(), "rollcall-test-" + member.id() + "-listener");
+        String own = "rollcall-test-" + member.id();
+        assertThat(member.threads()).doesNotHaveDuplicates().contains(own, own + "-timer")
+            .isSubsetOf(own, own + "-timer", own + "-listener");
       }
     }
     for (TestMember member : members) {
