@@ -89,7 +89,10 @@ public interface Actors {
   /** Returns whether this member runs the actor now: the actor is placed here and the lease holds. */
   boolean runs(ActorId actor);
 
-  /** Returns a copy of the actors that this member runs, each with its epoch. Empty if the lease is over. */
+  /**
+   * Returns a copy of the actors that this member runs, each with its epoch. Empty if the lease is over. An actor whose
+   * start has had to wait for the lease is included once {@link ActorListener#activated} has begun.
+   */
   SortedMap<ActorId, Long> running();
 
   /** Returns how many actors this member runs. Zero if the lease is over. */

@@ -162,10 +162,14 @@ class GuaranteesTest {
     listen();
     assertThat(n1.heard().events()).contains("leaseLost").noneMatch(event -> event.startsWith("activated"));
 
+    List<ActorId> resumed = new ArrayList<>();
+    on("leaseRegained", () -> resumed.addAll(actors.running().keySet()));
     way.heal();
     n1.pass(LEASE);
     listen();
 
+    assertThat(resumed).as("they would be started twice").isEmpty();
+    assertThat(actors.running()).hasSize(3);
     assertThat(n1.heard().events()).containsSubsequence("leaseRegained", "activated a0 1", "activated a2 1")
         .containsOnlyOnce("activated a1 1");
   }

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -41,6 +42,8 @@ final class ActorCalls {
   private final List<Thread> waiting = new ArrayList<>();
   /** The actors that could not be started, until they are released. */
   private final Set<ActorId> notStarted = new HashSet<>();
+  /** The actors whose start has had to wait for the lease, until it begins. */
+  private final Set<ActorId> postponed = new HashSet<>();
   private @Nullable ThrownFor latestFailure;
 
   ActorCalls(MemberContext member, Table table, ActorContext context, ActorListener listener, boolean areParallel) {
@@ -71,6 +74,21 @@ final class ActorCalls {
     if (entry.claim() == Entry.Claim.FREE) {
       notStarted.remove(actor);
     }
+    if (entry.mayWork() && entry.work() == Entry.Work.IDLE) {
+      postponed.add(actor);
+    } else if (entry.work() != Entry.Work.SCHEDULED) {
+      postponed.remove(actor);
+    }
+  }
+
+  /**
+   * Returns the running actors, except for those whose start has had to wait for the lease. Applications resume all of
+   * these at {@code leaseRegained}, and would start such an actor twice.
+   */
+  SortedMap<ActorId, Long> running() {
+    SortedMap<ActorId, Long> running = table.running();
+    owner.read(() -> List.copyOf(postponed)).forEach(running::remove);
+    return running;
   }
 
   private static String name(Table.Call call) {

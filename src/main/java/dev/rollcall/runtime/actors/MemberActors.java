@@ -131,7 +131,7 @@ public final class MemberActors implements Actors {
 
   @Override
   public SortedMap<ActorId, Long> running() {
-    return policy.table().running();
+    return policy.calls().running();
   }
 
   @Override
