@@ -5,11 +5,14 @@
 (* no primary moves.  A candidate takes it itself, with ActivateActor      *)
 (* where nobody leads, and with TakeDueActor where the leader is gone.     *)
 (* So `host` is the node that leads, `epoch` counts the leaders, and       *)
-(* `hosted` is what each process believes.                                 *)
+(* `hosted` is the term that a process has won and not yet given up.       *)
 (*                                                                         *)
-(* Like the office of primary, an election passes with the lease: its      *)
-(* leader may come back, and must then ask the store whether it still      *)
-(* leads.                                                                  *)
+(* Like the office of primary, an election passes with the lease.  A       *)
+(* leader that comes back has stopped working (see Ownership), and vacates *)
+(* its old term with DeactivateActor; an earlier release confirms the term *)
+(* with ActivateActor instead.  Both are possible exactly if no other      *)
+(* process has taken the election.  So from then on `hosted` holds only a  *)
+(* term that still counts, as `silent` does with heartbeats.               *)
 (*                                                                         *)
 (* Left out: who stands, as any process may at any time; how candidates    *)
 (* learn that nobody leads, and take turns.                                *)
@@ -22,8 +25,8 @@ Returns(p) == ~heartbeatReceived[p] /\ heartbeatReceived'[p]
 (* A step of the membership, as ActorsFollow. *)
 ElectionsFollow ==
   /\ due' = due \cup {a \in Actors : host[a] # None /\ registry'[host[a]] # "Active"}
-  /\ hosted' = [p \in Processes |->
-       IF ActorsStop(p) \/ Returns(p) THEN [a \in Actors |-> 0] ELSE hosted[p]]
+  /\ hosted' = [p \in Processes |-> [a \in Actors |->
+       IF ActorsStop(p) \/ (Returns(p) /\ ~Holds(p, a)) THEN 0 ELSE hosted[p][a]]]
   /\ UNCHANGED <<host, epoch, floor>>
 
 (* The store shows that the leader is gone, or that its lease is over. *)
@@ -47,7 +50,7 @@ ElectionActions ==
   \/ \E p \in Processes : \E a \in Actors : ActivateActor(p, a) \/ TakeDueActor(p, a)
   \/ \E p \in Processes : \E gone \in Some(Forgettable) : ForgetActors(p, gone)
 
-(* A leader resigns. *)
+(* A leader resigns, or its lease has expired meanwhile. *)
 ElectionRequests == \E p \in Processes : \E a \in Actors : DeactivateActor(p, a)
 
 ElectionNext == (Next /\ ElectionsFollow) \/ ElectionActions \/ ElectionRequests
@@ -74,10 +77,11 @@ LeadersStood ==
 LeadersAreLeftAlone ==
   [][\A a \in Actors : Moved(a) => a \in due \/ LeaseOver(host[a])]_allVars
 
-(* A leader stops only because it resigns, ends, or had no lease for a while. *)
+(* A leader keeps a term that the store has until it vacates it, or ends.  So it can *)
+(* still vacate it after a time without a lease.                                     *)
 LeadersStay ==
   [][\A a \in Actors : \A p \in Processes :
        Holds(p, a) /\ hosted'[p][a] = 0 /\ host[a] # None =>
-         Vacated(a) \/ ActorsStop(p) \/ Returns(p)]_allVars
+         Vacated(a) \/ ActorsStop(p)]_allVars
 
 =============================================================================

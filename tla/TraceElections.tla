@@ -6,9 +6,8 @@
 (*                                                                         *)
 (* The one actor of TraceActorMigration may be an election: before each    *)
 (* event about it, its variables are set, `floor` too.  So nothing depends *)
-(* on how ElectionsFollow differs from ActorsFollow.  A leader whose lease *)
-(* was over asks the store again, with an ActivateActor that writes        *)
-(* nothing.  So a process counts as leader while the store names it.       *)
+(* on how ElectionsFollow differs from ActorsFollow: in both, a process    *)
+(* holds the term in which the store names it.                             *)
 (***************************************************************************)
 EXTENDS TraceActorMigration, Elections
 

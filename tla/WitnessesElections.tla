@@ -29,11 +29,10 @@ FormerLeaderLearnsOfSuccessor ==
     /\ hosted[q][a] = 1 /\ hosted'[q][a] = 0 /\ Runs(p, a) /\ epoch[a] = 2
     /\ registry[NodeOf(q)] = "Active" /\ heartbeatReceived'[q]
 
-\* A leader's heartbeat is late, and nobody has taken its place: it asks the store, and leads on
-\* in the same term.
-LateLeaderIsConfirmed ==
+\* A leader's heartbeat is late, and nobody has taken its place: it may still vacate its term.
+LateLeaderMayVacate ==
   \E a \in Actors : \E p \in Processes :
-    /\ epoch[a] = 1 /\ PlacedAt(a, p) /\ hosted[p][a] = 0 /\ hosted'[p][a] = 1
+    /\ epoch[a] = 1 /\ PlacedAt(a, p) /\ Returns(p) /\ hosted'[p][a] = 1
     /\ \E q \in Processes \ {p} : running[q]
 
 \* A vacant election is forgotten, and its next leader's term goes on from the last one.

@@ -25,7 +25,7 @@ public final class ActivateActor extends ActorAction {
             a -> a.placement().isVacant() || a.placement().isAt(a.host())));
   }
 
-  /** Tries the action once. {@link HostedActors#activate} calls this and records the result. */
+  /** Tries the action once. The process may run the actor only when it is known to be performed. */
   public ActorOutcome perform(NodeContext context, ProcessState process, ActorId actor) {
     return attempt(context, process, Map.of(actor, context.self()), 0);
   }

@@ -16,19 +16,6 @@ import dev.rollcall.store.ReadView;
  */
 public record ActorFence(Keys keys, ActorId actor, ActorHost host, long epoch) implements Fence {
 
-  /**
-   * Returns the fence of a running actor.
-   *
-   * @throws IllegalStateException if the actor does not run here
-   */
-  public static ActorFence of(Keys keys, HostedActors hosted, ActorId actor) {
-    long epoch = hosted.epoch(actor);
-    if (epoch == 0) {
-      throw new IllegalStateException(hosted.host() + " does not run " + actor + "; activate it first");
-    }
-    return new ActorFence(keys, actor, hosted.host(), epoch);
-  }
-
   @Override
   public long token() {
     return epoch;

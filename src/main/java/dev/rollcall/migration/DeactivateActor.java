@@ -26,7 +26,7 @@ public final class DeactivateActor extends ActorAction {
   }
 
   /**
-   * Tries the action once. {@link HostedActors#deactivate} stops the actor, calls this, and records the result.
+   * Tries the action once. It is refused after the NodeLeave of the process, but needs no lease.
    *
    * @param epoch the epoch in which the process ran the actor; 0 if it did not run it, which is refused
    */
@@ -41,10 +41,11 @@ public final class DeactivateActor extends ActorAction {
     }
   }
 
+  /** TLA+: {@code Holds}. NodeLeave ends every claim: what is still placed here then is due, and must not be lost. */
   private static boolean isOrWasPlacedHere(ActorAttempt attempt) {
     PlacementRecord placement = attempt.placement();
-    boolean isInEpoch =
-        placement.epoch() == attempt.epoch() && (placement.isVacant() || placement.isAt(attempt.host()));
+    boolean isHeld = placement.isAt(attempt.host()) && attempt.registry().state(attempt.self()) != NodeState.LEAVING;
+    boolean isInEpoch = placement.epoch() == attempt.epoch() && (placement.isVacant() || isHeld);
     return attempt.epoch() > 0 && (isInEpoch || placement.equals(PlacementRecord.NONE));
   }
 }

@@ -22,7 +22,8 @@ public final class HandOverActors extends ActorAction {
   }
 
   /**
-   * Tries the action once. {@link HostedActors#handOver} stops the actors, calls this, and records the result.
+   * Tries the action once. It names no epochs, so the process must not activate these actors again until it has
+   * returned.
    *
    * @param moves at least 1 and at most {@value MigrateActors#MOST} actors, each with the node that shall host it
    * @throws IllegalArgumentException if there are none or too many

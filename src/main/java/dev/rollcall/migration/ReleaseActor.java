@@ -23,7 +23,7 @@ public final class ReleaseActor extends ActorAction {
   }
 
   /**
-   * Tries the action once. {@link HostedActors#release} stops the actor, calls this, and records the result.
+   * Tries the action once.
    *
    * @param epoch the epoch in which the process ran the actor; 0 if it did not run it, which is refused
    */

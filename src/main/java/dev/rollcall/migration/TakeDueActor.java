@@ -26,7 +26,7 @@ public final class TakeDueActor extends ActorAction {
         new Guard<>("free", Refusal.PLACED_ELSEWHERE, TakeDueActor::isFree));
   }
 
-  /** Tries the action once. {@link HostedActors#take} calls this and records the result. */
+  /** Tries the action once. The process leads only when it is known to be performed. */
   public ActorOutcome perform(NodeContext context, ProcessState process, ActorId election) {
     return attempt(context, process, Map.of(election, context.self()), 0);
   }

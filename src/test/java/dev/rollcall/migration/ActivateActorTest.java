@@ -31,8 +31,8 @@ class ActivateActorTest {
   void anActorWithoutAHostBeginsToRunInTheNextEpoch() {
     n1.activates(A);
     assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(1, Optional.of(n1.place())));
-    assertThat(n1.hosted.epoch(A)).isEqualTo(1);
-    assertThat(n1.runs(A)).isTrue();
+    assertThat(n1.epoch(A)).isEqualTo(1);
+    assertThat(n1.holds(A)).isTrue();
     assertThat(cluster.placements().load(n1.place())).isEqualTo(1);
   }
 
@@ -40,9 +40,9 @@ class ActivateActorTest {
   void theLeaseIsAskedForAsOfBeforeTheStoreWasAskedForATransaction() {
     HookedStore slow = new HookedStore(cluster.cluster.store);
     slow.beforeNextBegin(() -> cluster.cluster.passes(cluster.cluster.config.leaseDuration()));
-    ActorOutcome outcome = n1.hosted.activate(new ActivateActor(), n1.process.through(slow), n1.process.state, A);
+    ActorOutcome outcome = n1.triesToActivate(A, n1.process.through(slow));
     assertThat(outcome).isInstanceOf(ActorOutcome.Performed.class);
-    assertThat(n1.runs(A)).as("after the lease").isFalse();
+    assertThat(n1.process.hasLiveLease()).isFalse();
   }
 
   @Test
@@ -51,7 +51,7 @@ class ActivateActorTest {
     MemorySnapshot once = cluster.contents();
     n1.activates(A);
     assertThat(cluster.contents()).isEqualTo(once);
-    assertThat(n1.hosted.epoch(A)).isEqualTo(1);
+    assertThat(n1.epoch(A)).isEqualTo(1);
   }
 
   @Test
@@ -78,7 +78,7 @@ class ActivateActorTest {
     n1.migrates(A, n2);
     assertThat(cluster.arrivals(n2)).containsExactly(A);
     n2.activates(A);
-    assertThat(n2.hosted.epoch(A)).isEqualTo(2);
+    assertThat(n2.epoch(A)).isEqualTo(2);
     assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n2.place())));
     assertThat(cluster.arrivals(n2)).isEmpty();
   }
@@ -105,24 +105,27 @@ class ActivateActorTest {
   @Test
   void aFailureBetweenReadAndCommitHasTheCommitFail() {
     n3.during(() -> cluster.fails(n3, n2)).losesActivating(A);
-    assertThat(n3.hosted.epoch(A)).isZero();
     assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE);
+  }
+
+  @Test
+  void when_the_process_leaves_between_read_and_commit_then_the_commit_fails() {
+    n3.during(n3::leaves).losesActivating(A);
   }
 
   @Test
   void ofTwoWhoActivateAtOnceOneDoes() {
     n1.during(() -> n2.activates(A)).losesActivating(A);
-    assertThat(n2.runs(A)).isTrue();
+    assertThat(n2.holds(A)).isTrue();
     n1.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
   }
 
   @Test
-  void afterAnUnknownOutcomeItDoesNotRunUntilItIsActivatedAgain() {
+  void when_it_is_tried_again_after_an_unknown_outcome_then_the_epoch_rises_once() {
     for (Fault fault : new Fault[] {Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED}) {
       assertThat(n1.meeting(fault).triesToActivate(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
-      assertThat(n1.runs(A)).isFalse();
       n1.activates(A);
-      assertThat(n1.runs(A)).isTrue();
+      assertThat(n1.holds(A)).isTrue();
       n1.deactivates(A);
     }
     assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.empty()));

@@ -50,15 +50,15 @@ class ActorConflictsTest {
 
   private void activates(Host host) {
     recorded("ActivateActor", host, null, null,
-        context -> host.hosted.activate(new ActivateActor(), context, host.process.state, A));
-    assertThat(host.runs(A)).isTrue();
+        context -> host.triesToActivate(A, context));
+    assertThat(host.holds(A)).isTrue();
   }
 
   @Test
   void when_steps_are_taken_then_they_read_and_write_no_more_than_before() throws IOException {
     activates(n2);
     recorded("HandOverActors", n2, null, n3.place(),
-        context -> n2.hosted.handOver(new HandOverActors(), context, n2.process.state, Map.of(A, n3.id)));
+        context -> new HandOverActors().perform(context, n2.process.state, Map.of(A, n3.id)));
     activates(n3);
     cluster.fails(n3, n2);
     recorded("a batch is planned", n1, n3.place(), null,
@@ -71,11 +71,11 @@ class ActorConflictsTest {
         context -> new Arrivals(context).poll(n2.place().incarnation(), null, 10));
     activates(n2);
     recorded("ReleaseActor", n2, null, null,
-        context -> n2.hosted.release(new ReleaseActor(), context, n2.process.state, A));
+        context -> new ReleaseActor().perform(context, n2.process.state, A, n2.epoch(A)));
     n1.migrates(A, n2);
     activates(n2);
     recorded("DeactivateActor", n2, null, null,
-        context -> n2.hosted.deactivate(new DeactivateActor(), context, n2.process.state, A));
+        context -> new DeactivateActor().perform(context, n2.process.state, A, n2.epoch(A)));
     recorded("PlaceActor", n1, null, n2.place(),
         context -> new PlaceActor().perform(context, n1.process.state, A, n2.id));
     n2.activates(A);

@@ -25,7 +25,7 @@ class ActorFenceTest {
   private final Host n3 = cluster.member("n3");
 
   private ActorFence fence(Host host) {
-    return ActorFence.of(cluster.keys(), host.hosted, A);
+    return new ActorFence(cluster.keys(), A, host.place(), host.epoch(A));
   }
 
   private CommitOutcome writes(ActorFence by, Runnable betweenCheckAndCommit) {
@@ -97,12 +97,6 @@ class ActorFenceTest {
     }
     assertThat(recording.readsInConflict).containsExactly(KeyRange.single(cluster.keys().actors().placement(A)));
     assertThat(recording.readsWithout).isEmpty();
-  }
-
-  @Test
-  void whatDoesNotRunHasNoFence() {
-    assertThatThrownBy(() -> fence(n1)).isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("n1 (incarnation 2) does not run a");
   }
 
   @Test

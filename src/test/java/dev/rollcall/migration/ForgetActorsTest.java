@@ -51,8 +51,8 @@ class ForgetActorsTest {
     n1.forgets(B);
     assertThat(cluster.placements().epochFloor()).as("it never falls").isEqualTo(3);
     n2.activates(A, B, C);
-    assertThat(n2.hosted.epoch(A)).isEqualTo(4);
-    assertThat(n2.hosted.epoch(C)).isEqualTo(4);
+    assertThat(n2.epoch(A)).isEqualTo(4);
+    assertThat(n2.epoch(C)).isEqualTo(4);
   }
 
   @Test
@@ -70,7 +70,7 @@ class ForgetActorsTest {
   void anActivationBetweenReadAndCommitHasTheCommitFail() {
     runsAndStops(n1, A, 1);
     assertThat(n1.during(() -> n2.activates(A)).triesToForget(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
-    assertThat(n2.runs(A)).isTrue();
+    assertThat(n2.holds(A)).isTrue();
     n2.deactivates(A);
     n2.during(() -> n1.forgets(A)).losesActivating(A);
   }
@@ -89,7 +89,7 @@ class ForgetActorsTest {
     n1.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
     n2.forgets(A);
     n1.deactivates(A);
-    n1.mayNotDeactivate(A, Refusal.NOT_PLACED_HERE);
+    n2.mayNotDeactivate(A, Refusal.NOT_PLACED_HERE);
   }
 
   @Test

@@ -25,10 +25,8 @@ class HandOverActorsTest {
   }
 
   @Test
-  void when_actors_are_handed_over_then_each_has_its_new_place_and_the_process_runs_none_of_them() {
+  void when_actors_are_handed_over_then_each_has_its_new_place() {
     assertThat(n3.triesToHandOver(Map.of(A, n1.id, B, n2.id))).isInstanceOf(ActorOutcome.Performed.class);
-    assertThat(n3.hosted.snapshot()).isEmpty();
-    assertThat(n3.hosted.isEmpty()).isTrue();
     assertThat(cluster.placement(A).isAt(n1.place())).isTrue();
     assertThat(cluster.placement(A).epoch()).isEqualTo(2);
     assertThat(cluster.arrivals(n2)).containsExactly(B);
@@ -43,7 +41,7 @@ class HandOverActorsTest {
     n2.activates(C);
     n3.mayNotHandOver(Map.of(A, n1.id, C, n1.id), Refusal.NOT_PLACED_HERE);
     n1.mayNotHandOver(Map.of(A, n2.id), Refusal.NOT_PLACED_HERE);
-    assertThat(n3.runs(A)).isTrue();
+    assertThat(n3.holds(A)).isTrue();
   }
 
   @Test
@@ -54,40 +52,38 @@ class HandOverActorsTest {
   }
 
   @Test
-  void when_a_target_is_no_other_member_then_all_actors_run_on() {
-    n3.mayNotHandOver(Map.of(A, n1.id, B, n3.id), Refusal.TARGET_NOT_ACTIVE);
-    n2.process.does(new NodeLeave());
-    n3.mayNotHandOver(Map.of(A, n2.id), Refusal.TARGET_NOT_ACTIVE);
-    assertThat(n3.runs(A)).isTrue();
+  void when_the_process_leaves_before_the_commit_then_nothing_is_handed_over() {
+    assertThat(n3.during(n3::leaves).triesToHandOver(Map.of(A, n1.id)))
+        .isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
+    n3.mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
   }
 
   @Test
-  void when_the_outcome_is_unknown_then_the_process_runs_the_actor_only_once_it_knows_that_it_stays() {
+  void when_a_target_is_no_other_member_then_all_actors_stay() {
+    n3.mayNotHandOver(Map.of(A, n1.id, B, n3.id), Refusal.TARGET_NOT_ACTIVE);
+    n2.process.does(new NodeLeave());
+    n3.mayNotHandOver(Map.of(A, n2.id), Refusal.TARGET_NOT_ACTIVE);
+    assertThat(n3.holds(A)).isTrue();
+  }
+
+  @Test
+  void when_the_outcome_is_unknown_then_the_next_try_tells_whether_the_actor_has_moved() {
     assertThat(n3.meeting(Fault.UNKNOWN_COMMITTED).triesToHandOver(Map.of(A, n1.id)))
         .isInstanceOf(ActorOutcome.OutcomeUnknown.class);
-    assertThat(n3.runs(A)).isFalse();
+    assertThat(n3.holds(A)).isFalse();
     n3.mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
     assertThat(n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToHandOver(Map.of(B, n2.id)))
         .isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     n2.process.does(new NodeLeave());
     assertThat(n3.triesToHandOver(Map.of(B, n2.id))).isEqualTo(new ActorOutcome.Refused(Refusal.TARGET_NOT_ACTIVE));
-    assertThat(n3.runs(B)).isTrue();
-    assertThat(n3.runs(A)).isFalse();
+    assertThat(n3.holds(B)).isTrue();
+    assertThat(n3.holds(A)).isFalse();
   }
 
   @Test
-  void when_the_store_refuses_then_the_actors_run_on() {
+  void when_the_store_refuses_then_the_actors_stay() {
     n3.meeting(Fault.CONFLICT).mayNotHandOver(Map.of(A, n1.id), Refusal.CONFLICT);
     n3.meeting(Fault.UNAVAILABLE).mayNotHandOver(Map.of(A, n1.id), Refusal.STORE_UNAVAILABLE);
-    assertThat(n3.runs(A)).isTrue();
-  }
-
-  @Test
-  void when_the_outcome_is_unknown_then_the_actor_is_being_given_up_until_the_store_answers() {
-    n3.meeting(Fault.UNKNOWN_COMMITTED).triesToHandOver(Map.of(A, n1.id));
-    n3.meeting(Fault.UNAVAILABLE).mayNotHandOver(Map.of(A, n1.id), Refusal.STORE_UNAVAILABLE);
-    assertThat(n3.hosted.isBeingGivenUp(A)).isTrue();
-    n3.mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
-    assertThat(n3.hosted.isBeingGivenUp(A)).isFalse();
+    assertThat(n3.holds(A)).isTrue();
   }
 }

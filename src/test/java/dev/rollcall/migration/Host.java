@@ -6,28 +6,29 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.Refusal;
+import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.NodeLeave;
 import dev.rollcall.protocol.NodeRecover;
 import dev.rollcall.protocol.TestProcess;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A process of an {@link ActorCluster} and the actors it runs. A refusal must change nothing at all. */
+/** A process of an {@link ActorCluster} and the epochs that it was given. A refusal must change nothing at all. */
 final class Host {
   final TestProcess process;
   final NodeId id;
-  HostedActors hosted;
 
   private final ActorCluster cluster;
+  private final Map<ActorId, Long> epochs = new HashMap<>();
 
   Host(ActorCluster cluster, TestProcess process) {
     this.cluster = cluster;
     this.process = process;
     this.id = process.id;
-    this.hosted = new HostedActors(place());
   }
 
   ActorHost place() {
@@ -47,19 +48,27 @@ final class Host {
   }
 
   ActorOutcome triesToActivate(ActorId actor) {
-    return hosted.activate(new ActivateActor(), process.context, process.state, actor);
+    return triesToActivate(actor, process.context);
+  }
+
+  ActorOutcome triesToActivate(ActorId actor, NodeContext context) {
+    ActorOutcome outcome = new ActivateActor().perform(context, process.state, actor);
+    if (outcome instanceof ActorOutcome.Performed performed) {
+      epochs.put(actor, performed.epoch(actor));
+    }
+    return outcome;
   }
 
   ActorOutcome triesToDeactivate(ActorId actor) {
-    return hosted.deactivate(new DeactivateActor(), process.context, process.state, actor);
+    return new DeactivateActor().perform(process.context, process.state, actor, epoch(actor));
   }
 
   ActorOutcome triesToRelease(ActorId actor) {
-    return hosted.release(new ReleaseActor(), process.context, process.state, actor);
+    return new ReleaseActor().perform(process.context, process.state, actor, epoch(actor));
   }
 
   ActorOutcome triesToHandOver(Map<ActorId, NodeId> moves) {
-    return hosted.handOver(new HandOverActors(), process.context, process.state, moves);
+    return new HandOverActors().perform(process.context, process.state, moves);
   }
 
   ActorOutcome triesToPlace(ActorId actor, Host at) {
@@ -105,9 +114,7 @@ final class Host {
   }
 
   void mayNotActivate(ActorId actor, Refusal reason) {
-    Map<ActorId, Long> before = hosted.snapshot();
     refused(cluster.contents(), triesToActivate(actor), reason);
-    assertThat(hosted.snapshot()).isEqualTo(before);
   }
 
   /** What happened meanwhile conflicts with what it read. */
@@ -116,21 +123,15 @@ final class Host {
   }
 
   void mayNotDeactivate(ActorId actor, Refusal reason) {
-    Map<ActorId, Long> before = hosted.snapshot();
     refused(cluster.contents(), triesToDeactivate(actor), reason);
-    assertThat(hosted.snapshot()).isEqualTo(before);
   }
 
   void mayNotRelease(ActorId actor, Refusal reason) {
-    Map<ActorId, Long> before = hosted.snapshot();
     refused(cluster.contents(), triesToRelease(actor), reason);
-    assertThat(hosted.snapshot()).isEqualTo(before);
   }
 
   void mayNotHandOver(Map<ActorId, NodeId> moves, Refusal reason) {
-    Map<ActorId, Long> before = hosted.snapshot();
     refused(cluster.contents(), triesToHandOver(moves), reason);
-    assertThat(hosted.snapshot()).isEqualTo(before);
   }
 
   void mayNotPlace(ActorId actor, Host at, Refusal reason) {
@@ -150,15 +151,18 @@ final class Host {
     assertThat(cluster.contents()).isEqualTo(before);
   }
 
-  boolean runs(ActorId actor) {
-    return hosted.runs(actor, process.state, cluster.reading());
+  /** The epoch of its latest activation of the actor, even if that is over; 0 if there was none. */
+  long epoch(ActorId actor) {
+    return epochs.getOrDefault(actor, 0L);
   }
 
-  /** Stops its actors, and then leaves. */
+  /** Whether the store has the actor here, in the epoch of its latest activation. */
+  boolean holds(ActorId actor) {
+    return cluster.placement(actor).isAt(place()) && cluster.placement(actor).epoch() == epoch(actor);
+  }
+
   void leaves() {
-    hosted.pause();
     process.does(new NodeLeave());
-    hosted.end();
   }
 
   /** Learns that it was failed, and joins anew as another incarnation. */
@@ -169,7 +173,7 @@ final class Host {
 
   void joinsAnew() {
     cluster.joins(process);
-    hosted = new HostedActors(place());
+    epochs.clear();
   }
 
   static Map<ActorId, NodeId> moves(Host to, ActorId... actors) {

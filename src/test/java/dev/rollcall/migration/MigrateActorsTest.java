@@ -10,6 +10,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.ElectPrimary;
+import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.NodeLeave;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.store.memory.Fault;
@@ -48,16 +49,14 @@ class MigrateActorsTest {
     assertThat(cluster.arrivals(n1)).containsExactly(A);
     assertThat(cluster.arrivals(n2)).containsExactly(B, C);
     assertThat(cluster.placements().loads()).containsEntry(n4.place(), 0L).containsEntry(n2.place(), 2L);
-    assertThat(n1.runs(A)).as("before it is activated").isFalse();
   }
 
   @Test
   void theActorsOfANodeThatLeavesMove() {
     n4.leaves();
-    assertThat(n4.runs(A)).isFalse();
     n1.migrates(A, n3);
     n3.activates(A);
-    assertThat(n3.hosted.epoch(A)).isEqualTo(2);
+    assertThat(n3.epoch(A)).isEqualTo(2);
   }
 
   @Test
@@ -78,7 +77,7 @@ class MigrateActorsTest {
     n1.migrates(A, n2);
     assertThat(cluster.arrivals(n3)).isEmpty();
     n2.activates(A);
-    assertThat(n2.hosted.epoch(A)).isEqualTo(3);
+    assertThat(n2.epoch(A)).isEqualTo(3);
   }
 
   @Test
@@ -155,10 +154,12 @@ class MigrateActorsTest {
     assertThat(n1.triesToMigrate(Host.moves(n3, A))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
   }
 
+  /** A member of an earlier release may deactivate an actor after its NodeLeave. */
   @Test
   void aHostThatDeactivatesMeanwhileHasTheCommitFail() {
+    DeactivateActor earlier = GuardedAction.without(new DeactivateActor(), "placed");
     n4.process.does(new NodeLeave());
-    n1.during(() -> n4.deactivates(A));
+    n1.during(() -> earlier.perform(n4.process.context, n4.process.state, A, n4.epoch(A)));
     assertThat(n1.triesToMigrate(Host.moves(n3, A, B))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
     n1.mayNotMigrate(A, n3.id, Refusal.NOT_DUE);
     n1.migrates(B, n3);

@@ -212,8 +212,8 @@ class MigrationQueueTest {
     n4.activates(A, B);
     n4.process.does(new NodeLeave());
     PlacementStrategy meanwhile = (candidates, loads) -> {
-      if (n4.hosted.epoch(A) > 0) {
-        n4.deactivates(A);
+      if (n4.holds(A)) {
+        n1.migrates(A, n1);
       } else if (n3.process.recordState() == NodeState.ACTIVE) {
         n3.process.does(new NodeLeave());
         return Map.of(B, n3.id);
@@ -286,7 +286,7 @@ class MigrationQueueTest {
     n2.activates(A);
     n2.deactivates(A);
     queue(n1, 10).step(n1.process.state);
-    assertThat(cluster.placements().loads()).isEqualTo(Map.of(n2.hosted.host(), 0L));
+    assertThat(cluster.placements().loads()).isEqualTo(Map.of(n2.place(), 0L));
   }
 
   @Test

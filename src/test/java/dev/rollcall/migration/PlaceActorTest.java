@@ -26,17 +26,17 @@ class PlaceActorTest {
     cluster.isConsistent();
     n1.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
     n2.activates(A);
-    assertThat(n2.hosted.epoch(A)).isEqualTo(1);
+    assertThat(n2.epoch(A)).isEqualTo(1);
     assertThat(cluster.arrivals(n2)).isEmpty();
     cluster.isConsistent();
   }
 
   @Test
-  void when_a_process_places_an_actor_at_itself_then_it_runs_only_once_it_is_activated() {
+  void when_a_process_places_an_actor_at_itself_then_it_is_an_arrival_until_it_is_activated() {
     n1.places(A, n1);
-    assertThat(n1.runs(A)).isFalse();
+    assertThat(cluster.arrivals(n1)).containsExactly(A);
     n1.activates(A);
-    assertThat(n1.runs(A)).isTrue();
+    assertThat(cluster.arrivals(n1)).isEmpty();
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.rollcall.Refusal;
 import dev.rollcall.protocol.NodeLeave;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.memory.MemorySnapshot;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,9 +31,8 @@ class ReleaseActorTest {
   }
 
   @Test
-  void theActorStopsBeforeTheTransactionCommitsAndIsDue() {
-    n3.during(() -> assertThat(n3.runs(A)).isFalse()).releases(A);
-    assertThat(n3.runs(A)).isFalse();
+  void theActorIsDueInTheSameEpoch() {
+    n3.releases(A);
     assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(1, Optional.of(n3.place().released())));
     DueActors due = Migration.queue(n1.process.context, 10).read();
     assertThat(due.candidates()).containsExactly(new MigrationCandidate(A, n3.place().released()));
@@ -47,7 +47,7 @@ class ReleaseActorTest {
     n3.mayNotDeactivate(A, Refusal.NOT_PLACED_HERE);
     n1.migrates(A, n2);
     n2.activates(A);
-    assertThat(n2.hosted.epoch(A)).isEqualTo(2);
+    assertThat(n2.epoch(A)).isEqualTo(2);
   }
 
   @Test
@@ -78,8 +78,6 @@ class ReleaseActorTest {
   void onlyTheProcessThatRunsItReleasesIt() {
     n1.mayNotRelease(A, Refusal.NOT_PLACED_HERE);
     n1.mayNotRelease(ActorCluster.B, Refusal.NOT_PLACED_HERE);
-    n3.releases(A);
-    n3.mayNotRelease(A, Refusal.NOT_PLACED_HERE);
     new Host(cluster, cluster.cluster.process("n3")).mayNotRelease(A, Refusal.NOT_IN_THIS_STATE);
   }
 
@@ -90,17 +88,23 @@ class ReleaseActorTest {
   }
 
   @Test
+  void when_the_process_leaves_before_the_commit_then_nothing_is_released() {
+    assertThat(n3.during(n3::leaves).triesToRelease(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
+    n3.mayNotRelease(A, Refusal.NOT_IN_THIS_STATE);
+  }
+
+  @Test
   void releasedInTheEpochInWhichItRanCountsAsDone() {
     assertThat(n3.meeting(Fault.UNKNOWN_COMMITTED).triesToRelease(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
-    assertThat(n3.runs(A)).isFalse();
+    MemorySnapshot once = cluster.contents();
     n3.releases(A);
-    n3.mayNotRelease(A, Refusal.NOT_PLACED_HERE);
+    assertThat(cluster.contents()).isEqualTo(once);
   }
 
   @Test
   void whatWasNotReleasedIsWhenItIsTriedAgain() {
     n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToRelease(A);
-    assertThat(n3.runs(A)).isFalse();
+    assertThat(n3.holds(A)).isTrue();
     n3.releases(A);
     n1.migrates(A, n2);
   }
@@ -111,14 +115,14 @@ class ReleaseActorTest {
     n1.migrates(A, n3);
     n3.mayNotRelease(A, Refusal.NOT_PLACED_HERE);
     n3.activates(A);
-    assertThat(n3.hosted.epoch(A)).isEqualTo(2);
+    assertThat(n3.epoch(A)).isEqualTo(2);
   }
 
   @Test
-  void whatIsRefusedRunsOn() {
+  void whatIsRefusedStaysPlaced() {
     n3.meeting(Fault.CONFLICT).mayNotRelease(A, Refusal.CONFLICT);
     n3.meeting(Fault.UNAVAILABLE).mayNotRelease(A, Refusal.STORE_UNAVAILABLE);
-    assertThat(n3.runs(A)).isTrue();
+    assertThat(n3.holds(A)).isTrue();
   }
 
   @Test

@@ -119,7 +119,7 @@ class VacantActorsTest {
     n1.during(() -> n2.activates(A));
     assertThat(forgets()).isTrue();
     assertThat(forgets()).isFalse();
-    assertThat(n2.runs(A)).isTrue();
+    assertThat(n2.holds(A)).isTrue();
   }
 
   @Test

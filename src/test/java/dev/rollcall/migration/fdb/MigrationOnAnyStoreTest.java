@@ -9,7 +9,6 @@ import dev.rollcall.NodeId;
 import dev.rollcall.migration.ActivateActor;
 import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.Arrivals;
-import dev.rollcall.migration.HostedActors;
 import dev.rollcall.migration.Migration;
 import dev.rollcall.migration.MigrationProgress;
 import dev.rollcall.migration.MigrationQueue;
@@ -31,7 +30,9 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -61,14 +62,17 @@ class MigrationOnAnyStoreTest {
   /** A process and what it runs. */
   private final class Host {
     final NodeContext context;
+    final Set<ActorId> activated = ConcurrentHashMap.newKeySet();
     ProcessState state = ProcessState.NEW;
-    HostedActors hosted;
 
     Host(NodeId node) {
       context = new NodeContext(node, "localhost:0", keys, store, System::nanoTime, InstantSource.system(),
           peer -> true, CONFIG, UUID::randomUUID, Journal.keeping(Duration.ofHours(1)));
       does(new NodeJoin());
-      hosted = new HostedActors(new ActorHost(node, state.incarnation()));
+    }
+
+    ActorHost place() {
+      return new ActorHost(context.self(), state.incarnation());
     }
 
     void does(ProtocolAction action) {
@@ -78,7 +82,8 @@ class MigrationOnAnyStoreTest {
     }
 
     ActorOutcome activates(ActorId actor) {
-      return hosted.activate(new ActivateActor(), context, state, actor);
+      activated.add(actor);
+      return new ActivateActor().perform(context, state, actor);
     }
   }
 
@@ -101,9 +106,8 @@ class MigrationOnAnyStoreTest {
     allActivateAtOnce(hosts);
     Host primary = hosts.get(0);
     Host leaving = hosts.get(NODES - 1);
-    leaving.hosted.pause();
     leaving.does(new NodeLeave());
-    leaving.hosted.end();
+    leaving.activated.clear();
 
     Future<Long> migrated = executor.submit(() -> migratesAll(primary));
     Host other = hosts.get(1);
@@ -112,7 +116,7 @@ class MigrationOnAnyStoreTest {
     }
     assertThat(migrated.get(60, TimeUnit.SECONDS)).isEqualTo(ACTORS_EACH);
     hosts.subList(0, NODES - 1).forEach(this::activatesArrivals);
-    assertThat(hosts.stream().mapToInt(host -> host.hosted.size()).sum()).isEqualTo(NODES * ACTORS_EACH);
+    assertThat(hosts.stream().mapToInt(host -> host.activated.size()).sum()).isEqualTo(NODES * ACTORS_EACH);
     countersAreRight(hosts);
   }
 
@@ -162,10 +166,10 @@ class MigrationOnAnyStoreTest {
     try (Transaction transaction = store.begin()) {
       Placements placements = new Placements(transaction.snapshot(), keys);
       for (Host host : hosts) {
-        List<ActorId> placed = placements.placedAt(host.hosted.host(), null, 0);
-        assertThat(placements.load(host.hosted.host())).isEqualTo(placed.size()).isEqualTo(host.hosted.size());
+        List<ActorId> placed = placements.placedAt(host.place(), null, 0);
+        assertThat(placements.load(host.place())).isEqualTo(placed.size()).isEqualTo(host.activated.size());
         placements.read(placed);
-        assertThat(placed).allMatch(actor -> placements.placement(actor).isAt(host.hosted.host()));
+        assertThat(placed).allMatch(actor -> placements.placement(actor).isAt(host.place()));
       }
     }
   }

@@ -6,7 +6,6 @@ import dev.rollcall.NodeState;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import dev.rollcall.migration.ActorFence;
-import dev.rollcall.migration.HostedActors;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PlacementRecord;
@@ -30,7 +29,10 @@ final class ActorInvariants {
   static final String INDEX = "IndexFollowsPlacements";
   /** An actor is among the arrivals of its host until the host runs it: the host learns of it in no other way. */
   static final String ARRIVALS = "ArrivalsFollowPlacements";
-  /** A host runs its actors while its lease is valid. The properties of the specification also hold if none runs. */
+  /**
+   * A host runs its actors while its lease is valid, and leads its elections until it first expires. The properties of
+   * the specification also hold if none runs.
+   */
   static final String RUNS = "RunsWhileLeaseIsValid";
   /** A fence carries its epoch, and passes exactly while the actor is placed at its host in that epoch. */
   static final String FENCE = "FenceFollowsPlacement";
@@ -60,29 +62,29 @@ final class ActorInvariants {
   private void ofActor(ActorId actor) {
     List<String> names = cluster.processNames();
     PlacementRecord placement = stored.placement(actor);
-    List<String> run = processes(i -> hosts.shown(i).runs(actor, cluster.process(i), cluster.reading(i)));
+    List<String> run = processes(i -> hosts.runs(i, actor));
     check("SingleActivation", run.size() <= 1, () -> run + " all run " + actor + " under a live lease");
     for (String process : run) {
       int i = names.indexOf(process);
-      check("RunsWherePlaced", isAt(placement, i) && placement.epoch() == hosts.shown(i).epoch(actor),
-          () -> process + " runs " + actor + " in epoch " + hosts.shown(i).epoch(actor) + ", the store has "
+      check("RunsWherePlaced", isAt(placement, i) && placement.epoch() == hosts.epoch(i, actor),
+          () -> process + " runs " + actor + " in epoch " + hosts.epoch(i, actor) + ", the store has "
               + placement);
     }
     if (!keys.actors().areOfElections()) {
       List<String> wrong = processes(i -> isAt(placement, i)
-          && stored.arriving().contains(actor) == (hosts.shown(i).epoch(actor) == placement.epoch()));
+          && stored.arriving().contains(actor) == (hosts.epoch(i, actor) == placement.epoch()));
       check(ARRIVALS, wrong.isEmpty(), () -> actor + " is placed at " + wrong + ", which "
           + (stored.arriving().contains(actor) ? "runs it, but it is still" : "does not run it, but it is not")
           + " listed among the arrivals there");
     }
-    List<String> pass = processes(i -> passesFence(actor, hosts.shown(i)));
+    List<String> pass = processes(i -> passesFence(actor, i));
     check("FencePassesOne", pass.size() <= 1, () -> pass + " all pass the fence of " + actor);
     for (int i = 0; i < names.size(); i++) {
-      if (hosts.shown(i).epoch(actor) > 0) {
+      if (hosts.epoch(i, actor) > 0) {
         ofHost(actor, i, run.contains(names.get(i)), pass.contains(names.get(i)));
       }
     }
-    List<String> nobody = processes(i -> hosts.shown(i).epoch(actor) > 0 && !cluster.process(i).isRunning());
+    List<String> nobody = processes(i -> hosts.epoch(i, actor) > 0 && !cluster.process(i).isRunning());
     check("ActorsNeedIncarnation", nobody.isEmpty(), () -> nobody + " run " + actor + " and have not joined");
     placement.host().ifPresent(host -> check("DueIsNotActive", stored.due().contains(actor) != isActive(host),
         () -> actor + " is placed at " + host + ", which is " + (isActive(host) ? "" : "not ") + "Active, and is "
@@ -93,13 +95,14 @@ final class ActorInvariants {
 
   private void ofHost(ActorId actor, int index, boolean runs, boolean passes) {
     String name = cluster.processNames().get(index);
-    check(RUNS, runs == cluster.process(index).lease().isLive(cluster.reading(index)),
-        () -> name + (runs ? " runs " + actor + " without" : " does not run " + actor + " despite") + " a valid lease");
-    HostedActors hosted = hosts.shown(index);
+    boolean isEnded = keys.actors().areOfElections() && hosts.hasLapsed(index, actor);
+    check(RUNS, runs == (!isEnded && cluster.process(index).lease().isLive(cluster.reading(index))),
+        () -> name + (runs ? " runs " + actor + " after its lease expired"
+            : " does not run " + actor + " despite a valid lease"));
     PlacementRecord placement = stored.placement(actor);
-    long epoch = hosted.epoch(actor);
-    long token = ActorFence.of(keys, hosted, actor).token();
-    check(FENCE, token == epoch && passes == (placement.epoch() == epoch && placement.isAt(hosted.host())),
+    long epoch = hosts.epoch(index, actor);
+    long token = fence(actor, index).token();
+    check(FENCE, token == epoch && passes == (placement.epoch() == epoch && placement.isAt(hosts.host(index))),
         () -> "the fence of " + actor + " at " + name + " in epoch " + epoch + " has the token " + token + " and "
             + (passes ? "passes" : "fails") + ", the store has " + placement);
   }
@@ -119,12 +122,16 @@ final class ActorInvariants {
     return record != null && record.state() == NodeState.ACTIVE && record.incarnation() == host.incarnation();
   }
 
-  private boolean passesFence(ActorId actor, HostedActors hosted) {
-    if (hosted.epoch(actor) == 0) {
+  private ActorFence fence(ActorId actor, int index) {
+    return new ActorFence(keys, actor, hosts.host(index), hosts.epoch(index, actor));
+  }
+
+  private boolean passesFence(ActorId actor, int index) {
+    if (hosts.epoch(index, actor) == 0) {
       return false;
     }
     try {
-      ActorFence.of(keys, hosted, actor).check(cluster.stored());
+      fence(actor, index).check(cluster.stored());
       return true;
     } catch (StaleFenceException e) {
       return false;

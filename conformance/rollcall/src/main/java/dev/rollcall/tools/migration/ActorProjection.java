@@ -90,8 +90,8 @@ final class ActorProjection {
   }
 
   private Value hosted() {
-    return remembered(hosts.snapshot(), running -> function(cluster.processNames(),
-        process -> byActor(actor -> Value.of(hosts.shown(process).epoch(actor)))));
+    return remembered(hosts.snapshot(), claims -> function(cluster.processNames(),
+        process -> byActor(actor -> Value.of(hosts.epoch(process, actor)))));
   }
 
   private Value byActor(Function<ActorId, Value> result) {
@@ -125,6 +125,7 @@ final class ActorProjection {
    * <ul>
    * <li>which incarnation a due actor is placed at: it is not an Active one and never will be, and actions compare it
    * with Active ones only
+   * <li>whether a leader has stopped because its lease expired: the store allows it the same steps
    * <li>when an actor was vacated: it says when to forget it, and an actor may be forgotten at any time
    * <li>arrivals at a process that is gone: only that process reads them, and a move clears them
    * <li>counters of processes that host nothing: a missing one and zero read alike

@@ -1,7 +1,10 @@
 package dev.rollcall.tools.migration;
 
+import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
+import dev.rollcall.Refusal;
+import dev.rollcall.conformance.explore.StoreFault;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.trace.Value;
@@ -13,7 +16,6 @@ import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.DeactivateActor;
 import dev.rollcall.migration.ForgetActors;
 import dev.rollcall.migration.HandOverActors;
-import dev.rollcall.migration.HostedActors;
 import dev.rollcall.migration.MigrateActors;
 import dev.rollcall.migration.PlaceActor;
 import dev.rollcall.migration.ReleaseActor;
@@ -24,24 +26,24 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Entry.Txn;
+import dev.rollcall.runtime.ownership.Transition;
 import dev.rollcall.store.Bytes;
-import dev.rollcall.store.Store;
-import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemorySnapshot;
-import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.membership.MembershipSystem;
 import dev.rollcall.tools.membership.ProcessDriver;
 import dev.rollcall.tools.membership.Recent;
 import dev.rollcall.tools.membership.SimulatedCluster;
+import dev.rollcall.tools.migration.DelayedTransactions.Try;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -53,13 +55,22 @@ final class MigrationSystem extends MembershipSystem {
   private final boolean ofElections;
   private final Parameter<Map<ActorId, NodeId>> moves;
   private final SimulatedHosts hosts;
+  private final DelayedTransactions delayed;
   private final Recent<MemorySnapshot, StoredActors> stored;
   private final ActorProjection projection;
   private final Map<Bytes, Boolean> isOfActors = new HashMap<>();
 
-  /** How a process takes an action on one actor, and remembers what it runs. */
-  private interface Hosting<A> {
-    ActorOutcome take(HostedActors hosted, A action, NodeContext context, ProcessState process, ActorId actor);
+  /** Whether the next transaction meets a fault, which is meant for the step itself. */
+  private boolean isUnderFault;
+
+  /** How a process takes an action that gives it an actor. */
+  private interface Acquisition {
+    ActorOutcome take(NodeContext context, ProcessState process, ActorId actor);
+  }
+
+  /** How a process takes an action that gives up an actor in an epoch. */
+  private interface Release {
+    ActorOutcome take(NodeContext context, ProcessState process, ActorId actor, long epoch);
   }
 
   /** How a process takes an action on several actors that it does not run. */
@@ -68,7 +79,7 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /** All that can change. */
-  private record Snapshot(Object membership, List<SimulatedHosts.Running> running) {}
+  private record Snapshot(Object membership, List<SimulatedHosts.Claims> claims) {}
 
   /** @param actions {@link ActorActions#STANDARD} or, for Elections, {@link ActorActions#OF_ELECTIONS} */
   MigrationSystem(ProcessDriver driver, Protocol protocol, ActorActions actions, ActorConstants constants) {
@@ -78,6 +89,7 @@ final class MigrationSystem extends MembershipSystem {
     this.ofActors = actions.all().stream().map(ActorAction::name).collect(Collectors.toSet());
     this.ofElections = ofActors.contains("TakeDueActor");
     this.hosts = new SimulatedHosts(cluster(), ofElections);
+    this.delayed = new DelayedTransactions(driver, hosts);
     this.stored = new Recent<>(contents -> StoredActors.read(cluster(), keys(), constants));
     this.projection = new ActorProjection(cluster(), constants, hosts);
     this.moves = new Parameter<>("moves", "batches", constants.batches(cluster().nodes()));
@@ -89,29 +101,28 @@ final class MigrationSystem extends MembershipSystem {
   /** Declares an action with its kind of parameter, and the way in which a process takes it. */
   private void declare(ActorAction declared) {
     if (declared instanceof ActivateActor activation) {
-      declareHosting(activation, constants.actors(), HostedActors::activate);
+      declareAcquisition(activation, activation::perform, activation::perform);
     } else if (declared instanceof TakeDueActor take) {
       ActivateActor activate = new ActivateActor();
-      declareHosting(take, constants.actors(), HostedActors::take,
-          (hosted, action, context, process,
-              election) -> new Placements(cluster().stored(), keys()).placement(election).isAt(hosted.host())
-                  ? hosted.activate(activate, context, process, election)
-                  : hosted.take(action, context, process, election));
+      declareAcquisition(take, take::perform, (context, process, election) -> {
+        boolean isTaken = stored().placement(election).isAt(new ActorHost(context.self(), process.incarnation()));
+        return isTaken ? activate.perform(context, process, election) : take.perform(context, process, election);
+      });
     } else if (declared instanceof DeactivateActor deactivate) {
-      declareHosting(deactivate, constants.actors(), givingUp(HostedActors::deactivate));
+      declareRelease(deactivate, constants.actors(), Txn.VACATE, deactivate::perform);
     } else if (declared instanceof ReleaseActor release) {
-      declareHosting(release, constants.releasable(), givingUp(HostedActors::release));
+      declareRelease(release, constants.releasable(), Txn.ABANDON, release::perform);
     } else if (declared instanceof PlaceActor place) {
-      action(place.name(), processes(), Parameter.of("a", "actors", constants.actors(), ActorId::value),
-          Parameter.of("t", "nodes", cluster().nodes(), NodeId::value),
-          (p, actor) -> constants.releasable().contains(actor), target -> (p, actor) -> take(
-              place, p, (context, process) -> place.perform(context, process, actor, target), this::isApplied));
+      action(place.name(), processes(), actors(), Parameter.of("t", "nodes", cluster().nodes(), NodeId::value),
+          (p, actor) -> constants.releasable().contains(actor), target -> (p, actor) -> {
+            Try step = (context, process, epoch) -> place.perform(context, process, actor, target);
+            return isDelayedWrite(place, p, actor, false, step)
+                ? StepResult.performed() : result(place, p, take(place, p, 0, step, step, this::isApplied));
+          });
     } else if (declared instanceof HandOverActors handOver) {
       action(handOver.name(), processes(), moves, (p, batch) -> constants.releasable().containsAll(batch.keySet()),
-          (p, batch) -> hosts.change(p, hosted -> take(handOver, p,
-              (context, process) -> giveUp(
-                  hosted, batch.keySet(), context, watched -> hosted.handOver(handOver, watched, process, batch)),
-              this::isApplied)));
+          (p, batch) -> giveUp(handOver, p, batch.keySet(), Txn.MOVE,
+              (context, process, epoch) -> handOver.perform(context, process, batch)));
     } else if (declared instanceof MigrateActors migrate) {
       declareBatch(migrate, moves, MigrateActors::perform);
     } else {
@@ -120,84 +131,104 @@ final class MigrationSystem extends MembershipSystem {
     }
   }
 
-  private static <A> Hosting<A> givingUp(Hosting<A> step) {
-    return (hosted, action, context, process, actor) -> giveUp(
-        hosted, Set.of(actor), context, watched -> step.take(hosted, action, watched, process, actor));
-  }
-
-  /**
-   * Takes a step that gives up actors. In the specification it is atomic. In production another process may run the
-   * actors as soon as the transaction commits, so they must have stopped before it begins.
-   */
-  private static ActorOutcome giveUp(
-      HostedActors hosted, Set<ActorId> actors, NodeContext context, Function<NodeContext, ActorOutcome> step) {
-    Store watched = new ScriptedStore(context.store(), transaction -> {
-      requireNone(actors, actor -> hosted.epoch(actor) > 0, "still runs when the transaction that gives it up begins");
-      return Fault.NONE;
-    });
-    ActorOutcome outcome = step.apply(new NodeContext(context.self(), context.address(), context.tags(),
-        context.hosting(), context.keys(), watched, context.clock(), context.wallClock(), context.reachability(),
-        context.config(), context.tokens(), context.journal()));
-    if (outcome instanceof ActorOutcome.Performed) {
-      requireNone(actors, hosted::isBeingGivenUp, "was given up, but its former host still waits for that");
-    }
-    return outcome;
-  }
-
-  private static void requireNone(Set<ActorId> actors, Predicate<ActorId> isWrong, String what) {
-    for (ActorId actor : actors) {
-      if (isWrong.test(actor)) {
-        throw new IllegalStateException(actor + " " + what);
-      }
-    }
-  }
-
   private Keys keys() {
     return ofElections ? cluster().keys().elections() : cluster().keys();
   }
 
-  /** @param inModel the actors for which the next-state relation has the action */
-  private <A extends ActorAction> void declareHosting(A action, Collection<ActorId> inModel, Hosting<A> step) {
-    declareHosting(action, inModel, step, step);
+  private Parameter<ActorId> actors() {
+    return Parameter.of("a", "actors", constants.actors(), ActorId::value);
   }
 
   /** @param again the step after an unknown outcome */
-  private <A extends ActorAction> void declareHosting(
-      A action, Collection<ActorId> inModel, Hosting<A> step, Hosting<A> again) {
-    Parameter<ActorId> actors = Parameter.of("a", "actors", constants.actors(), ActorId::value);
-    action(action.name(), processes(), actors, (p, actor) -> inModel.contains(actor),
-        (p, actor) -> hosts.change(p, hosted -> take(action, p,
-            (context, process) -> step.take(hosted, action, context, process, actor),
-            (context, process) -> again.take(hosted, action, context, process, actor), unknown -> false)));
+  private void declareAcquisition(ActorAction action, Acquisition first, Acquisition again) {
+    action(action.name(), processes(), actors(), (p, actor) -> true, (p, actor) -> {
+      Try step = (context, process, epoch) -> first.take(context, process, actor);
+      if (isDelayedWrite(action, p, actor, false, step)) {
+        return StepResult.performed();
+      }
+      ActorOutcome outcome =
+          take(action, p, 0, step, (context, process, epoch) -> again.take(context, process, actor), unknown -> false);
+      if (outcome instanceof ActorOutcome.Performed performed) {
+        hosts.acquired(p, actor, performed.epoch(actor));
+      }
+      return result(action, p, outcome);
+    });
   }
 
-  private <A extends ActorAction, T> void declareBatch(A action, Parameter<T> batches, Batch<A, T> step) {
-    action(action.name(), processes(), batches, (p, batch) -> true,
-        (p, batch) -> take(
-            action, p, (context, process) -> step.take(action, context, process, batch), this::isApplied));
+  /** @param inModel the actors for which the next-state relation has the action */
+  private void declareRelease(ActorAction action, Collection<ActorId> inModel, Txn txn, Release step) {
+    action(action.name(), processes(), actors(), (p, actor) -> inModel.contains(actor),
+        (p, actor) -> giveUp(action, p, Set.of(actor), txn,
+            (context, process, epoch) -> step.take(context, process, actor, epoch)));
   }
 
-  private StepResult take(ActorAction action, int process, BiFunction<NodeContext, ProcessState, ActorOutcome> step,
-      Predicate<ActorOutcome.OutcomeUnknown> isApplied) {
-    return take(action, process, step, step, isApplied);
+  private <A extends ActorAction, T> void declareBatch(A action, Parameter<T> batches, Batch<A, T> batchStep) {
+    action(action.name(), processes(), batches, (p, batch) -> true, (p, batch) -> {
+      Try step = (context, process, epoch) -> batchStep.take(action, context, process, batch);
+      return result(action, p, take(action, p, 0, step, step, this::isApplied));
+    });
+  }
+
+  /** Stops actors and gives them up. If that is refused, it is as if the process had not begun to stop them. */
+  private StepResult giveUp(ActorAction action, int process, Set<ActorId> actors, Txn txn, Try step) {
+    ActorId first = actors.iterator().next();
+    if (isDelayedWrite(action, process, first, txn != Txn.MOVE, step)) {
+      return StepResult.performed();
+    }
+    Map<ActorId, Entry> stopped = new HashMap<>();
+    actors.forEach(actor -> stopped.put(actor, hosts.stopped(process, actor, txn)));
+    Try again = (context, state, epoch) -> {
+      ActorOutcome retried = step.with(context, state, epoch);
+      // The first try was applied, and another process has placed the actor since.
+      if (retried.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE))) {
+        stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, Transition.DENIED));
+      }
+      return retried;
+    };
+    ActorOutcome outcome = take(action, process, stopped.get(first).held(), step, again,
+        unknown -> txn == Txn.MOVE && isApplied(unknown));
+    if (outcome instanceof ActorOutcome.Performed) {
+      stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, Transition.RELEASED));
+    }
+    return result(action, process, outcome);
+  }
+
+  /** Returns whether a delayed transaction of the action has written. That is the step then, which no spec has. */
+  private boolean isDelayedWrite(ActorAction action, int process, ActorId actor, boolean namesEpoch, Try step) {
+    if (isUnderFault) {
+      return false;
+    }
+    StoredActors now = stored();
+    Try inPlace = (context, state, epoch) -> step.with(inPlace(context), state, epoch);
+    return (namesEpoch && delayed.writesWithStaleEpoch(action, process, actor, now, inPlace))
+        || delayed.writesWithStaleIncarnation(action, process, actor, now, inPlace);
+  }
+
+  private NodeContext inPlace(NodeContext context) {
+    return ofElections ? context.forElections() : context;
   }
 
   /**
+   * Returns the outcome of a step once it is known.
+   *
    * @param again taken after an unknown outcome
    * @param isApplied whether a step of unknown outcome took effect, so that nothing is taken again
    */
-  private StepResult take(ActorAction action, int process, BiFunction<NodeContext, ProcessState, ActorOutcome> step,
-      BiFunction<NodeContext, ProcessState, ActorOutcome> again, Predicate<ActorOutcome.OutcomeUnknown> isApplied) {
-    ActorOutcome outcome = driver.act(action, process, (surroundings, state) -> {
-      NodeContext context = ofElections ? surroundings.forElections() : surroundings;
-      ActorOutcome first = step.apply(context, state);
+  private ActorOutcome take(ActorAction action, int process, long epoch, Try step, Try again,
+      Predicate<ActorOutcome.OutcomeUnknown> isApplied) {
+    return driver.act(action, process, (surroundings, state) -> {
+      NodeContext context = inPlace(surroundings);
+      ActorOutcome first = step.with(context, state, epoch);
       if (first instanceof ActorOutcome.OutcomeUnknown) {
         driver.letOthersAct(state.incarnation());
       }
       return driver.settled(action, process, first, ActorOutcome.OutcomeUnknown.class,
           unknown -> isApplied.test(unknown)
-              ? new ActorOutcome.Performed(unknown.ifApplied()) : again.apply(context, state));
+              ? new ActorOutcome.Performed(unknown.ifApplied()) : again.with(context, state, epoch));
     });
+  }
+
+  private StepResult result(ActorAction action, int process, ActorOutcome outcome) {
     return outcome instanceof ActorOutcome.Refused refused
         ? driver.refused(action, process, refused.reason()) : StepResult.performed();
   }
@@ -227,18 +258,28 @@ final class MigrationSystem extends MembershipSystem {
   /** Takes a step, also one that meets a fault, and does what the drivers of the actors do with it. */
   @Override
   public StepResult perform(String action, Map<String, Value> params) {
-    int leaver = action.equals("NodeLeave") ? cluster().processNames().indexOf(String.valueOf(params.get("p"))) : -1;
-    StepResult result = leaver < 0
-        ? super.perform(action, params) : hosts.leaving(leaver, () -> super.perform(action, params));
-    if (leaver >= 0) {
-      driver.addExtraStep(() -> params.get("p") + " stops its actors first, and resumes them if it may not leave");
+    StepResult result = super.perform(action, params);
+    if (action.equals("NodeLeave") && result instanceof StepResult.Performed) {
+      hosts.end(processes().values().get(params.get("p")));
+      driver.addExtraStep(() -> params.get("p") + " stops its actors first");
     }
-    List<SimulatedHosts.Running> hosted = hosts.snapshot();
-    hosts.forget();
-    if (hosts.snapshot() != hosted) {
-      driver.addExtraStep(() -> "a process drops the actors of an ended incarnation, or elections of an expired lease");
+    List<SimulatedHosts.Claims> claims = hosts.snapshot();
+    hosts.follow(this::stored);
+    if (hosts.snapshot() != claims) {
+      driver.addExtraStep(() -> "a process drops the actors of an ended incarnation, or learns that its lease expired");
     }
     return result;
+  }
+
+  @Override
+  public Optional<FaultedStep> performUnder(
+      StoreFault fault, String action, Map<String, Value> params, Runnable meanwhile) {
+    isUnderFault = true;
+    try {
+      return super.performUnder(fault, action, params, meanwhile);
+    } finally {
+      isUnderFault = false;
+    }
   }
 
   /**
@@ -315,7 +356,7 @@ final class MigrationSystem extends MembershipSystem {
   public void restore(Object snapshot) {
     Snapshot earlier = (Snapshot) snapshot;
     super.restore(earlier.membership());
-    hosts.restore(earlier.running());
+    hosts.restore(earlier.claims());
   }
 
   @Override

@@ -2,131 +2,176 @@ package dev.rollcall.tools.migration;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
-import dev.rollcall.MembershipView;
-import dev.rollcall.conformance.replay.StepResult;
-import dev.rollcall.detector.HeartbeatHistory;
-import dev.rollcall.migration.HostedActors;
-import dev.rollcall.protocol.Lease;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Entry.Txn;
+import dev.rollcall.runtime.ownership.Machine;
+import dev.rollcall.runtime.ownership.Situation;
+import dev.rollcall.runtime.ownership.Transition;
 import dev.rollcall.tools.membership.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/** The actors that the processes of a cluster run. Not thread-safe. */
+/**
+ * The claims that the processes of a cluster have on actors or elections. Production's {@link Machine} decides what
+ * each event does to a claim, so that the decision is checked against the specification. Not thread-safe.
+ *
+ * <p>TLA+: {@code hosted}.
+ */
 final class SimulatedHosts {
   private final SimulatedCluster cluster;
-  private final boolean ofElections;
+  private final Situation member;
 
   /** Replaced when it changes, never changed itself, so that snapshots need no copies. */
-  private List<Running> running;
-
-  /** The objects that are only looked at: that happens after each step, and there are few different ones. */
-  private final Map<Shown, HostedActors> shown = new HashMap<>();
-
-  private record Shown(ActorHost host, long lapses, Map<ActorId, Long> epochs) {}
+  private List<Claims> claims;
 
   /**
-   * The actors that a process runs, each with its epoch.
+   * The claims of one process.
    *
-   * @param incarnation the incarnation that runs them
-   * @param lapses how often the lease was over before, which matters to elections
+   * @param incarnation the incarnation that acquired them
+   * @param lapses how many expiries of the lease the machine has been told of
    */
-  record Running(long incarnation, long lapses, Map<ActorId, Long> epochs) {
-    static final Running NOTHING = new Running(0, 0, Map.of());
+  record Claims(long incarnation, long lapses, Map<ActorId, Claim> byName) {
+    static final Claims NONE = new Claims(0, 0, Map.of());
   }
 
-  /** @param ofElections whether they are elections, which last no longer than a lease */
+  /** @param lapses how often the lease had expired when the claim was acquired */
+  record Claim(Entry entry, long lapses) {}
+
   SimulatedHosts(SimulatedCluster cluster, boolean ofElections) {
     this.cluster = cluster;
-    this.ofElections = ofElections;
-    this.running = cluster.processNames().stream().map(process -> Running.NOTHING).toList();
+    this.member = new Situation(ofElections, Situation.Phase.ACTIVE, true);
+    this.claims = cluster.processNames().stream().map(process -> Claims.NONE).toList();
   }
 
-  /** Lets a process take a step that may change what it runs. */
-  <T> T change(int process, Function<HostedActors, T> step) {
-    Shown before = now(process);
-    HostedActors hosted = hosted(before);
-    T result = step.apply(hosted);
-    Map<ActorId, Long> epochs = hosted.snapshot();
-    put(process,
-        epochs.isEmpty() ? Running.NOTHING : new Running(hosted.host().incarnation(), before.lapses(), epochs));
-    return result;
+  ActorHost host(int process) {
+    return new ActorHost(cluster.nodeOf(process), claims.get(process).incarnation());
   }
 
-  /** Takes a step in which a process may begin to leave: it stops its actors before. */
-  StepResult leaving(int process, Supplier<StepResult> step) {
-    return change(process, hosted -> {
-      hosted.pause();
-      StepResult result = step.get();
-      if (result instanceof StepResult.Performed) {
-        hosted.end();
-        if (!hosted.isEmpty()) {
-          throw new IllegalStateException(hosted.host() + " has begun to leave, but still counts actors as its own");
-        }
-      } else {
-        hosted.resume();
+  /** Returns the epoch of the claim; 0 if there is none. */
+  long epoch(int process, ActorId actor) {
+    return entry(process, actor).held();
+  }
+
+  /** Returns whether the application may work for the actor now. */
+  boolean runs(int process, ActorId actor) {
+    return entry(process, actor).mayWork() && cluster.process(process).lease().isLive(cluster.reading(process));
+  }
+
+  /** Returns whether the lease has expired and was renewed since the process acquired its claim. */
+  boolean hasLapsed(int process, ActorId actor) {
+    return claims.get(process).byName().get(actor).lapses() != cluster.process(process).lapses();
+  }
+
+  private Entry entry(int process, ActorId actor) {
+    Claim claim = claims.get(process).byName().get(actor);
+    return claim == null ? Entry.NONE : claim.entry();
+  }
+
+  /** The store has confirmed that the actor is placed at the process in this epoch. */
+  void acquired(int process, ActorId actor, long epoch) {
+    Entry asked = after(Entry.NONE, member.isElection() ? Transition.CAMPAIGN : Transition.ACTIVATE, Transition.ARRIVE);
+    Entry held = Machine.step(member, asked, Transition.ACQUIRED, epoch).orElseThrow().entry();
+    put(process, actor, held);
+  }
+
+  /**
+   * Returns the entry with which the process begins the transaction that gives up its claim. In the specification that
+   * step is atomic, so the entry replaces the present one only in {@link #settled}.
+   *
+   * @throws IllegalStateException if the application still works then: another process may do so as soon as the
+   *     transaction commits
+   */
+  Entry stopped(int process, ActorId actor, Txn txn) {
+    Entry held = entry(process, actor);
+    if (held.held() == 0) {
+      return held;
+    }
+    Transition request = txn == Txn.MOVE ? Transition.MOVE
+        : member.isElection() ? Transition.RESIGN : Transition.DEACTIVATE;
+    Entry stopped = txn == Txn.ABANDON ? after(held, Transition.BEGIN, Transition.THROW)
+        : after(held, Transition.BEGIN, Transition.RETURN, request, Transition.RETURN);
+    if (stopped.txn() != txn || stopped.mayWork() || stopped.work() != Entry.Work.IDLE) {
+      throw new IllegalStateException(actor + " has not stopped for the transaction that gives it up: " + stopped);
+    }
+    return stopped;
+  }
+
+  /** The transaction that gives up the claim has this result. */
+  void settled(int process, ActorId actor, Entry stopped, Transition result) {
+    put(process, actor, after(stopped, result));
+  }
+
+  /** The process has taken NodeLeave, or its incarnation is over. */
+  void end(int process) {
+    Claims before = claims.get(process);
+    replace(process, before.incarnation(), before.lapses(), (actor, entry) -> after(entry, Transition.END));
+  }
+
+  /**
+   * Tells the machine of incarnations that are over, and of leases that were renewed after they had expired. A claim
+   * that ends with the lease counts for as long as the store has it, because the process has yet to vacate it.
+   */
+  void follow(Supplier<StoredActors> stored) {
+    for (int i = 0; i < claims.size(); i++) {
+      Claims before = claims.get(i);
+      if (before == Claims.NONE) {
+        continue;
       }
-      return result;
-    });
-  }
-
-  /** Forgets the actors of incarnations that are over, and elections after a time without a lease. */
-  void forget() {
-    for (int i = 0; i < running.size(); i++) {
-      if (running.get(i) != Running.NOTHING && isOver(i)) {
-        put(i, Running.NOTHING);
+      ProcessState process = cluster.process(i);
+      if (process.incarnation() != before.incarnation()) {
+        end(i);
+      } else if (process.lapses() != before.lapses()) {
+        replace(i, before.incarnation(), process.lapses(), (actor, entry) -> {
+          Entry renewed = after(entry, Transition.LAPSE, Transition.RENEW);
+          return stored.get().placement(actor).epoch() == renewed.held() ? renewed : after(renewed, Transition.DENIED);
+        });
       }
     }
   }
 
-  /** Production decides this, as it does for the runtime, so that the decision is checked against the specification. */
-  private boolean isOver(int process) {
-    Running since = running.get(process);
-    Shown then = new Shown(new ActorHost(cluster.nodeOf(process), since.incarnation()), since.lapses(), since.epochs());
-    return !shown.computeIfAbsent(then, this::hosted).isOf(cluster.process(process));
+  /** Returns the entry after those of these events that can happen to it. */
+  private Entry after(Entry entry, Transition... events) {
+    Machine.Step now = new Machine.Step(member, entry, List.of());
+    for (Transition event : events) {
+      now = Machine.step(now.situation(), now.entry(), event, 0).orElse(now);
+    }
+    return now.entry();
   }
 
-  private void put(int process, Running now) {
-    if (!running.get(process).equals(now)) {
-      List<Running> changed = new ArrayList<>(running);
+  private void put(int process, ActorId actor, Entry entry) {
+    ProcessState state = cluster.process(process);
+    Map<ActorId, Claim> changed = new HashMap<>(claims.get(process).byName());
+    changed.put(actor, new Claim(entry, state.lapses()));
+    set(process, state.incarnation(), state.lapses(), changed);
+  }
+
+  private void replace(int process, long incarnation, long lapses, BiFunction<ActorId, Entry, Entry> step) {
+    Map<ActorId, Claim> changed = new HashMap<>(claims.get(process).byName());
+    changed.replaceAll((actor, claim) -> new Claim(step.apply(actor, claim.entry()), claim.lapses()));
+    set(process, incarnation, lapses, changed);
+  }
+
+  private void set(int process, long incarnation, long lapses, Map<ActorId, Claim> byName) {
+    byName.values().removeIf(claim -> claim.entry().held() == 0);
+    Claims now = byName.isEmpty() ? Claims.NONE : new Claims(incarnation, lapses, Map.copyOf(byName));
+    if (!claims.get(process).equals(now)) {
+      List<Claims> changed = new ArrayList<>(claims);
       changed.set(process, now);
-      running = List.copyOf(changed);
+      claims = List.copyOf(changed);
     }
-  }
-
-  private ActorHost host(int process) {
-    return new ActorHost(cluster.nodeOf(process), cluster.process(process).incarnation());
-  }
-
-  /** Returns what the process shows of its actors now; not to be changed. */
-  HostedActors shown(int process) {
-    return shown.computeIfAbsent(now(process), this::hosted);
-  }
-
-  private Shown now(int process) {
-    long lapses = ofElections ? cluster.process(process).lapses() : 0;
-    return new Shown(host(process), lapses, running.get(process).epochs());
-  }
-
-  private HostedActors hosted(Shown of) {
-    if (!ofElections) {
-      return new HostedActors(of.host(), of.epochs());
-    }
-    ProcessState then = new ProcessState(
-        of.host().incarnation(), MembershipView.NONE, false, 0, Lease.NONE, 0, HeartbeatHistory.NONE, of.lapses());
-    return HostedActors.ofElections(of.host().node(), then, of.epochs());
   }
 
   /** Returns the same object until something changes. */
-  List<Running> snapshot() {
-    return running;
+  List<Claims> snapshot() {
+    return claims;
   }
 
-  void restore(List<Running> earlier) {
-    running = earlier;
+  void restore(List<Claims> earlier) {
+    claims = earlier;
   }
 }

@@ -2,7 +2,6 @@ package dev.rollcall.tools.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
@@ -11,7 +10,6 @@ import dev.rollcall.migration.ActivateActor;
 import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.DeactivateActor;
 import dev.rollcall.migration.ForgetActors;
-import dev.rollcall.migration.HostedActors;
 import dev.rollcall.migration.ReleaseActor;
 import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.protocol.NodeContext;
@@ -161,8 +159,7 @@ final class World implements CommandClock, Operator {
   /** The node activates actors. */
   void hosts(String node, String... actors) {
     for (String actor : actors) {
-      HostedActors hosted = new HostedActors(new ActorHost(NodeId.of(node), processes.get(node).incarnation()));
-      assertThat(hosted.activate(new ActivateActor(), context(node), processes.get(node), ActorId.of(actor)))
+      assertThat(new ActivateActor().perform(context(node), processes.get(node), ActorId.of(actor)))
           .isInstanceOf(ActorOutcome.Performed.class);
     }
   }
@@ -170,22 +167,20 @@ final class World implements CommandClock, Operator {
   /** The node is elected. */
   void leads(String node, String... elections) {
     for (String election : elections) {
-      assertThat(hostedElections(node, Map.of()).activate(
-          new ActivateActor(), context(node).forElections(), processes.get(node), ActorId.of(election)))
+      assertThat(new ActivateActor().perform(context(node).forElections(), processes.get(node), ActorId.of(election)))
           .isInstanceOf(ActorOutcome.Performed.class);
     }
   }
 
   /** The node takes the place of a leader that is gone. */
   void succeeds(String node, String election) {
-    assertThat(hostedElections(node, Map.of()).take(
-        new TakeDueActor(), context(node).forElections(), processes.get(node), ActorId.of(election)))
+    assertThat(new TakeDueActor().perform(context(node).forElections(), processes.get(node), ActorId.of(election)))
         .isInstanceOf(ActorOutcome.Performed.class);
   }
 
   void resigns(String node, String election, long term) {
-    assertThat(hostedElections(node, Map.of(ActorId.of(election), term)).deactivate(
-        new DeactivateActor(), context(node).forElections(), processes.get(node), ActorId.of(election)))
+    assertThat(new DeactivateActor().perform(
+        context(node).forElections(), processes.get(node), ActorId.of(election), term))
         .isInstanceOf(ActorOutcome.Performed.class);
   }
 
@@ -195,16 +190,13 @@ final class World implements CommandClock, Operator {
         .isInstanceOf(ActorOutcome.Performed.class);
   }
 
-  private HostedActors hostedElections(String node, Map<ActorId, Long> terms) {
-    return HostedActors.ofElections(NodeId.of(node), processes.get(node), terms);
-  }
-
   /** The node activates actors, and cannot run them. */
   void releases(String node, String... actors) {
     for (String actor : actors) {
-      HostedActors hosted = new HostedActors(new ActorHost(NodeId.of(node), processes.get(node).incarnation()));
-      hosted.activate(new ActivateActor(), context(node), processes.get(node), ActorId.of(actor));
-      assertThat(hosted.release(new ReleaseActor(), context(node), processes.get(node), ActorId.of(actor)))
+      ActorId id = ActorId.of(actor);
+      ActorOutcome activated = new ActivateActor().perform(context(node), processes.get(node), id);
+      long epoch = ((ActorOutcome.Performed) activated).epoch(id);
+      assertThat(new ReleaseActor().perform(context(node), processes.get(node), id, epoch))
           .isInstanceOf(ActorOutcome.Performed.class);
     }
   }

@@ -8,11 +8,13 @@ import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.membership.SharedStore;
 import dev.rollcall.tools.membership.SimulatedCluster;
-import dev.rollcall.tools.migration.SimulatedHosts.Running;
+import dev.rollcall.tools.migration.SimulatedHosts.Claim;
+import dev.rollcall.tools.migration.SimulatedHosts.Claims;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -74,8 +76,10 @@ class ActorInvariantsTest {
     return new ActorHost(cluster.nodeOf(process), cluster.process(process).incarnation());
   }
 
-  private Running running(int process, long epoch) {
-    return new Running(cluster.process(process).incarnation(), 0, Map.of(ACTOR, epoch));
+  private Claims running(int process, long epoch) {
+    Entry held = new Entry(Entry.Claim.HELD, Entry.Txn.NONE, false, epoch, Entry.Ending.NONE, Entry.Wish.NONE,
+        Entry.Request.NONE, Entry.Work.RUNNING, epoch);
+    return new Claims(cluster.process(process).incarnation(), 0, Map.of(ACTOR, new Claim(held, 0)));
   }
 
   private List<String> violated() {
@@ -91,13 +95,13 @@ class ActorInvariantsTest {
 
   @Test
   void when_a_process_runs_an_actor_that_is_placed_in_another_epoch_then_it_is_found() {
-    hosts.restore(List.of(running(0, 2), Running.NOTHING));
+    hosts.restore(List.of(running(0, 2), Claims.NONE));
     assertThat(violated()).containsExactly("RunsWherePlaced");
   }
 
   @Test
   void when_a_leaving_process_runs_its_actor_on_then_it_is_found() {
-    List<Running> before = hosts.snapshot();
+    List<Claims> before = hosts.snapshot();
     take("NodeLeave", "n1");
     assertThat(violated()).isEmpty();
     hosts.restore(before);

@@ -1,0 +1,93 @@
+package dev.rollcall.tools.migration;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.MembershipView;
+import dev.rollcall.detector.HeartbeatHistory;
+import dev.rollcall.migration.ActorAction;
+import dev.rollcall.migration.ActorOutcome;
+import dev.rollcall.protocol.Lease;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.tools.membership.ProcessDriver;
+import dev.rollcall.tools.membership.SimulatedCluster;
+
+/**
+ * Tries an action with the arguments of a transaction that was requested earlier and runs only now: an epoch that the
+ * process no longer holds, or an incarnation that is over. The specification has no such step, so it may not write.
+ *
+ * <p>A state does not tell which arguments a process once had. But the actions compare them with the store only for
+ * equality, so it is enough to try those that the store still names, and one earlier value of each kind. Not
+ * thread-safe.
+ */
+final class DelayedTransactions {
+  private final ProcessDriver driver;
+  private final SimulatedCluster cluster;
+  private final SimulatedHosts hosts;
+
+  /** One try of an action. Those that name no epoch ignore it. */
+  interface Try {
+    ActorOutcome with(NodeContext context, ProcessState process, long epoch);
+  }
+
+  DelayedTransactions(ProcessDriver driver, SimulatedHosts hosts) {
+    this.driver = driver;
+    this.cluster = driver.cluster();
+    this.hosts = hosts;
+  }
+
+  /** Returns whether the action writes with an epoch in which the process may once have held the actor. */
+  boolean writesWithStaleEpoch(ActorAction action, int process, ActorId actor, StoredActors stored, Try step) {
+    long incarnation = cluster.process(process).incarnation();
+    long latest = latest(actor, stored);
+    // No process has the epoch of an actor that waits to be activated.
+    long first = stored.arriving().contains(actor) ? latest - 1 : latest;
+    for (long epoch = first; incarnation != 0 && epoch >= Math.max(1, latest - 1); epoch--) {
+      if (epoch != hosts.epoch(process, actor) && writes(action, process, incarnation, epoch, step)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns whether the action writes as an incarnation that the node's record no longer has. That of a process that
+   * crashed is not among them: what it still commits, it did before the crash.
+   */
+  boolean writesWithStaleIncarnation(ActorAction action, int process, ActorId actor, StoredActors stored, Try step) {
+    NodeRecord record = cluster.registry().record(cluster.nodeOf(process));
+    long recorded = record == null ? 0 : record.incarnation();
+    long stale = stored.placement(actor).host()
+        .filter(host -> host.node().equals(cluster.nodeOf(process)) && !host.isReleased())
+        .map(ActorHost::incarnation).filter(placed -> placed != recorded).orElse(recorded - 1);
+    return stale > ActorHost.RELEASED && writes(action, process, stale, latest(actor, stored), step);
+  }
+
+  /** TLA+: {@code Latest}. */
+  private static long latest(ActorId actor, StoredActors stored) {
+    PlacementRecord placement = stored.placement(actor);
+    return placement.epoch() == 0 ? stored.epochFloor() : placement.epoch();
+  }
+
+  /** The lease was valid when the transaction looked at it, so only the store can refuse. */
+  private boolean writes(ActorAction action, int process, long incarnation, long epoch, Try step) {
+    MemorySnapshot before = cluster.stored();
+    ActorOutcome outcome = driver.act(action, process, (context, now) -> step.with(context,
+        new ProcessState(incarnation, MembershipView.NONE, false, 0,
+            Lease.from(context.reading(), context.config().leaseDuration()), 1, HeartbeatHistory.NONE, 0),
+        epoch));
+    if (outcome instanceof ActorOutcome.Refused refused) {
+      driver.refused(action, process, refused.reason());
+      return false;
+    }
+    boolean wrote = !cluster.stored().equals(before);
+    if (wrote) {
+      driver.addExtraStep(() -> "the transaction was delayed: it has incarnation " + incarnation
+          + (epoch == 0 ? "" : " and epoch " + epoch) + " from earlier, and its result is dropped");
+    }
+    return wrote;
+  }
+}
