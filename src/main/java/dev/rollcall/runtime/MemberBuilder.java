@@ -16,6 +16,9 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.loop.FailureLog;
+import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.runtime.loop.MemberThread;
 import dev.rollcall.store.Store;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -218,7 +221,7 @@ public final class MemberBuilder implements ClusterMember.Builder {
     // Their listeners may block for long, so none may wait for another.
     ThreadPoolExecutor ownServices = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
         new SynchronousQueue<>(), work -> daemons(threadName() + "-elections").newThread(work));
-    FailureLog failures = new FailureLog(LoggerFactory.getLogger(ClusterMember.class), MemberContext.logId(context));
+    FailureLog failures = new FailureLog(LoggerFactory.getLogger(ClusterMember.class), MemberBasics.logId(context));
     MemberThread thread = new MemberThread(daemons(threadName()), failures);
     MemberThread timer = new MemberThread(daemons(threadName() + "-timer"), failures);
     MemberEnvironment environment = new MemberEnvironment(listener, actorListener, metrics,

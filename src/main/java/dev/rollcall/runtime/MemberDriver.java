@@ -17,7 +17,33 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.actors.ActivationTask;
+import dev.rollcall.runtime.actors.ActorPolicy;
+import dev.rollcall.runtime.actors.BalanceTask;
+import dev.rollcall.runtime.actors.MemberActors;
+import dev.rollcall.runtime.actors.MigrationTask;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberState;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.detect.FailureDetection;
+import dev.rollcall.runtime.detect.HeartbeatWatch;
+import dev.rollcall.runtime.detect.ProbeTask;
+import dev.rollcall.runtime.detect.SelfCheck;
+import dev.rollcall.runtime.dispatch.Dispatcher;
+import dev.rollcall.runtime.dispatch.OpenFutures;
+import dev.rollcall.runtime.election.ElectionPolicy;
+import dev.rollcall.runtime.election.ElectionTask;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.membership.HeartbeatTask;
+import dev.rollcall.runtime.membership.JoinTask;
+import dev.rollcall.runtime.membership.LeaveTask;
+import dev.rollcall.runtime.membership.PendingRequests;
+import dev.rollcall.runtime.membership.RecoverTask;
+import dev.rollcall.runtime.membership.RejoinDelay;
 import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.primary.CleanupTask;
+import dev.rollcall.runtime.primary.PrimaryElection;
+import dev.rollcall.runtime.view.ViewSync;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -38,6 +64,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class MemberDriver implements AutoCloseable {
   private final MemberContext member;
+  private final Dispatcher dispatcher;
+  private final SelfCheck selfCheck;
   private final ViewSync viewSync;
   private final ActivationTask activationTask;
   private final MigrationTask migrationTask;
@@ -48,7 +76,6 @@ public final class MemberDriver implements AutoCloseable {
   private final PendingRequests requests;
   /** Settles a step with an unknown outcome, before any other task runs. */
   private final MemberTask settlement;
-  private final List<ReliableExecutor> executors;
   /** In the order in which they run. */
   private final List<MemberTask> tasks;
   private final Deadline nextRun;
@@ -72,49 +99,56 @@ public final class MemberDriver implements AutoCloseable {
 
   MemberDriver(NodeContext context, Protocol protocol, ActorActions actorActions, MemberSettings settings,
       MemberEnvironment environment, Logger log) {
-    this.member = new MemberContext(
-        context, protocol, actorActions, settings.checkedAgainst(context.config()), environment, log);
+    MemberParts parts =
+        new MemberParts(context, protocol, actorActions, settings.checkedAgainst(context.config()), environment, log);
+    HeartbeatWatch heartbeats = parts.heartbeats;
+    this.member = parts.member;
+    this.dispatcher = parts.dispatcher;
+    this.selfCheck = new SelfCheck(member.settings);
+    Table.Timing timing =
+        new Table.Timing(member.settings.drainTimeout(), member.clock::backoff, environment.triesAgain());
     // Elections first: when the lease expires, their jobs are interrupted first.
-    this.electionTask = new ElectionTask(member);
+    this.electionTask = new ElectionTask(member, dispatcher, timing, heartbeats);
     this.elections = electionTask.policy();
-    this.actorPolicy = new ActorPolicy(member);
+    this.actorPolicy = new ActorPolicy(
+        member, parts.actors, timing, environment.actorListener(), environment.actorExecutor().isPresent());
     this.activationTask = new ActivationTask(member, actorPolicy);
     this.actors = new MemberActors(member, actorPolicy, this::process, () -> closed);
     this.requests = new PendingRequests(member);
     this.viewSync = new ViewSync(member);
-    FailureDetection detection = new FailureDetection(member, viewSync);
-    this.migrationTask = new MigrationTask(member);
+    FailureDetection detection =
+        new FailureDetection(member, viewSync::primary, viewSync::pollAgain, heartbeats, selfCheck);
+    this.migrationTask = new MigrationTask(member, parts.actors);
     this.settlement = new MemberTask(member) {
       @Override
-      long run() {
+      protected long run() {
         return member.steps.settle();
       }
     };
-    PrimaryElection election = new PrimaryElection(member, viewSync);
+    PrimaryElection election = new PrimaryElection(member, viewSync, heartbeats, parts.reachability);
+    RejoinDelay rejoinDelay = new RejoinDelay(member);
     this.tasks = List.of(
-        new HeartbeatTask(member, viewSync, List.of(detection, viewSync, activationTask, migrationTask, electionTask)),
-        new RecoverTask(member, viewSync),
-        new JoinTask(member, viewSync, requests),
-        new ProbeTask(member),
+        new HeartbeatTask(member, viewSync, List.of(detection, viewSync, activationTask, migrationTask, electionTask),
+            selfCheck),
+        new RecoverTask(member, viewSync, rejoinDelay),
+        new JoinTask(member, viewSync, requests, heartbeats, parts.reachability, selfCheck, rejoinDelay),
+        new ProbeTask(member, environment.probes()),
         election.succession(),
         viewSync,
         election,
         detection,
         activationTask,
         migrationTask,
-        new CleanupTask(member, elections::clear),
+        new CleanupTask(member, elections::clear, actorActions),
         electionTask,
-        new BalanceTask(member, actorPolicy),
-        new LeaveTask(member, viewSync, actorPolicy, elections),
+        new BalanceTask(member, actorPolicy, heartbeats::maybeDead, environment.balances()),
+        new LeaveTask(member, viewSync, actorPolicy, elections, heartbeats::maybeDead, environment.drain()),
         member.damage);
-    this.executors = List.of(member.workers, member.actorTransactions, member.electionTransactions, member.actorThreads,
-        member.electionThreads, member.callbacks);
     this.nextRun = member.clock.deadline();
   }
 
   /** Joins from the next run on. The future completes as the future of {@link ClusterMember#join} does. */
   public CompletableFuture<MembershipView> join() {
-    member.outForGood = null;
     isTerminal = false;
     expectJoin();
     return requests.toJoin();
@@ -152,9 +186,9 @@ public final class MemberDriver implements AutoCloseable {
     }
     noticePause();
     long wait = runTasks();
-    if (viewSync.isEvicted() && member.goal == MemberContext.Goal.MEMBER) {
+    if (viewSync.isEvicted() && member.wantsMembership()) {
       member.log.warn("evicted {} incarnation={}", member.logId(), member.process().incarnation());
-      member.outForGood = RecoverTask.evicted(member.self);
+      member.changeGoal(goal -> goal.mustLeave(RecoverTask.evicted(member.self)));
       member.events.tell("evicted", MembershipListener::evicted);
       requests.toLeave();
       wait = 0;
@@ -183,11 +217,11 @@ public final class MemberDriver implements AutoCloseable {
    * @return as {@link #run}
    */
   public long runTimers() {
-    return closed ? Deadline.NEVER : member.owner.runTimers();
+    return closed ? Deadline.NEVER : dispatcher.owner.runTimers();
   }
 
   private void noticeTerminalState() {
-    Complaint why = member.outForGood;
+    Complaint why = member.goal().terminal().orElse(null);
     if (why != null && !isTerminal) {
       isTerminal = true;
       elections.setTerminal(why);
@@ -195,8 +229,7 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   private void publishLease() {
-    member.owner.publish(member.process().incarnation(), member.steps.lease(),
-        member.goal == MemberContext.Goal.MEMBER);
+    dispatcher.owner.publish(member.process().incarnation(), member.steps.lease(), member.wantsMembership());
   }
 
   private void noticePause() {
@@ -204,7 +237,7 @@ public final class MemberDriver implements AutoCloseable {
       Duration late = nextRun.past();
       // If this run fails, the next one must not report the same pause again.
       nextRun.off();
-      if (member.selfCheck.woke(late)) {
+      if (selfCheck.woke(late)) {
         member.log.warn("paused {} for={}", member.logId(), late);
         member.metrics.paused(late);
       }
@@ -213,10 +246,7 @@ public final class MemberDriver implements AutoCloseable {
 
   private long runTasks() {
     publishLease();
-    long wait = Deadline.NEVER;
-    for (ReliableExecutor executor : executors) {
-      wait = Math.min(wait, executor.run());
-    }
+    long wait = dispatcher.run();
     for (MemberTask task : tasks) {
       if (!member.steps.isSettled()) {
         wait = Math.min(wait, settlement.runGuarded());
@@ -235,7 +265,7 @@ public final class MemberDriver implements AutoCloseable {
   /** Makes the member claim nothing from now on, although it continues until it is closed. Thread-safe. */
   void claimNothing() {
     closed = true;
-    member.owner.close();
+    dispatcher.owner.close();
   }
 
   /** Stops forever. The member then claims nothing, and the node's record stays unchanged. */
@@ -249,8 +279,8 @@ public final class MemberDriver implements AutoCloseable {
     electionTask.close();
     requests.close();
     member.events.end();
-    whenAllIsTold(member.futures::close);
-    executors.forEach(ReliableExecutor::close);
+    whenAllIsTold(dispatcher.futures::close);
+    dispatcher.close();
     member.metrics.closed();
   }
 
@@ -261,7 +291,7 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Returns the open futures of the application. Thread-safe. */
   OpenFutures futures() {
-    return member.futures;
+    return dispatcher.futures;
   }
 
   /**
@@ -274,7 +304,7 @@ public final class MemberDriver implements AutoCloseable {
     CountDownLatch told = new CountDownLatch(1);
     member.events.end();
     whenAllIsTold(() -> {
-      member.futures.close();
+      dispatcher.futures.close();
       told.countDown();
     });
     return told;
@@ -286,7 +316,7 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   private CompletableFuture<Void> whenStopped(Table table) {
-    return member.owner.decide(() -> table.when(() -> table.working() == 0));
+    return dispatcher.owner.decide(() -> table.when(() -> table.working() == 0));
   }
 
   /**
@@ -302,7 +332,7 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Returns whether the calling thread is in a call to a listener. Thread-safe. */
   boolean isInCallback() {
-    return member.events.isTelling() || actorPolicy.calls().isCaller() || elections.calls().ofCaller().isPresent();
+    return member.events.isTelling() || actorPolicy.isInCallback() || elections.calls().ofCaller().isPresent();
   }
 
   /** Returns whether the calling thread is in a call to a listener, or in a job, which delays later calls. Thread-safe. */
@@ -317,7 +347,7 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Returns the state of the node's record, as last known to the member. Thread-safe. */
   public NodeState state() {
-    return member.state;
+    return member.state().lifecycle().nodeState();
   }
 
   /**
@@ -344,12 +374,13 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Returns the health of the member. Thread-safe. */
   public MemberHealth health() {
-    NodeState state = member.state;
+    MemberState now = member.state();
+    NodeState state = now.lifecycle().nodeState();
     Duration left = Duration.ofNanos(process().lease().leftNanos(member.node.reading()));
     Optional<Complaint> trouble = member.steps.complaint();
     boolean settled = member.steps.isSettled();
     List<Complaint> complaints = new ArrayList<>();
-    Stream.of(Optional.ofNullable(member.outForGood), trouble, member.events.complaint())
+    Stream.of(now.goal().terminal(), trouble, member.events.complaint())
         .forEach(complaint -> complaint.ifPresent(complaints::add));
     Stream.concat(actors.complaints(), elections.complaints()).forEach(complaints::add);
     if (!settled) {
@@ -358,9 +389,9 @@ public final class MemberDriver implements AutoCloseable {
     if (state.isAlive() && left.isZero()) {
       complaints.add(new Complaint(Code.LEASE_OVER, "the lease is over"));
     }
-    Stream.concat(executors.stream(), tasks.stream())
+    Stream.concat(dispatcher.complaints(), tasks.stream().flatMap(MemberTask::complaints))
         // Two watches of the store may fail for the same reason.
-        .flatMap(MemberTask::complaints).distinct().forEach(complaints::add);
+        .distinct().forEach(complaints::add);
     complaints.sort(Comparator.comparing(Complaint::code));
     return new MemberHealth(state, left, trouble.isEmpty(), settled, complaints);
   }

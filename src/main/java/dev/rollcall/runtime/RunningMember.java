@@ -17,6 +17,9 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.PrimaryFence;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.runtime.loop.MemberThread;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -214,7 +217,7 @@ final class RunningMember implements ClusterMember {
     CountDownLatch left = new CountDownLatch(1);
     leave().whenComplete((done, failure) -> left.countDown());
     if (!await(nanos -> left.await(nanos, TimeUnit.NANOSECONDS), leaveOnClose)) {
-      LOG.warn("not left {} after={}; closes, and the others will fail the node", MemberContext.logId(context),
+      LOG.warn("not left {} after={}; closes, and the others will fail the node", MemberBasics.logId(context),
           leaveOnClose);
     }
     closeNow();
