@@ -46,6 +46,7 @@ public final class Application implements ActorListener, MembershipListener {
   /** Held during a call, so that the history has the calls in the member's order. */
   private final Object calling = new Object();
   private final ThreadLocal<Deque<Callback>> openCallbacks = ThreadLocal.withInitial(ArrayDeque::new);
+  private volatile boolean hostsActors = true;
   private volatile Host host;
   private volatile Sampler sampler;
 
@@ -86,6 +87,12 @@ public final class Application implements ActorListener, MembershipListener {
     host = member;
     sampler = new Sampler(history, source, member);
     history.add(sampler);
+  }
+
+  /** Records that the member was built to host no actors, so that it refuses each activation. */
+  public void hostsNoActors() {
+    hostsActors = false;
+    happened(Fact.HOSTS_NO_ACTORS);
   }
 
   public NodeId node() {
@@ -163,7 +170,7 @@ public final class Application implements ActorListener, MembershipListener {
         new Answered(source, number, outcome(method, failure), node, epoch, sampler.look(name).stored(), detail));
   }
 
-  private static Outcome outcome(Method method, Throwable failure) {
+  private Outcome outcome(Method method, Throwable failure) {
     if (failure == null) {
       return Outcome.GRANTED;
     } else if (failure instanceof CancellationException) {
@@ -171,7 +178,7 @@ public final class Application implements ActorListener, MembershipListener {
     } else if (failure instanceof OutcomeUnknownException) {
       return Outcome.UNKNOWN;
     }
-    boolean isDocumented = method == Method.CAMPAIGN ? failure instanceof IllegalStateException
+    boolean isDocumented = method == Method.CAMPAIGN || (method == Method.ACTIVATE && !hostsActors) ? failure instanceof IllegalStateException
         : failure instanceof ActorRefusedException || failure instanceof StoreUnavailableException;
     return isDocumented ? Outcome.REFUSED : Outcome.UNDOCUMENTED;
   }

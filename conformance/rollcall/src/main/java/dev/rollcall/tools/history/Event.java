@@ -115,6 +115,8 @@ public sealed interface Event {
 
   /** What happens to a member as a whole. */
   enum Fact {
+    /** It was built to host no actors. */
+    HOSTS_NO_ACTORS,
     LEASE_VALID,
     /** Its time has run out. */
     LEASE_EXPIRED,

@@ -48,6 +48,7 @@ public final class HistoryChecker {
   /** What is known of one process. Positions count the events of the history. */
   static final class Member {
     final Map<Name, Long> runs = new HashMap<>();
+    boolean hostsActors = true;
     boolean hasLease;
     /** The latest position at which it may have had no lease, unless it has none now. */
     int leaselessAt;
@@ -90,6 +91,7 @@ public final class HistoryChecker {
 
   private void happened(Member member, Happened event) {
     switch (event.fact()) {
+      case HOSTS_NO_ACTORS -> member.hostsActors = false;
       case LEASE_VALID -> {
         member.hasLease = true;
         member.leaselessAt = position;
@@ -211,7 +213,7 @@ public final class HistoryChecker {
     stored.forEach((name, placement) -> {
       // An election whose leader is gone may stay as it is, if there is no candidate.
       boolean mustRun = !placement.isVacant() && members.entrySet().stream()
-          .anyMatch(each -> each.getValue().isActive() && (!name.isElection() || each.getKey().hosts(placement)));
+          .anyMatch(each -> each.getValue().isActive() && (name.isElection() ? each.getKey().hosts(placement) : each.getValue().hostsActors));
       atRest.require(!mustRun || isServed(name, placement.epoch()), Property.NOTHING_LEFT_BEHIND,
           () -> name + " is " + Event.describe(placement) + ", but does not run");
     });

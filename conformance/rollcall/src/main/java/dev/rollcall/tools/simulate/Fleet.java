@@ -243,7 +243,7 @@ public final class Fleet {
   /**
    * Returns what the cluster still lacks to be whole, in a few words; empty if it lacks nothing: one primary under a
    * live lease; every process that was asked to leave has left, every other one is Active under a live lease; these are
-   * the view that the store and all of them have; every placed actor runs; and each election that a member stands for
+   * the view that the store and all of them have; every placed actor runs, if any of them hosts actors; and each election that a member stands for
    * has a leader.
    */
   public Optional<String> lacks() {
@@ -265,7 +265,7 @@ public final class Fleet {
     }
     return staying.stream().filter(member -> !member.process().view().members().equals(stored)).findFirst()
         .map(member -> member.node() + " has " + member.process().view() + ", but the members are " + nodes)
-        .or(() -> arePlacedActorsRunning() ? Optional.empty() : Optional.of("not every placed actor runs"))
+        .or(() -> arePlacedActorsRunning() || staying.stream().noneMatch(member -> member.simulated().hostsActors()) ? Optional.empty() : Optional.of("not every placed actor runs"))
         .or(elections::lacks);
   }
 

@@ -40,7 +40,7 @@ final class FleetApplications {
       Method.PLACE, Method.MOVE, Method.LOCATE);
   private static final List<Method> ON_ELECTIONS =
       List.of(Method.CAMPAIGN, Method.SERVE, Method.RESIGN, Method.LEADER);
-  private static final int BATCH = 6;
+  private static final int BATCH = 12;
   private static final long LONGEST_GAP_NANOS = Duration.ofSeconds(2).toNanos();
   /** Callbacks that call the member cause more callbacks. Without a pause, virtual time might never pass. */
   private static final long BETWEEN_REENTRIES_NANOS = Duration.ofMillis(10).toNanos();
@@ -87,8 +87,8 @@ final class FleetApplications {
   void closed(SimulatedProcess process) {
     process.application().closed();
     if (random.nextInt(4) == 0) {
-      callAny(process, pick(random.nextBoolean() ? ACTORS : ELECTIONS));
       process.driver().close();
+      process.inBackground(() -> callAny(process, pick(random.nextBoolean() ? ACTORS : ELECTIONS)));
     }
   }
 
@@ -141,7 +141,7 @@ final class FleetApplications {
       case 3 -> read(process.driver(), name);
       case 4 -> {
         // Enough for batches, and for members to even out their numbers.
-        for (int more = random.nextInt(8) == 0 ? BATCH : 0; more > 0; more--) {
+        for (int more = random.nextInt(16) == 0 ? BATCH : 0; more > 0; more--) {
           application.call(Method.PLACE, Name.actor("batch" + more), application.node());
         }
       }

@@ -10,7 +10,9 @@ import dev.rollcall.MembershipListener;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PrimaryInfo;
+import dev.rollcall.Tags;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Host;
@@ -43,6 +45,7 @@ final class SimulatedProcess {
   private final Application application;
   /** The tasks that have waited since the process was stopped. */
   private final List<Runnable> stalled = new ArrayList<>();
+  private final boolean hostsActors;
   private long timerAppointment;
   private boolean busy;
   private boolean ended;
@@ -56,7 +59,9 @@ final class SimulatedProcess {
     this.fleet = fleet;
     this.member = member;
     this.store = new FaultyStore(fleet, member, random);
-    NodeContext context = new NodeContext(member.node(), member.node() + ":7000", fleet.keys(), store,
+    this.hostsActors = fleet.applications().isEmpty() || random.nextInt(10) > 0;
+    NodeContext context = new NodeContext(member.node(), member.node() + ":7000", Tags.NONE,
+        hostsActors ? Hosting.ANY : Hosting.NONE, fleet.keys(), store,
         member.clock()::nanos, member.clock()::wall, peer -> true, config,
         () -> new UUID(random.nextLong(), random.nextLong()), fleet.journal());
     boolean isSerial = fleet.applications().isEmpty() || random.nextBoolean();
@@ -65,6 +70,9 @@ final class SimulatedProcess {
     if (application != null) {
       application.attach(new Host(driver.actors(), driver::election, member.clock()::nanos,
           () -> driver.process().lease().leftNanos(member.reading()), settings.drainTimeout()));
+      if (!hostsActors) {
+        application.hostsNoActors();
+      }
     }
   }
 
@@ -110,6 +118,10 @@ final class SimulatedProcess {
   /** Returns null if the fleet has no applications. */
   Application application() {
     return application;
+  }
+
+  boolean hostsActors() {
+    return hostsActors;
   }
 
   boolean isEnded() {

@@ -1,9 +1,10 @@
-package dev.rollcall.runtime;
+package dev.rollcall.runtime.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
+import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
