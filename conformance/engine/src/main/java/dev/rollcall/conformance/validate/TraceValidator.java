@@ -60,6 +60,7 @@ public final class TraceValidator {
   private final List<Taken> recent = new ArrayList<>();
   private int mostRecent;
   private final Map<String, Long> unlogged = new TreeMap<>();
+  private List<StateHandle> initial = List.of();
   private StateHandle state;
 
   /**
@@ -138,7 +139,7 @@ public final class TraceValidator {
 
   /** Takes the first initial state that is as the log shows it, and keeps the others in mind. */
   private boolean begin(TraceState start) {
-    List<StateHandle> initial = spec.initialStates();
+    initial = initial.isEmpty() ? spec.initialStates() : initial;
     if (initial.isEmpty()) {
       throw new IllegalArgumentException("the spec has no initial state");
     }

@@ -40,7 +40,8 @@ final class JournalSpec {
       try {
         Files.writeString(module, module(start));
         Files.writeString(config, configuration(nodes, votes));
-        return TraceValidator.load(TlcRun.of(module, config).withLibrary(specDir), UNLOGGED, body);
+        // An overlay, as a run with a library would load and compile TLC's classes again.
+        return TraceValidator.load(TlcRun.of(specDir, MODULE, config).withOverlay(directory), UNLOGGED, body);
       } finally {
         Files.deleteIfExists(module);
         Files.deleteIfExists(config);
