@@ -10,19 +10,24 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds the files that a module is made of, and definitions in their text. Stateless. */
+/** Finds the files that a module is made of, and definitions in their text. Thread-safe. */
 public final class ModuleFiles {
   private static final Pattern USES = Pattern.compile("\\b(?:EXTENDS|INSTANCE)\\s+(\\w+(?:\\s*,\\s*\\w+)*)");
   private static final Pattern STRING_OR_COMMENT = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*\"|\\(\\*|\\\\\\*[^\\n]*");
   private static final Pattern HEAD = Pattern.compile("(\\w+)(\\(.*\\))?\\s*==.*");
   private static final Pattern IN_COMMENT = Pattern.compile("\\(\\*|\\*\\)");
+  private static final int MOST_TEXTS = 200;
+  /** The modules that a text names. Each of the hundreds of jobs of a verification asks for them several times. */
+  private static final Map<List<String>, List<String>> USED = new ConcurrentHashMap<>();
 
   private ModuleFiles() {}
 
@@ -65,12 +70,18 @@ public final class ModuleFiles {
       Path file = specDir.resolve(next.remove() + ".tla");
       if (Files.isRegularFile(file)) {
         files.add(file);
-        for (Matcher uses = USES.matcher(withoutComments(String.join("\n", lines(file)))); uses.find();) {
-          Stream.of(uses.group(1).split("\\s*,\\s*")).filter(seen::add).forEach(next::add);
-        }
+        used(file).stream().filter(seen::add).forEach(next::add);
       }
     }
     return files;
+  }
+
+  private static List<String> used(Path module) {
+    if (USED.size() > MOST_TEXTS) {
+      USED.clear();
+    }
+    return USED.computeIfAbsent(lines(module), text -> USES.matcher(withoutComments(String.join("\n", text))).results()
+        .flatMap(uses -> Stream.of(uses.group(1).split("\\s*,\\s*"))).toList());
   }
 
   /** Finds a definition. Of two with one name it is the one that the module means: the nearer one. */
