@@ -158,12 +158,21 @@ final class SpecJobs {
 
   /** Returns what this model checks of production. */
   ExploreOptions checksOf(Manifest.Model model) {
-    if (options.set() == ModelSet.FULL) {
+    return checksOf(model, options.set());
+  }
+
+  /** Returns what the standard set checks in this model, if this run checks only a part of that. */
+  Optional<ExploreOptions> widerChecksOf(Manifest.Model model) {
+    return options.set() == ModelSet.QUICK ? Optional.of(checksOf(model, ModelSet.STANDARD)) : Optional.empty();
+  }
+
+  private static ExploreOptions checksOf(Manifest.Model model, ModelSet set) {
+    if (set == ModelSet.FULL) {
       return ExploreOptions.ALL;
     }
     ExploreOptions all = ExploreOptions.ALL.skippingEqualWork();
     ExploreOptions checks = model.faults() ? all : all.without(Check.UNKNOWN_OUTCOME, Check.TORN_STEP);
-    if (options.set() == ModelSet.QUICK || !model.covering()) {
+    if (set == ModelSet.QUICK || !model.covering()) {
       checks = checks.without(Check.LIVE_WALK);
     }
     return model.covering() ? checks : checks.without(Check.LATE_SETTLEMENT);

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -57,10 +58,20 @@ final class SpecStage {
     }
   }
 
-  /** One question about the spec or about production, with the hash of all that the answer depends on now. */
+  /**
+   * One question about the spec or about production.
+   *
+   * @param hash of all that the answer depends on now
+   * @param wider the same for a question with more checks, whose cached result answers this one, too
+   */
   private record Job(
       String name, Manifest.Configured entry, Turn turn, Class<? extends Finding> type, Supplier<String> hash,
-      Work work) {}
+      Optional<Supplier<String>> wider, Work work) {
+    Job(String name, Manifest.Configured entry, Turn turn, Class<? extends Finding> type, Supplier<String> hash,
+        Work work) {
+      this(name, entry, turn, type, hash, Optional.empty(), work);
+    }
+  }
 
   private interface Work {
     Finding run(ProgressListener progress) throws IOException;
@@ -91,12 +102,16 @@ final class SpecStage {
     this.all = jobs(on);
     this.version = version();
     for (Job job : all) {
-      Optional<? extends Finding> known =
-          options.fresh() ? Optional.empty() : earlier.find(version.get(job.name), job.type).filter(jobs::isWhole);
+      Optional<Finding> known = options.fresh() ? Optional.empty()
+          : cached(version.get(job.name), job).or(() -> job.wider.flatMap(hash -> cached(hash.get(), job)));
       known.ifPresentOrElse(finding -> found.put(job.name, finding), () -> left.add(job));
     }
     this.kept = found.keySet().stream().sorted().toList();
     earlier.prune();
+  }
+
+  private Optional<Finding> cached(String hash, Job job) {
+    return earlier.find(hash, job.type).<Finding>map(finding -> finding).filter(jobs::isWhole);
   }
 
   /** All that there is to do: the proofs, then for TLC the small models first. */
@@ -192,8 +207,10 @@ final class SpecStage {
           progress -> jobs.explore(model, digest(model), checks.withChecks(steps), List.of(), progress)));
     }
     if (isThorough) {
+      Function<ExploreOptions, Supplier<String>> hash =
+          how -> () -> on.hashWithProduction(model, how.checks(), how.skipsEqualWork(), model.mutants());
       all.add(new Job(nameOfFaults(model), model, Turn.THE_REST_OF_PRODUCTION, SpecFindings.Explored.class,
-          () -> on.hashWithProduction(model, checks.checks(), checks.skipsEqualWork(), model.mutants()),
+          hash.apply(checks), jobs.widerChecksOf(model).map(hash),
           progress -> jobs.explore(model, digest(model), checks, jobs.variantsOf(model), progress)));
     }
   }
