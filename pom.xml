@@ -137,6 +137,10 @@
           <configuration>
             <doclint>none</doclint> <!-- The lint profile checks the comments. -->
             <quiet>true</quiet>
+            <additionalJOptions>
+              <option>-J-XX:TieredStopAtLevel=1</option>
+              <option>-J-XX:+UseSerialGC</option>
+            </additionalJOptions>
           </configuration>
         </plugin>
         <plugin>
@@ -167,6 +171,7 @@
           <configuration>
             <failIfNoTests>true</failIfNoTests>
             <trimStackTrace>false</trimStackTrace>
+            <argLine>${test.jvm}</argLine>
           </configuration>
         </plugin>
         <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.7.0</version></plugin>

@@ -16,6 +16,12 @@
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- Tests that only compute, and with the same code: simulations, and the validation of journals. -->
+    <optimized.tests>
+      **/simulate/*Test, **/demo/*Test, **/journal/*Test,
+      DemoCommandTest, RecoverCommandTest, SimulateCommandTest, ValidateCommandTest
+    </optimized.tests>
+    <optimized.tests.phase>test</optimized.tests.phase>
   </properties>
 
   <dependencies>
@@ -47,6 +53,30 @@
           <forkCount>4</forkCount> <!-- No other module is built at the same time, and many tests wait. -->
           <argLine>${tlc.test.jvm}</argLine>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration>
+              <excludes><exclude>**/*$*</exclude><exclude>${optimized.tests}</exclude></excludes>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The optimizing compiler more than doubles their speed, but each process pays a minute for its work. -->
+            <id>optimized</id>
+            <phase>${optimized.tests.phase}</phase>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <includes><include>${optimized.tests}</include></includes>
+              <forkCount>0.5C</forkCount>
+              <argLine>
+                ${test.jvm} -XX:TieredStopAtLevel=4 -Xmn256m
+                -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=1000 -XX:LoopOptsCount=5
+                -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000
+                -XX:Tier4CompileThreshold=40000 -XX:Tier4BackEdgeThreshold=100000
+              </argLine>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- The file that scripts/rollcall otherwise gets from scripts/pom.xml. Before the tests, as TutorialTest runs
@@ -105,6 +135,7 @@
           <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
           <settingsFile>${maven.multiModuleProjectDirectory}/src/it/settings.xml</settingsFile>
           <mergeUserSettings>true</mergeUserSettings>
+          <mavenOpts>${test.jvm}</mavenOpts> <!-- They do not see .mvn/jvm.config. -->
           <!-- What no other plugin of this build has brought here already. -->
           <extraArtifacts>
             <extraArtifact>org.codehaus.mojo:exec-maven-plugin:3.6.4:maven-plugin</extraArtifact>
@@ -142,6 +173,9 @@
     <profile>
       <id>some-tests</id>
       <activation><property><name>test</name></property></activation>
+      <properties>
+        <optimized.tests.phase>none</optimized.tests.phase> <!-- Each execution would run them. -->
+      </properties>
       <build>
         <plugins>
           <plugin>
