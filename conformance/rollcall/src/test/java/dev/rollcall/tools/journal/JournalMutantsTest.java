@@ -13,12 +13,14 @@ import dev.rollcall.migration.ActorAction;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.membership.ProductionMutants;
 import dev.rollcall.tools.membership.SharedStore;
 import dev.rollcall.tools.migration.MigrationFactory;
 import dev.rollcall.tools.migration.MigrationMutants;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -54,8 +56,11 @@ class JournalMutantsTest {
       Set.of("NodeJoinComplete.joining", "NodeLeave.state", "SendHeartbeat.claims", "TakeDueActor.lease",
           "TakeDueActor.owns");
 
+  /** Until its guard matters, each mutant leaves the same journals as the others. */
+  private final Map<List<JournalEvent>, Boolean> rejected = new HashMap<>();
+
   /** Takes a mutant along all traces, and tries what the specification forbids there until a journal shows it. */
-  private static Found find(Start mutant, String name, List<Trace> traces, JournalValidator validator) {
+  private Found find(Start mutant, String name, List<Trace> traces, JournalValidator validator) {
     Found found = Found.NOTHING_DONE;
     for (Trace trace : traces) {
       SharedStore store = SharedStore.embedded();
@@ -105,9 +110,10 @@ class JournalMutantsTest {
     }
   }
 
-  private static boolean isRejected(SharedStore store, JournalValidator validator) {
+  private boolean isRejected(SharedStore store, JournalValidator validator) {
     try {
-      return !validator.validate(TraceJournals.in(store).iterator()).isAccepted();
+      return rejected.computeIfAbsent(
+          TraceJournals.in(store), journal -> !validator.validate(journal.iterator()).isAccepted());
     } catch (DamagedValueException e) {
       // The event itself is out of range.
       return true;

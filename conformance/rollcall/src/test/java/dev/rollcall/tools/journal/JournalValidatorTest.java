@@ -30,6 +30,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Journals of clusters in virtual time, with all faults that the simulator has, and the same with one thing forged. */
@@ -38,6 +39,7 @@ class JournalValidatorTest {
   private static final int VOTES = 2;
   private static final ScheduleGenerator SCHEDULES =
       new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.RATES);
+  private static final List<JournalEvent> FIRST = journals(SCHEDULES, 10).findFirst().orElseThrow();
 
   private static List<JournalEvent> journal(Schedule schedule) {
     Simulation simulation = new Simulation(schedule, MemberActions.STANDARD, false);
@@ -46,13 +48,9 @@ class JournalValidatorTest {
     return simulation.journal().stream().map(JournalEntry::event).toList();
   }
 
-  private static List<List<JournalEvent>> journals(long seeds) {
-    return journals(SCHEDULES, seeds);
-  }
-
-  private static List<List<JournalEvent>> journals(ScheduleGenerator schedules, long seeds) {
+  private static Stream<List<JournalEvent>> journals(ScheduleGenerator schedules, long seeds) {
     return LongStream.range(0, seeds).mapToObj(schedules::generate).filter(schedule -> schedule.votes() == VOTES)
-        .map(JournalValidatorTest::journal).toList();
+        .map(JournalValidatorTest::journal);
   }
 
   private static <T> T validating(
@@ -64,14 +62,14 @@ class JournalValidatorTest {
 
   @Test
   void each_simulated_run_is_a_behaviour_of_the_spec() {
-    areBehaviours(journals(30));
+    areBehaviours(journals(SCHEDULES, 30).toList());
   }
 
   @Test
   void when_members_stand_for_elections_then_each_simulated_run_is_a_behaviour_of_the_spec() {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 20.0);
-    List<List<JournalEvent>> journals = journals(new ScheduleGenerator(5, Duration.ofMinutes(5), rates), 20);
+    List<List<JournalEvent>> journals = journals(new ScheduleGenerator(5, Duration.ofMinutes(5), rates), 20).toList();
     assertThat(journals.stream().flatMap(List::stream).map(JournalEvent::action)).contains("TakeDueActor");
     areBehaviours(journals);
   }
@@ -89,7 +87,7 @@ class JournalValidatorTest {
 
   @Test
   void a_journal_can_begin_anywhere_if_what_the_store_held_is_known() {
-    List<JournalEvent> journal = journals(10).get(0);
+    List<JournalEvent> journal = FIRST;
     for (int first : List.of(1, journal.size() / 3, journal.size() / 2)) {
       List<Change> before = journal.subList(0, first).stream().flatMap(event -> event.changes().stream()).toList();
       Result found = validating(List.of(journal), new JournalSnapshot(Versionstamp.NONE, 0, before),
@@ -101,7 +99,7 @@ class JournalValidatorTest {
 
   @Test
   void nodes_need_not_be_known_before() {
-    List<JournalEvent> journal = journals(10).get(0);
+    List<JournalEvent> journal = FIRST;
     Result found = JournalValidator.validate(SPEC, Set.of(), VOTES, JournalSnapshot.EMPTY, journal.iterator());
     assertThat(found.rejection()).isEmpty();
     assertThat(found.accepted()).isEqualTo(journal.size());
@@ -109,7 +107,7 @@ class JournalValidatorTest {
 
   @Test
   void an_incarnation_is_not_given_twice_though_another_node_appears() {
-    List<JournalEvent> journal = journals(10).get(0);
+    List<JournalEvent> journal = FIRST;
     JournalEvent join = journal.stream().filter(event -> event.action().equals("NodeJoin")).skip(1).findFirst().get();
     NodeId other = NodeId.of("other");
     List<JournalEvent> forged = new ArrayList<>(journal);
@@ -136,7 +134,7 @@ class JournalValidatorTest {
 
   @Test
   void forged_events_are_found_at_once_or_change_nothing() {
-    List<JournalEvent> journal = journals(10).get(0).stream().filter(JournalValidatorTest::isOfMembership).toList();
+    List<JournalEvent> journal = FIRST.stream().filter(JournalValidatorTest::isOfMembership).toList();
     List<String> late = new ArrayList<>();
     List<Forgery> forgeries = forgeries(journal);
     validating(List.of(journal), JournalSnapshot.EMPTY, validator -> {

@@ -115,13 +115,16 @@ class SpecConjunctsTest {
 
   /** Those for which no journal is found yet. */
   private final Map<Integer, Conjunct> open = new HashMap<>();
+  /** Many conjuncts lead to the same journals, and a rejection takes a long search. */
+  private final Map<List<TraceState>, Boolean> rejected = new HashMap<>();
 
   private TlcRun spec(Conjuncts conjuncts) throws IOException {
     for (String module : conjuncts.modules()) {
       Files.writeString(temp.resolve(module + ".tla"), conjuncts.droppable(module));
     }
-    return TlcRun.of(Files.writeString(temp.resolve("Droppable.tla"), MODULE.formatted(conjuncts.all().size())),
-        Files.writeString(temp.resolve("Droppable.cfg"), CONFIGURATION)).withLibrary(SPEC);
+    Files.writeString(temp.resolve("Droppable.tla"), MODULE.formatted(conjuncts.all().size()));
+    return TlcRun.of(SPEC, "Droppable", Files.writeString(temp.resolve("Droppable.cfg"), CONFIGURATION))
+        .withOverlay(temp);
   }
 
   @Test
@@ -186,7 +189,7 @@ class SpecConjunctsTest {
     }
   }
 
-  private static boolean isShown(Evaluator spec, TraceValidator validator, StateHandle state, Conjunct conjunct,
+  private boolean isShown(Evaluator spec, TraceValidator validator, StateHandle state, Conjunct conjunct,
       ActionLabel drop, List<TraceState> journal) {
     StateHandle without = spec.successors(state, drop).get(0);
     for (ActionLabel action : spec.actions(state)) {
@@ -216,10 +219,13 @@ class SpecConjunctsTest {
   }
 
   /** Returns whether the journal is rejected, but accepted after the conjunct was dropped. */
-  private static boolean decides(TraceValidator validator, ActionLabel drop, List<TraceState> journal) {
+  private boolean decides(TraceValidator validator, ActionLabel drop, List<TraceState> journal) {
     List<TraceState> dropped = new ArrayList<>(journal);
     dropped.add(0, new TraceState(0, drop.action(), drop.params(), Map.of()));
-    return validator.validate(journal.iterator()).rejection().isPresent()
-        && validator.validate(dropped.iterator()).rejection().isEmpty();
+    return isRejected(validator, journal) && !isRejected(validator, dropped);
+  }
+
+  private boolean isRejected(TraceValidator validator, List<TraceState> journal) {
+    return rejected.computeIfAbsent(journal, any -> validator.validate(journal.iterator()).rejection().isPresent());
   }
 }

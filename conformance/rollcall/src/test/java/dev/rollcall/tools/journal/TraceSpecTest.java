@@ -51,9 +51,9 @@ class TraceSpecTest {
   private Path temp;
 
   private CheckResult check() throws IOException {
-    Path module = Files.writeString(temp.resolve("Small.tla"), MODULE);
+    Files.writeString(temp.resolve("Small.tla"), MODULE);
     Path config = Files.writeString(temp.resolve("Small.cfg"), CONFIGURATION);
-    return Tlc.check(TlcRun.of(module, config).withLibrary(Path.of("../../tla")));
+    return Tlc.check(TlcRun.of(Path.of("../../tla"), "Small", config).withOverlay(temp));
   }
 
   @Test
