@@ -60,8 +60,10 @@ final class InterleaveCommand implements Callable<Integer> {
       print(run);
       System.out.println("     repeat with: scripts/rollcall interleave --replay " + run.choices());
     });
-    System.out.printf(Locale.ROOT, "%s %,d of %,d runs failed; %,d are all with --calls %d --deviations %d --stalls %d%n",
-        interleavings.failed() == 0 ? "ok  " : "FAIL", interleavings.failed(), interleavings.runs(), exhausted, calls, deviations,
+    System.out.printf(Locale.ROOT,
+        "%s %,d of %,d runs failed; %,d are all with --calls %d --deviations %d --stalls %d%n",
+        interleavings.failed() == 0 ? "ok  " : "FAIL", interleavings.failed(), interleavings.runs(), exhausted, calls,
+        deviations,
         stalls);
     return Rollcall.exitCode(interleavings.failed() == 0);
   }

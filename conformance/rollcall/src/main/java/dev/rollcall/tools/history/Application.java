@@ -178,7 +178,8 @@ public final class Application implements ActorListener, MembershipListener {
     } else if (failure instanceof OutcomeUnknownException) {
       return Outcome.UNKNOWN;
     }
-    boolean isDocumented = method == Method.CAMPAIGN || (method == Method.ACTIVATE && !hostsActors) ? failure instanceof IllegalStateException
+    boolean isDocumented = method == Method.CAMPAIGN || (method == Method.ACTIVATE && !hostsActors)
+        ? failure instanceof IllegalStateException
         : failure instanceof ActorRefusedException || failure instanceof StoreUnavailableException;
     return isDocumented ? Outcome.REFUSED : Outcome.UNDOCUMENTED;
   }

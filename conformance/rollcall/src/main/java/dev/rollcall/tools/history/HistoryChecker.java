@@ -209,11 +209,13 @@ public final class HistoryChecker {
         Property.EVERY_EXPIRY_IS_REPORTED, () -> "the lease of " + source + " expired, but leaseLost did not follow"));
     works.forEach((worker, work) -> atRest.require(
         work.stage == Stage.STARTED && runs(worker.source, worker.name) == work.epoch, Property.CALLBACKS_ALTERNATE,
-        () -> worker.source + " no longer runs " + worker.name + " in epoch " + work.epoch + ", but has not stopped it"));
+        () -> worker.source + " no longer runs " + worker.name + " in epoch " + work.epoch
+            + ", but has not stopped it"));
     stored.forEach((name, placement) -> {
       // An election whose leader is gone may stay as it is, if there is no candidate.
       boolean mustRun = !placement.isVacant() && members.entrySet().stream()
-          .anyMatch(each -> each.getValue().isActive() && (name.isElection() ? each.getKey().hosts(placement) : each.getValue().hostsActors));
+          .anyMatch(each -> each.getValue().isActive()
+              && (name.isElection() ? each.getKey().hosts(placement) : each.getValue().hostsActors));
       atRest.require(!mustRun || isServed(name, placement.epoch()), Property.NOTHING_LEFT_BEHIND,
           () -> name + " is " + Event.describe(placement) + ", but does not run");
     });

@@ -20,7 +20,8 @@ public record Name(boolean isElection, ActorId id) {
   /** Reads where the store places it. A host that is no longer Active has released it. TLA+: {@code host = "due"}. */
   public PlacementRecord read(ReadView store, Keys cluster) {
     PlacementRecord placement = new Placements(store, isElection ? cluster.elections() : cluster).placement(id);
-    return placement.host().filter(new Registry(store, cluster)::isActive).isPresent() ? placement : placement.released();
+    return placement.host().filter(new Registry(store, cluster)::isActive).isPresent() ? placement
+        : placement.released();
   }
 
   @Override

@@ -265,7 +265,8 @@ public final class Fleet {
     }
     return staying.stream().filter(member -> !member.process().view().members().equals(stored)).findFirst()
         .map(member -> member.node() + " has " + member.process().view() + ", but the members are " + nodes)
-        .or(() -> arePlacedActorsRunning() || staying.stream().noneMatch(member -> member.simulated().hostsActors()) ? Optional.empty() : Optional.of("not every placed actor runs"))
+        .or(() -> arePlacedActorsRunning() || staying.stream().noneMatch(member -> member.simulated().hostsActors())
+            ? Optional.empty() : Optional.of("not every placed actor runs"))
         .or(elections::lacks);
   }
 

@@ -58,7 +58,8 @@ public final class ScheduleSteps {
           member -> call(member, Method.DEACTIVATE, entry, Actors::deactivate));
       case CAMPAIGN -> each(entry, member -> true, member -> fleet.elections().campaign(member, entry.actor()));
       case RESIGN -> each(entry, member -> true, member -> fleet.elections().resign(member, entry.actor()));
-      case PLACE_ACTOR -> each(entry, FleetMember::isRunning, member -> call(member, Method.PLACE, entry, ScheduleSteps::place));
+      case PLACE_ACTOR ->
+          each(entry, FleetMember::isRunning, member -> call(member, Method.PLACE, entry, ScheduleSteps::place));
       case CALL_API -> each(entry, FleetMember::isRunning, member -> {
         SimulatedProcess process = member.simulated();
         process.inBackground(() -> applications().call(process, (int) entry.number()));

@@ -258,7 +258,8 @@ final class SimulatedProcess {
   }
 
   /** Puts the events of one member into words, and passes on those that an application records. */
-  private record EventRecorder(FleetMember member, Fleet.Listener listener, MembershipListener lease, ActorListener actors)
+  private record EventRecorder(FleetMember member, Fleet.Listener listener, MembershipListener lease,
+      ActorListener actors)
       implements MembershipListener, ActorListener {
     private void tell(String event, Object about) {
       listener.heard(member, event, about.toString());

@@ -191,8 +191,9 @@ class SoakTest {
     Process(NodeId node) {
       boolean isSerial = random.nextBoolean();
       this.application = new Application(history, node, false, isSerial, (self, name, isStart) -> during(name));
-      ClusterMember.Builder builder = ClusterMember.builder(KEYS.cluster(), node, new ScriptedStore(store, n -> fault()))
-          .config(CONFIG).settings(SETTINGS).listener(application).actorListener(application).warmUp(false);
+      ClusterMember.Builder builder =
+          ClusterMember.builder(KEYS.cluster(), node, new ScriptedStore(store, n -> fault()))
+              .config(CONFIG).settings(SETTINGS).listener(application).actorListener(application).warmUp(false);
       this.member = (isSerial ? builder : builder.actorExecutor(threads)).start();
       application.attach(new Host(member.actors(), member::election, System::nanoTime,
           () -> member.leaseLeft().toNanos(), SETTINGS.drainTimeout()));

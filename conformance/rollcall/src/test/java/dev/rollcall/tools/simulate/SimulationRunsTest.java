@@ -19,7 +19,8 @@ class SimulationRunsTest {
         new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.WITH_APPLICATIONS);
     SimulationRuns runs = new SimulationRuns(MemberActions.STANDARD, false);
     runs.run(Runtime.getRuntime().availableProcessors(),
-        LongStream.rangeClosed(1, SEEDS).mapToObj(seed -> (seed % 10 == 0 ? withApplications : generator).generate(seed)).iterator(),
+        LongStream.rangeClosed(1, SEEDS)
+            .mapToObj(seed -> (seed % 10 == 0 ? withApplications : generator).generate(seed)).iterator(),
         result -> assertThat(result.violations()).as("seed %d", result.schedule().seed()).isEmpty());
     assertThat(runs.done()).isEqualTo(SEEDS);
     assertThat(runs.missing()).as("asked for, but never happened").isEmpty();
