@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Takes things away from a schedule that fails, as long as it still fails: entries, half of them first and single ones
+ * Takes things away from a schedule that fails, as long as it still fails: the applications, then entries, half of them first and single ones
  * last, then nodes. Stateless and thread-safe.
  */
 public final class Shrinker {
@@ -18,7 +18,9 @@ public final class Shrinker {
 
   /** @param fails whether a schedule still fails in the same way */
   public static Schedule shrink(Schedule failing, Predicate<Schedule> fails) {
-    Schedule smallest = failing;
+    Schedule plain = failing.with(
+        failing.entries().stream().filter(entry -> !FleetApplications.ACTIONS.contains(entry.action())).toList());
+    Schedule smallest = !plain.equals(failing) && fails.test(plain) ? plain : failing;
     Schedule before;
     do {
       before = smallest;
