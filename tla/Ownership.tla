@@ -84,14 +84,13 @@ Releasing ==
 (* Requests of the application.  Those for an actor wait in a queue for their turn. *)
 
 Asks(what) ==
-  /\ IsActor
   /\ request = "none"
   /\ wish' = what /\ request' = "waiting"
   /\ UNCHANGED <<situation, claiming, working>>
 
-Activate   == Asks("acquire")
-Deactivate == Asks("release")
-Move       == (claim \in {"free", "acquiring"} \/ Runs) /\ Asks("move")
+Activate   == IsActor /\ Asks("acquire")
+Deactivate == IsActor /\ Asks("release")
+Move       == IsActor /\ Asks("move") /\ (claim \in {"free", "acquiring"} \/ Runs)
 
 (* The future of a campaign completes with Begin. *)
 Campaign ==
