@@ -12,6 +12,8 @@ import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.membership.ProductionMutants;
 import dev.rollcall.tools.migration.MigrationFactory;
 import dev.rollcall.tools.migration.MigrationMutants;
+import dev.rollcall.tools.ownership.OwnershipFactory;
+import dev.rollcall.tools.ownership.OwnershipMutants;
 import dev.rollcall.tools.scratch.EmptiedStore;
 import dev.rollcall.tools.timing.TimingFactory;
 import dev.rollcall.tools.timing.TimingMutants;
@@ -49,6 +51,7 @@ final class Production {
         onStores(new MigrationFactory(ActorActions.OF_ELECTIONS), MigrationMutants.ofElections(), fdb));
     byName.put("timing", new Implementation(new TimingFactory(),
         TimingMutants.all()));
+    byName.put("ownership", new Implementation(new OwnershipFactory(), OwnershipMutants.all()));
     return new Systems(byName);
   }
 

@@ -1,0 +1,85 @@
+package dev.rollcall.tools.ownership;
+
+import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.runtime.ownership.Condition;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Machine;
+import dev.rollcall.runtime.ownership.Situation;
+import dev.rollcall.runtime.ownership.Transition;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+
+/** All that the machine knows of one name. Immutable. */
+record MachineState(Situation situation, Entry entry) {
+  /** The variables of Ownership. */
+  enum Variable {
+    PHASE(state -> state.situation.phase()),
+    LEASE(state -> state.situation.lease()),
+    CLAIM(state -> state.entry.claim()),
+    TXN(state -> state.entry.txn()),
+    DOUBT(state -> state.entry.doubt()),
+    HELD(state -> state.entry.held()),
+    ENDING(state -> state.entry.ending()),
+    WISH(state -> state.entry.wish()),
+    REQUEST(state -> state.entry.request()),
+    WORK(state -> state.entry.work()),
+    TOLD(state -> state.entry.told());
+
+    static final List<Variable> ALL = List.of(values());
+    private static final Map<Object, Value> VALUES = new ConcurrentHashMap<>();
+
+    @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+    private final Function<MachineState, Object> getter;
+
+    Variable(Function<MachineState, Object> getter) {
+      this.getter = getter;
+    }
+
+    String inSpec() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    Value valueIn(MachineState state) {
+      return VALUES.computeIfAbsent(getter.apply(state), value -> value instanceof Boolean flag ? Value.of(flag)
+          : value instanceof Long epoch ? Value.of(epoch) : Value.of(value.toString().toLowerCase(Locale.ROOT)));
+    }
+
+    boolean differs(MachineState one, MachineState other) {
+      return !getter.apply(one).equals(getter.apply(other));
+    }
+  }
+
+  static MachineState initial(boolean isElection) {
+    return new MachineState(Situation.initial(isElection), Entry.NONE);
+  }
+
+  static MachineState after(Machine.Step step) {
+    return new MachineState(step.situation(), step.entry());
+  }
+
+  /** Takes one transition as it is shipped. */
+  Optional<Machine.Step> take(Transition transition, long epoch) {
+    return take(transition, transition.guards(), epoch);
+  }
+
+  Optional<Machine.Step> take(Transition transition, List<Condition> guards, long epoch) {
+    return Machine.take(situation, entry, transition, guards, epoch);
+  }
+
+  /** Returns this state with one variable as it is in another. */
+  MachineState with(Variable variable, MachineState other) {
+    Function<Variable, MachineState> from = wanted -> wanted == variable ? other : this;
+    return new MachineState(
+        new Situation(situation.isElection(), from.apply(Variable.PHASE).situation.phase(),
+            from.apply(Variable.LEASE).situation.lease()),
+        new Entry(from.apply(Variable.CLAIM).entry.claim(), from.apply(Variable.TXN).entry.txn(),
+            from.apply(Variable.DOUBT).entry.doubt(), from.apply(Variable.HELD).entry.held(),
+            from.apply(Variable.ENDING).entry.ending(), from.apply(Variable.WISH).entry.wish(),
+            from.apply(Variable.REQUEST).entry.request(), from.apply(Variable.WORK).entry.work(),
+            from.apply(Variable.TOLD).entry.told()));
+  }
+}

@@ -1,0 +1,181 @@
+package dev.rollcall.tools.ownership;
+
+import dev.rollcall.conformance.explore.ClosedSystem;
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepResult;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
+import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.conformance.trace.VariableMap;
+import dev.rollcall.runtime.ownership.Condition;
+import dev.rollcall.runtime.ownership.Machine;
+import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.tools.ownership.MachineState.Variable;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The machine of one name under the names of Ownership. Not thread-safe.
+ *
+ * <p>MCOwnership has the member alone, so there the machine decides every step. A trace of OwnershipSystem also has the
+ * store and the other members, which are no part of the machine: their variables are taken from the trace. They withhold
+ * events that the machine would take, so such a trace is replayed without trying what it disables.
+ */
+final class OwnershipAdapter implements ClosedSystem {
+  /** The variables and the actions that OwnershipSystem adds. */
+  static final List<String> OTHER_VARIABLES =
+      List.of("host", "epoch", "arrival", "failed", "result", "read", "excused", "started", "applied", "asked");
+  static final Set<String> OTHER_ACTIONS = Set.of("CommitAcquire", "CommitRelease", "CommitMove", "CommitNothing",
+      "HandOver", "FailNode", "PlaceElsewhere", "PlaceHere", "VacateElsewhere", "AbandonElsewhere");
+
+  static final VariableMap.Names NAMES = new VariableMap.Names(
+      Stream.concat(Variable.ALL.stream().map(Variable::inSpec), OTHER_VARIABLES.stream()).toList());
+
+  private static final List<Transition> ALL = List.of(Transition.values());
+  private static final Map<String, Transition> TRANSITIONS =
+      ALL.stream().collect(Collectors.toMap(OwnershipAdapter::action, transition -> transition));
+  private static final String EPOCH = "e";
+  /** For steps that are checked but not taken. The machine only stores an epoch, so one stands for all. */
+  private static final long ANY_EPOCH = 7;
+
+  private final MachineRules rules;
+  private final List<ActionInstance> instances = new ArrayList<>();
+  private Snapshot now;
+
+  private record Snapshot(MachineState state, List<Value> others) {}
+
+  /**
+   * @param epochs the highest one that the member alone is given; 0 in OwnershipSystem
+   * @param first the initial state, for {@link #OTHER_VARIABLES}
+   */
+  OwnershipAdapter(MachineRules rules, boolean isElection, int epochs, Map<String, Value> first) {
+    this.rules = rules;
+    this.now = new Snapshot(MachineState.initial(isElection), others(first));
+    for (Transition transition : ALL) {
+      if (transition == Transition.ACQUIRED) {
+        IntStream.rangeClosed(1, epochs)
+            .forEach(epoch -> instances.add(new ActionInstance(action(transition), Map.of(EPOCH, Value.of(epoch)))));
+      } else if (epochs > 0) {
+        instances.add(new ActionInstance(action(transition), Map.of()));
+      }
+    }
+  }
+
+  /** Returns a constant's name as the specification writes it: GIVE_UP is GiveUp. */
+  static String action(Enum<?> constant) {
+    return Pattern.compile("_").splitAsStream(constant.name())
+        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT)).collect(Collectors.joining());
+  }
+
+  private static List<Value> others(Map<String, Value> variables) {
+    return OTHER_VARIABLES.stream().map(variables::get).toList();
+  }
+
+  @Override
+  public StepResult perform(String action, Map<String, Value> params) {
+    Transition transition = TRANSITIONS.get(action);
+    if (transition == null) {
+      throw new UnknownActionException(action, TRANSITIONS.keySet());
+    }
+    long epoch = transition == Transition.ACQUIRED ? epoch(action, params) : 0;
+    Optional<Machine.Step> step = rules.take().on(now.state, transition, epoch);
+    if (step.isEmpty()) {
+      return StepResult.refused(reason(transition));
+    }
+    now = new Snapshot(MachineState.after(step.get()), now.others);
+    return StepResult.performed();
+  }
+
+  @Override
+  public StepResult perform(String action, Map<String, Value> params, Map<String, Value> wanted) {
+    StepResult result = OTHER_ACTIONS.contains(action) ? StepResult.performed() : perform(action, params);
+    if (result instanceof StepResult.Performed) {
+      now = new Snapshot(now.state, others(wanted));
+    }
+    return result;
+  }
+
+  private static long epoch(String action, Map<String, Value> params) {
+    Value given = params.get(EPOCH);
+    if (given instanceof Value.Int epoch && epoch.value().signum() > 0 && epoch.value().bitLength() < Long.SIZE) {
+      return epoch.value().longValue();
+    }
+    throw new BadParameterException(action, EPOCH, "a positive epoch", given == null ? "nothing" : given);
+  }
+
+  /** Returns the first guard that does not hold. */
+  private String reason(Transition refused) {
+    for (Condition guard : refused.guards()) {
+      if (now.state.take(refused, List.of(guard), 0).isEmpty()) {
+        return guard.name();
+      }
+    }
+    return "each guard holds";
+  }
+
+  @Override
+  public VariableMap project() {
+    Value[] values = new Value[NAMES.list().size()];
+    int at = 0;
+    for (Variable variable : Variable.ALL) {
+      values[at++] = variable.valueIn(now.state);
+    }
+    for (Value other : now.others) {
+      values[at++] = other;
+    }
+    return new VariableMap(NAMES, values);
+  }
+
+  @Override
+  public List<InvariantViolation> violatedInvariants() {
+    if (!StepContract.isAtRest(now.state)) {
+      return List.of();
+    }
+    return ALL.stream().flatMap(event -> StepContract.breach(rules.step(), now.state, event, ANY_EPOCH).stream())
+        .map(breach -> new InvariantViolation(StepContract.NAME, breach)).toList();
+  }
+
+  @Override
+  public List<ActionInstance> instances() {
+    return Collections.unmodifiableList(instances);
+  }
+
+  @Override
+  public List<ActionInstance> environment() {
+    return List.of();
+  }
+
+  @Override
+  public boolean isPossible(ActionInstance ofEnvironment) {
+    throw new UnknownActionException(ofEnvironment.action(), Set.of());
+  }
+
+  @Override
+  public List<String> constraints() {
+    return List.of();
+  }
+
+  @Override
+  public boolean satisfies(String constraint) {
+    throw new IllegalArgumentException("the models of the member alone have no constraint, but got " + constraint);
+  }
+
+  @Override
+  public Object snapshot() {
+    return now;
+  }
+
+  @Override
+  public void restore(Object snapshot) {
+    now = (Snapshot) snapshot;
+  }
+}

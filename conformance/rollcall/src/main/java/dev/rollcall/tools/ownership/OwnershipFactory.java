@@ -1,0 +1,50 @@
+package dev.rollcall.tools.ownership;
+
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.BadTraceConstantException;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.runtime.ownership.Condition;
+import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.tools.membership.TraceConstants;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Starts the machine of one name for traces of Ownership. Thread-safe. */
+public final class OwnershipFactory implements ExplorableSystem.Factory {
+  private final MachineRules rules;
+
+  /** As shipped. */
+  public OwnershipFactory() {
+    this(MachineRules.STANDARD);
+  }
+
+  OwnershipFactory(MachineRules rules) {
+    this.rules = rules;
+  }
+
+  @Override
+  public Set<String> variables() {
+    return Set.copyOf(OwnershipAdapter.NAMES.list());
+  }
+
+  @Override
+  public ExplorableSystem start(TraceHeader header, TraceState first) {
+    Value kind = header.constants().get("IsElection");
+    if (!(kind instanceof Value.Bool isElection)) {
+      throw new BadTraceConstantException("IsElection", "expected TRUE or FALSE, found " + kind);
+    }
+    int epochs =
+        header.constants().containsKey("MaxEpoch") ? new TraceConstants(header.constants()).positive("MaxEpoch") : 0;
+    return new OwnershipAdapter(rules, isElection.value(), epochs, first.vars());
+  }
+
+  @Override
+  public Map<String, Set<String>> refusalReasons() {
+    return Stream.of(Transition.values()).collect(Collectors.toMap(OwnershipAdapter::action,
+        transition -> transition.guards().stream().map(Condition::name).collect(Collectors.toSet())));
+  }
+}

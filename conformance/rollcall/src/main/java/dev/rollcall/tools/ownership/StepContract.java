@@ -1,0 +1,120 @@
+package dev.rollcall.tools.ownership;
+
+import static dev.rollcall.runtime.ownership.Transition.ACQUIRE;
+import static dev.rollcall.runtime.ownership.Transition.ANSWER;
+import static dev.rollcall.runtime.ownership.Transition.ARRIVE;
+import static dev.rollcall.runtime.ownership.Transition.CANCEL;
+import static dev.rollcall.runtime.ownership.Transition.DENIED;
+import static dev.rollcall.runtime.ownership.Transition.DRAIN_TIMEOUT;
+import static dev.rollcall.runtime.ownership.Transition.FAILED;
+import static dev.rollcall.runtime.ownership.Transition.GRANT;
+import static dev.rollcall.runtime.ownership.Transition.MARK;
+import static dev.rollcall.runtime.ownership.Transition.REFUSE;
+import static dev.rollcall.runtime.ownership.Transition.RELEASE;
+import static dev.rollcall.runtime.ownership.Transition.RETRY;
+import static dev.rollcall.runtime.ownership.Transition.SCHEDULE;
+import static dev.rollcall.runtime.ownership.Transition.STOP;
+import static dev.rollcall.runtime.ownership.Transition.UNKNOWN;
+
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Machine;
+import dev.rollcall.runtime.ownership.Machine.Effect;
+import dev.rollcall.runtime.ownership.Situation.Phase;
+import dev.rollcall.runtime.ownership.Transition;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What {@link Machine#step} owes the specification: it takes the event, then automatic actions in any order until none
+ * is enabled, and returns the effects of just these transitions.
+ */
+final class StepContract {
+  static final String NAME = "StepIsEventThenAutomatic";
+
+  /** TLA+: {@code Automatic}. */
+  static final List<Transition> AUTOMATIC =
+      List.of(ANSWER, GRANT, REFUSE, CANCEL, SCHEDULE, MARK, STOP, RELEASE, ACQUIRE);
+
+  private static final Set<Transition> BEGIN_A_TRY = EnumSet.of(ARRIVE, ACQUIRE, RELEASE, DRAIN_TIMEOUT, RETRY);
+  private static final Set<Transition> END_A_TRY = EnumSet.of(DENIED, FAILED, UNKNOWN);
+
+  /** Far more automatic actions than follow any event; it keeps the search finite if they form a cycle. */
+  private static final int MOST_AUTOMATIC = 16;
+
+  private StepContract() {}
+
+  /** Returns whether no automatic action is enabled. A member's machine gets events in no other state. */
+  static boolean isAtRest(MachineState state) {
+    for (Transition automatic : AUTOMATIC) {
+      if (state.take(automatic, 0).isPresent()) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns how the step of an event breaks the contract; empty if it keeps it. */
+  static Optional<String> breach(MachineRules.Call step, MachineState state, Transition event, long epoch) {
+    Optional<Machine.Step> found = step.on(state, event, epoch);
+    boolean isKept = found.isPresent() ? leadsTo(found.get(), state, event, epoch, List.of(), MOST_AUTOMATIC)
+        : state.take(event, epoch).isEmpty();
+    return isKept ? Optional.empty() : Optional.of("the step of " + event + " "
+        + found.map(result -> "returns " + result + ", to which no run of automatic actions after it leads")
+            .orElse("is refused although its action is enabled"));
+  }
+
+  /** Returns whether a transition, and automatic ones after it, have this result. */
+  private static boolean leadsTo(
+      Machine.Step result, MachineState state, Transition transition, long epoch, List<Effect> earlier, int left) {
+    Optional<Machine.Step> taken = state.take(transition, epoch);
+    if (taken.isEmpty() || left == 0) {
+      return false;
+    }
+    MachineState after = MachineState.after(taken.get());
+    List<Effect> effects = new ArrayList<>(earlier);
+    effects.addAll(effects(transition, state.entry(), after));
+    for (Transition automatic : AUTOMATIC) {
+      if (leadsTo(result, after, automatic, 0, effects, left - 1)) {
+        return true;
+      }
+    }
+    return after.equals(MachineState.after(result)) && effects.equals(result.effects()) && isAtRest(after);
+  }
+
+  /** By the name of the transition where that decides, because the machine derives them from the states alone. */
+  private static List<Effect> effects(Transition transition, Entry before, MachineState state) {
+    Entry after = state.entry();
+    List<Effect> effects = new ArrayList<>();
+    boolean works = after.work() != Entry.Work.IDLE && after.work() != Entry.Work.SCHEDULED;
+    if (works && before.mayWork() && !after.mayWork()) {
+      effects.add(Effect.INTERRUPT);
+    }
+    if (BEGIN_A_TRY.contains(transition) && after.claim() != Entry.Claim.FREE) {
+      effects.add(Effect.TRANSACT);
+    }
+    if (END_A_TRY.contains(transition) && after.claim() != Entry.Claim.FREE) {
+      effects.add(Effect.PAUSE);
+    }
+    if (before.mayWork() && state.take(DRAIN_TIMEOUT, 0).isPresent()) {
+      effects.add(Effect.DRAIN);
+    }
+    if (transition == SCHEDULE || transition == STOP) {
+      effects.add(transition == SCHEDULE ? Effect.START : Effect.STOP);
+    }
+    if (state.situation().phase() == Phase.LEAVING && before.ending() == Entry.Ending.LEAVE
+        && after.claim() == Entry.Claim.FREE) {
+      effects.add(Effect.HAND_OVER);
+    }
+    if (transition == ANSWER) {
+      effects.add(switch (before.request()) {
+        case GRANTED -> Effect.GRANT;
+        case REFUSED -> Effect.REFUSE;
+        default -> Effect.DOUBT;
+      });
+    }
+    return effects;
+  }
+}

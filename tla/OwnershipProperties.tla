@@ -1,0 +1,132 @@
+------------------------ MODULE OwnershipProperties ------------------------
+(***************************************************************************)
+(* What a member promises the application about each name, in every state  *)
+(* and every step, and the invariants that make this inductive.            *)
+(* MCOwnershipLiveness has what holds in the end.                          *)
+(***************************************************************************)
+EXTENDS OwnershipSystem
+
+(* From the beginning of the start callback to the return of the stop callback. *)
+WorksOnlyWhilePlaced == Works /\ ~excused => Placed(told)
+
+(* What runs(), isLeader() and fence() show is true, with no exception. *)
+RunsOnlyWhilePlaced == Runs => Placed(held)
+
+(* The member knows of each name that is placed here, or the store will tell it.  Actors of a *)
+(* member that leaves are found by its batches, and those of a closed one pass with its lease. *)
+NothingLeftBehind ==
+  host = "here" /\ claim = "free" => IsActor /\ (arrival \/ phase \in {"leaving", "closed"})
+
+Starts == work # "starting" /\ work' = "starting"
+
+StartsOnlyUnderLease == [][Starts => lease /\ Placed(told')]_vars
+
+(* One callback at a time.  Each start that returns is followed by one stop, for the same epoch. *)
+CallbacksAlternate ==
+  [][/\ Starts => ~Works
+     /\ work = "starting" => work' \in {"starting", "running", "idle"}
+     /\ work = "running" => work' \in {"running", "stopping"}
+     /\ work = "stopping" => work' \in {"stopping", "idle"}
+     /\ ~Works /\ Works' => Starts
+     /\ Works /\ Works' => told' = told]_vars
+
+EpochsRise == [][Starts => told' > started]_vars
+
+Decides(answer) == IsOpen /\ request' = answer
+
+(* An earlier request has given up on a vacate whose outcome was unknown. *)
+WasVacated == wish = "release" /\ doubt /\ (host = "none" \/ epoch > held)
+
+(* Without a lease the placement may be gone at any moment, so an answer says nothing about it. *)
+FuturesTellTheTruth ==
+  [][/\ Decides("granted") =>
+          IF IsElection THEN ~MayWork' /\ (lease => host # "here")
+          ELSE IF wish = "acquire" THEN MayWork' /\ (lease => Placed(held'))
+          ELSE applied \/ WasVacated
+     /\ Decides("refused") => IsActor /\ ~applied
+     /\ IsOpen => request' # "none"]_vars
+
+(* Only the stop callback of work that has begun follows Close, and only what gives the name up. *)
+NothingStartsAfterClose ==
+  [][phase = "closed" => phase' = "closed" /\ ~Starts /\ ~MayWork' /\ (txn' = "acquire" => txn = "acquire")]_vars
+
+-----------------------------------------------------------------------------
+(* What the proof needs besides. *)
+
+TypeOK ==
+  /\ phase \in {"out", "active", "leaving", "closed"}
+  /\ lease \in BOOLEAN
+  /\ claim \in {"free", "acquiring", "held", "releasing"}
+  /\ txn \in {"none", "acquire", "adopt", "vacate", "abandon", "move"}
+  /\ doubt \in BOOLEAN
+  /\ held \in Nat
+  /\ ending \in {"none", "vacate", "abandon", "move", "leave"}
+  /\ wish \in {"none", "acquire", "release", "move"}
+  /\ request \in {"none", "waiting", "sent", "granted", "refused", "unknown"}
+  /\ work \in {"idle", "scheduled", "starting", "running", "stopping"}
+  /\ told \in Nat
+  /\ host \in {"none", "here", "other", "due"}
+  /\ epoch \in Nat
+  /\ arrival \in BOOLEAN
+  /\ failed \in BOOLEAN
+  /\ result \in {"none", "acquired", "released", "denied"}
+  /\ read \in Nat
+  /\ excused \in BOOLEAN
+  /\ started \in Nat
+  /\ applied \in BOOLEAN
+  /\ asked \in {"none", "acquire", "release", "move"}
+
+HasEpoch == claim \in {"held", "releasing"}
+
+ClaimIsConsistent ==
+  /\ claim \in {"free", "held"} => txn = "none" /\ ~doubt
+  /\ claim = "free" => ending = "none"
+  /\ claim = "acquiring" => txn \in {"none", "acquire", "adopt"} /\ work = "idle"
+  /\ claim = "releasing" => txn \notin {"acquire", "adopt"} /\ ending \notin {"none", "leave"}
+  /\ HasEpoch <=> held > 0
+  /\ phase = "out" \/ (IsActor /\ phase = "closed") => claim = "free"
+  /\ phase # "active" \/ (IsElection /\ ~lease) => claim = "free" \/ ending # "none"
+  /\ ending = "leave" => phase = "leaving"
+  /\ IsElection => /\ ending \in {"none", "vacate"} /\ txn \notin {"abandon", "move"}
+                   /\ wish \in {"none", "acquire"} /\ request # "sent"
+
+(* Work that has ended never begins again under the same claim. *)
+WorkFollowsClaim ==
+  /\ told = (IF Works THEN started ELSE 0)
+  /\ Works /\ ~excused => lease /\ (claim = "held" \/ (IsActor /\ phase = "closed"))
+  /\ work = "stopping" => ~MayWork
+  /\ HasEpoch => started <= held /\ held <= epoch
+  /\ claim = "held" /\ ~Works /\ started = held => ending # "none" /\ work = "idle"
+
+(* The name may have passed to another member. *)
+MayBeLost == failed \/ (IsElection /\ ending # "none")
+
+ClaimFollowsStore ==
+  /\ failed => ~lease /\ phase # "out"
+  /\ host = "here" => ~failed /\ phase # "out" /\ epoch > 0
+  /\ started <= epoch
+  /\ arrival => IsActor /\ host = "here" /\ epoch > started /\ epoch > held
+  /\ claim = "held" \/ (claim = "releasing" /\ ~doubt /\ result # "released") => Placed(held) \/ MayBeLost
+  /\ host = "here" /\ ~arrival =>
+       /\ HasEpoch => held = epoch /\ result # "released" /\ (result = "denied" => txn = "move")
+       /\ claim = "acquiring" => epoch > started /\ (read = epoch \/ (doubt /\ result = "none"))
+
+ResultFitsTransaction ==
+  /\ result # "none" => txn # "none"
+  /\ result = "released" => claim = "releasing"
+  /\ result # "acquired" => read = 0
+  /\ result = "acquired" =>
+       claim = "acquiring" /\ started < read /\ read <= epoch /\ ~arrival /\ (Placed(read) \/ MayBeLost)
+
+RequestIsServed ==
+  /\ request = "sent" => claim = "acquiring" \/ (claim = "releasing" /\ Serves /\ txn \in {"none", ending})
+  /\ request = "sent" /\ result = "released" => applied \/ WasVacated
+  /\ request = "sent" /\ txn = "acquire" => wish = "acquire"
+  /\ IsActor /\ IsOpen => wish # "none"
+  /\ applied => request = "sent"
+  /\ applied /\ claim = "releasing" => result = "released" \/ (doubt /\ wish = "release")
+  /\ applied /\ claim = "acquiring" =>
+       /\ wish = "acquire" /\ (doubt \/ (txn = "acquire" /\ result = "acquired"))
+       /\ failed \/ (host = "here" /\ ~arrival)
+
+=============================================================================
