@@ -28,10 +28,10 @@ Fairness ==
   /\ WF_member(Release) /\ WF_member(Grant) /\ WF_member(Refuse) /\ WF_member(Answer)
   /\ WF_member(Begin) /\ WF_member(Return) /\ WF_member(Retry) /\ WF_member(Invited /\ Arrive)
   /\ WF_reply(Transact) /\ WF_member(Deliver)
-  /\ WF_member(Heartbeat) /\ WF_member(MayEnd /\ End)
+  /\ WF_member(Heartbeat) /\ WF_member(MustEnd /\ End)
 
 (* What could call for new epochs forever. *)
-Upheaval == Requests \/ Yield \/ Throw \/ Lapse \/ Leave \/ Others \/ (~Invited /\ Arrive)
+Upheaval == Requests \/ Yield \/ Throw \/ Lapse \/ Leave \/ Others \/ (~Invited /\ Arrive) \/ (~MustEnd /\ End)
 
 UpheavalsEnd == epoch > MaxEpoch => ~Upheaval
 

@@ -7,8 +7,8 @@
 (* ActorMigration and Elections.                                           *)
 (*                                                                         *)
 (* Assumed of the code around the machine: it takes Lapse no later than    *)
-(* the lease expires; it reports a refusal for want of a lease as Failed,  *)
-(* not as Denied; and it takes End only as below.                          *)
+(* the lease expires, and it reports a refusal for want of a lease as      *)
+(* Failed, not as Denied.                                                  *)
 (*                                                                         *)
 (* Left out: a transaction that commits after End or Close has dropped it. *)
 (* The member cannot tell that from a commit just before.                  *)
@@ -25,7 +25,7 @@ VARIABLES
   result,   \* Of the transaction in flight: "none" before its commit, "acquired", "released", "denied".
   read,     \* The epoch of the result "acquired", or 0.
   (* History, which only properties read. *)
-  excused,  \* The lease has expired or the drain has timed out since the work began.
+  excused,  \* Since the work began, the lease has expired or the drain has timed out or was cut short.
   started,  \* The epoch of the latest start callback.
   applied,  \* A transaction has done what the open request asks for.
   asked     \* What the latest request asked for, unless it was overruled.
@@ -136,8 +136,9 @@ FailNode ==
   /\ UNCHANGED <<member, epoch, reply>>
   /\ Records(excused, asked)
 
-(* The member has found out that it was failed, or it takes NodeLeave. *)
-MayEnd == failed \/ (phase = "leaving" /\ claim = "free")
+(* The member finds out that it was failed, or has drained and takes NodeLeave.  At any other *)
+(* time End cuts the drain short: leave() has timed out, or the member stops without leaving. *)
+MustEnd == failed \/ (phase = "leaving" /\ claim = "free")
 
 -----------------------------------------------------------------------------
 
@@ -173,10 +174,10 @@ Next ==
         \/ Unknown
      /\ Follows(excused, asked)
   \/ /\ \/ Commit \/ HandOver
-        \/ /\ MayEnd /\ End
+        \/ /\ End
            /\ host' = HostAfterEnd /\ arrival' = FALSE /\ failed' = FALSE /\ UNCHANGED epoch
            /\ result' = "none" /\ read' = 0
-     /\ Records(excused, asked)
+     /\ Records(excused \/ (phase' # phase /\ ~MustEnd), asked)
   \/ Others /\ Records(excused, Overruled)
   \/ FailNode
 
