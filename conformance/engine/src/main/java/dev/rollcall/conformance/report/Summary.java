@@ -176,7 +176,9 @@ public final class Summary {
       long spec = verdict.specTaken().getOrDefault(action, 0L);
       long production = verdict.productionTaken().getOrDefault(action, 0L);
       Map<String, Long> refused = verdict.refusals().containsKey(action) ? verdict.refusals().get(action) : Map.of();
-      table.row(marked(spec > 0 && production > 0, action), spec, production,
+      // A witness may have steps of an environment that no explored model has.
+      boolean isExplored = verdict.specTaken().containsKey(action);
+      table.row(isExplored ? marked(spec > 0 && production > 0, action) : NOTE + action, spec, production,
           refused.isEmpty() ? "" : refused.values().stream().mapToLong(Long::longValue).sum(),
           refused.isEmpty() ? "" : refused.size());
     }

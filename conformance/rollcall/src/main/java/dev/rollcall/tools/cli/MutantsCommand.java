@@ -175,7 +175,7 @@ final class MutantsCommand implements Callable<Integer> {
   private void notRun(List<Implementation.Mutant> mutants, boolean lacksTraces) {
     String named = mutants.stream().map(Implementation.Mutant::name).collect(Collectors.joining(", "));
     String why = (lacksTraces ? "there is no trace of their system to replay"
-        : "they show only when the outcome of a step is unknown")
+        : "they show only in steps that no committed trace takes")
         + "; scripts/verify runs them by exploration, and so does "
         + Rollcall.COMMAND + " explore --mutant";
     if (!names.isEmpty()) {

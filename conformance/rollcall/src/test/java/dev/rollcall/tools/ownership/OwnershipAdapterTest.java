@@ -1,0 +1,111 @@
+package dev.rollcall.tools.ownership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.replay.StepResult;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.BadTraceConstantException;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
+import dev.rollcall.conformance.tlc.Evaluator;
+import dev.rollcall.conformance.tlc.SpecInfo;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceStream;
+import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.conformance.verify.Implementation;
+import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.tools.CommittedTraces;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The specification of one name and its Java machine have one vocabulary. */
+class OwnershipAdapterTest {
+  private static final Path SPECS = Path.of("..", "..", "tla");
+  private static final Manifest MANIFEST = Manifest.read(SPECS);
+  private static final List<String> TRANSITIONS = Stream.of(Transition.values()).map(OwnershipAdapter::action).toList();
+
+  private static SpecInfo read(String module, String config) {
+    return Tlc.evaluate(TlcRun.of(SPECS, module, SPECS.resolve(config)), Evaluator::spec);
+  }
+
+  private static Set<String> actions(SpecInfo spec) {
+    return spec.actions().stream().map(SpecInfo.ActionInfo::name).collect(Collectors.toSet());
+  }
+
+  private static ExplorableSystem start(Map<String, Value> constants) throws IOException {
+    try (TraceStream trace = CommittedTraces.sourcesOf("ownership").get(0).open()) {
+      return new OwnershipFactory().start(
+          TraceHeader.of("MCOwnership", "test", "test", List.of()).withConstants(constants), trace.next());
+    }
+  }
+
+  @Test
+  void when_the_member_is_alone_then_its_actions_are_the_transitions() {
+    SpecInfo spec = read("MCOwnership", "OwnershipActorQuick.cfg");
+
+    assertThat(actions(spec)).containsExactlyInAnyOrderElementsOf(TRANSITIONS);
+    assertThat(spec.variables()).containsExactlyInAnyOrderElementsOf(new OwnershipFactory().variables());
+  }
+
+  @Test
+  void when_the_member_has_its_surroundings_then_they_only_add_their_own_actions() {
+    assertThat(actions(read("OwnershipProperties", "OwnershipProof.cfg"))).containsExactlyInAnyOrderElementsOf(
+        Stream.concat(TRANSITIONS.stream(), OwnershipAdapter.OTHER_ACTIONS.stream()).toList());
+  }
+
+  @Test
+  void when_the_specification_calls_an_action_automatic_then_a_step_must_take_it() {
+    String automatic = ModuleFiles.definition(SPECS, "OwnershipSystem", "Automatic").orElseThrow().text();
+
+    assertThat(Pattern.compile("\\W+").splitAsStream(automatic).skip(1))
+        .containsExactlyInAnyOrderElementsOf(StepContract.AUTOMATIC.stream().map(OwnershipAdapter::action).toList());
+  }
+
+  @Test
+  void when_a_promise_is_checked_then_a_mutant_of_the_specification_breaks_it() {
+    Stream<String> broken = MANIFEST.mutants().stream().filter(mutant -> mutant.module().contains("Ownership"))
+        .map(Manifest.Mutant::violates);
+
+    assertThat(broken).containsAll(MANIFEST.model("OwnershipFullActor").orElseThrow().config(SPECS).properties());
+  }
+
+  @Test
+  void when_mutants_are_derived_then_they_cover_guards_and_exactly_the_variables_that_change() {
+    List<String> names = OwnershipMutants.all().stream().map(Implementation.Mutant::name).toList();
+
+    assertThat(names).doesNotHaveDuplicates().contains("Step.skips-Mark", "Step.drops-HandOver");
+    assertThat(names).filteredOn(name -> name.startsWith("Begin."))
+        .containsExactlyInAnyOrder("Begin.scheduled", "Begin.may-begin", "Begin.keeps-work", "Begin.keeps-told");
+  }
+
+  @Test
+  void when_a_guard_does_not_hold_then_the_refusal_names_it() throws IOException {
+    try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false)))) {
+      assertThat(actor.perform("Campaign", Map.of())).isEqualTo(StepResult.refused("ELECTION"));
+      assertThat(actor.perform("Arrive", Map.of())).isEqualTo(StepResult.refused("ACTIVE"));
+    }
+  }
+
+  @Test
+  void when_a_trace_does_not_fit_then_the_error_says_where() throws IOException {
+    assertThatThrownBy(() -> start(Map.of())).isInstanceOf(BadTraceConstantException.class)
+        .hasMessageContaining("IsElection");
+    try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false)))) {
+      assertThatThrownBy(() -> actor.perform("ACTIVATE", Map.of())).isInstanceOf(UnknownActionException.class);
+      assertThatThrownBy(() -> actor.perform("Acquired", Map.of("e", Value.of(0))))
+          .isInstanceOf(BadParameterException.class);
+    }
+  }
+}
