@@ -40,7 +40,7 @@ Placed(e) == host = "here" /\ epoch = e
 Joined    == phase \in {"active", "leaving"}
 
 (* The name has come back while the member still gives it up, so a request may meet either placement. *)
-IsBack == arrival /\ (claim = "releasing" \/ Works)
+IsBack == arrival /\ (claim = "releasing" \/ work # "idle")
 
 Fulfills ==
   /\ request = "sent" /\ result' # result /\ host' # host
