@@ -40,7 +40,8 @@ HandsOver == IsActor /\ Protocol!HandOverActors("here", Name("other"))
 WritesNothing == result' # "acquired" /\ UNCHANGED store
 
 IsProtocolStep ==
-  CASE txn = "acquire" -> Protocol!ActivateActor("here", "name") \/ (IsElection /\ Protocol!TakeDueActor("here", "name"))
+  CASE txn = "acquire" -> \/ Protocol!ActivateActor("here", "name")
+                          \/ IsElection /\ Protocol!TakeDueActor("here", "name")
     [] txn = "adopt"   -> Protocol!PlacedAt("name", "here") /\ Protocol!ActivateActor("here", "name")
     [] txn = "vacate"  -> Protocol!DeactivateActor("here", "name")
     [] txn = "abandon" -> IsActor /\ Protocol!ReleaseActor("here", "name")

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  * The machine of one name under the names of Ownership. Not thread-safe.
  *
  * <p>MCOwnership has the member alone, so there the machine decides every step. A trace of OwnershipSystem also has the
- * store and the other members, which are no part of the machine: their variables are taken from the trace. They withhold
- * events that the machine would take, so such a trace is replayed without trying what it disables.
+ * store and the other members, which are no part of the machine: their variables are taken from the trace. They
+ * withhold events that the machine would take, so such a trace is replayed without trying what it disables.
  */
 final class OwnershipAdapter implements ClosedSystem {
   /** The variables and the actions that OwnershipSystem adds. */

@@ -55,7 +55,8 @@ class StepContractTest {
 
   @Test
   void when_a_step_loses_the_epoch_then_the_contract_is_broken() {
-    assertThat(StepContract.breach((state, event, epoch) -> STEP.on(state, event, 1), acquiring, Transition.ACQUIRED, 2))
+    assertThat(
+        StepContract.breach((state, event, epoch) -> STEP.on(state, event, 1), acquiring, Transition.ACQUIRED, 2))
         .isPresent();
   }
 }
