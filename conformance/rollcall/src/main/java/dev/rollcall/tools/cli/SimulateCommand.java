@@ -37,8 +37,8 @@ import picocli.CommandLine.Option;
     description = {
         "Has production's members live through schedules of faults and requests in virtual time, on the embedded store. "
             + "Each schedule and all that comes of it follow from a seed.",
-        "Checks the safety properties whenever a member has run, that no stale write takes effect, what applications see, and that the survivors "
-            + "are a whole cluster in time once all faults are over.",
+        "Checks the safety properties whenever a member has run, that no stale write takes effect, "
+            + "what applications see, and that the survivors are a whole cluster in time once all faults are over.",
         "A schedule that fails is made as small as possible, shown as a timeline, and saved. docs/verifying.md "
             + "describes schedules."},
     footer = {"", Rollcall.EXIT_CODES, "Examples:", "  scripts/rollcall simulate --seeds 1000",

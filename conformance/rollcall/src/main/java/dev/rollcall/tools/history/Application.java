@@ -128,7 +128,9 @@ public final class Application implements ActorListener, MembershipListener {
     });
   }
 
-  /** Calls {@code whileLeading} with a job that works until it is interrupted. The member starts a real thread for it. */
+  /**
+   * Calls {@code whileLeading} with a job that works until it is interrupted. The member starts a real thread for it.
+   */
   public void runJob(Name election) {
     call(Method.SERVE, election, number -> {
       host.election(election).whileLeading(() -> {
@@ -194,7 +196,8 @@ public final class Application implements ActorListener, MembershipListener {
   /**
    * Waits for a future, whatever comes of it. A callback that waits for the release of its own actor waives the drain.
    *
-   * @throws InterruptedException at once if the thread is interrupted, after the member has done one thing for the waiter
+   * @throws InterruptedException at once if the thread is interrupted, after the member has done one thing for the
+   *     waiter
    */
   public void await(Request request, Duration atMost) throws InterruptedException {
     if (request.method == Method.DEACTIVATE || request.method == Method.MOVE) {

@@ -17,11 +17,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Checks a history against the {@linkplain Property properties}: safety with each event, and liveness once the cluster is
- * at rest. This class has the callbacks and the lease; {@link RequestChecker} has the futures. Not thread-safe.
+ * Checks a history against the {@linkplain Property properties}: safety with each event, and liveness once the cluster
+ * is at rest. This class has the callbacks and the lease; {@link RequestChecker} has the futures. Not thread-safe.
  *
- * <p>A placement that has ended never comes back. So it is enough to read the store at the end of a callback, and a late
- * reading cannot cause a false alarm.
+ * <p>A placement that has ended never comes back. So it is enough to read the store at the end of a callback, and a
+ * late reading cannot cause a false alarm.
  */
 public final class HistoryChecker {
   private final Map<Source, Member> members = new LinkedHashMap<>();
@@ -199,8 +199,8 @@ public final class HistoryChecker {
   }
 
   /**
-   * Returns the violations if the history ends here: all faults are over, each member has had time to do what it owes, and
-   * has then been {@linkplain Seen seen} with each name. The history may go on afterwards.
+   * Returns the violations if the history ends here: all faults are over, each member has had time to do what it owes,
+   * and has then been {@linkplain Seen seen} with each name. The history may go on afterwards.
    */
   public Map<Property, String> violationsAtRest() {
     Findings atRest = new Findings();
@@ -209,7 +209,7 @@ public final class HistoryChecker {
         Property.EVERY_EXPIRY_IS_REPORTED, () -> "the lease of " + source + " expired, but leaseLost did not follow"));
     works.forEach((worker, work) -> atRest.require(
         work.stage == Stage.STARTED && runs(worker.source, worker.name) == work.epoch, Property.CALLBACKS_ALTERNATE,
-        () -> worker.source + " no longer runs " + worker.name + " in epoch " + work.epoch
+        () -> worker.source + " has lost " + worker.name + " in epoch " + work.epoch
             + ", but has not stopped it"));
     stored.forEach((name, placement) -> {
       // An election whose leader is gone may stay as it is, if there is no candidate.

@@ -6,8 +6,8 @@ interface Chooser {
   int choose(Point point);
 
   /**
-   * A point at which a run can go on in several ways. Option 0 is the default: the oldest task, no fault, no more calls.
-   * The calls follow, then the delays, the shortest first, and then faults and other tasks.
+   * A point at which a run can go on in several ways. Option 0 is the default: the oldest task, no fault, no more
+   * calls. The calls follow, then the delays, the shortest first, and then faults and other tasks.
    *
    * @param calls how many options are calls of the application
    * @param delays how many let time pass

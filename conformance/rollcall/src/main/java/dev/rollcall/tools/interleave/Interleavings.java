@@ -14,9 +14,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Runs interleavings, exhaustively or by seed, and keeps the first that violates each property. The exhaustive search is
- * bounded by the number of calls and of deviations from the default order, because most races need only one or two. Not
- * thread-safe.
+ * Runs interleavings, exhaustively or by seed, and keeps the first that violates each property. The exhaustive search
+ * is bounded by the number of calls and of deviations from the default order, because most races need only one or two.
+ * Not thread-safe.
  */
 public final class Interleavings {
   private static final int MOST_CALLS_OF_SEED = 8;
@@ -102,7 +102,9 @@ public final class Interleavings {
     run(new Sample(new SplittableRandom(seed)));
   }
 
-  /** Each run has only some kinds of calls and delays. Otherwise {@code close} and long pauses would hide most races. */
+  /**
+   * Each run has only some kinds of calls and delays. Otherwise {@code close} and long pauses would hide most races.
+   */
   private static final class Sample implements Chooser {
     private final SplittableRandom random;
     private final int rarity;
@@ -158,7 +160,9 @@ public final class Interleavings {
     return new Replay(choices, interleaving.lines(), violations);
   }
 
-  /** Takes choices back for as long as the run still fails. The later ones may have to move, to meet the same points. */
+  /**
+   * Takes choices back for as long as the run still fails. The later ones may have to move, to meet the same points.
+   */
   private Choices shrink(Choices failing, Property property) {
     Choices smallest = failing;
     for (int at = smallest.options().size() - 1; at > 0; at--) {

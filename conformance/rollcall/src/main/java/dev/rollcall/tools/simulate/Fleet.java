@@ -243,8 +243,8 @@ public final class Fleet {
   /**
    * Returns what the cluster still lacks to be whole, in a few words; empty if it lacks nothing: one primary under a
    * live lease; every process that was asked to leave has left, every other one is Active under a live lease; these are
-   * the view that the store and all of them have; every placed actor runs, if any of them hosts actors; and each election that a member stands for
-   * has a leader.
+   * the view that the store and all of them have; every placed actor runs, if any of them hosts actors; and each
+   * election that a member stands for has a leader.
    */
   public Optional<String> lacks() {
     List<NodeId> primaries = members.stream().filter(FleetMember::isPrimary).map(FleetMember::node).toList();

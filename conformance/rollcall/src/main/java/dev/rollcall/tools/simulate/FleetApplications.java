@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 
 /**
- * The applications of a fleet's processes: their random calls, the faults of their callbacks, and the history of what they
- * see. Not thread-safe.
+ * The applications of a fleet's processes: their random calls, the faults of their callbacks, and the history of what
+ * they see. Not thread-safe.
  */
 final class FleetApplications {
   /** The actions of a schedule that need applications. */

@@ -77,7 +77,9 @@ public enum ScheduledAction {
     return Optional.ofNullable(argument);
   }
 
-  /** Returns whether the entry only prepares a fault, which counts when it strikes a call to the store or a callback. */
+  /**
+   * Returns whether the entry only prepares a fault, which counts when it strikes a call to the store or a callback.
+   */
   boolean countsWhenItStrikes(Schedule.Entry entry) {
     return argument == Argument.RATE || this == SLOW_STORE || this == SLOW_CALLBACKS
         || (this == NODE_PAUSE && entry.argument() != null);

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Takes things away from a schedule that fails, as long as it still fails: the applications, then entries, half of them first and single ones
- * last, then nodes. Stateless and thread-safe.
+ * Takes things away from a schedule that fails, as long as it still fails: the applications, then entries, half of them
+ * first and single ones last, then nodes. Stateless and thread-safe.
  */
 public final class Shrinker {
   private static final Duration AFTER_LAST = Duration.ofSeconds(1);

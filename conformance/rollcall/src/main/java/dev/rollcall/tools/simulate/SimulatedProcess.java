@@ -29,8 +29,8 @@ import java.util.concurrent.Executor;
 
 /**
  * One process of a node: production's driver, and when it runs next. The driver does one thing at a time, and what
- * comes meanwhile waits. Without an application, the executors run their tasks inline. With one, each task and the timer
- * are appointments of their own, which overlap as threads do. Not thread-safe.
+ * comes meanwhile waits. Without an application, the executors run their tasks inline. With one, each task and the
+ * timer are appointments of their own, which overlap as threads do. Not thread-safe.
  */
 final class SimulatedProcess {
   /** How often a request of an application is tried. */

@@ -27,8 +27,8 @@ import java.util.TreeMap;
 
 /**
  * One run of a {@link Schedule}: production's members in virtual time, on one store in memory. The schedule decides
- * everything, so the same one gives the same run in any process. At its end all faults end, only the dead stay dead, and
- * the survivors must become a whole cluster in time. Runs once; not thread-safe.
+ * everything, so the same one gives the same run in any process. At its end all faults end, only the dead stay dead,
+ * and the survivors must become a whole cluster in time. Runs once; not thread-safe.
  *
  * <p>While a call to the store takes time, or a process is paused in the middle of one, all others go on, in every
  * order. The threads of one process overlap only if the schedule has applications, and only in such calls and in slow

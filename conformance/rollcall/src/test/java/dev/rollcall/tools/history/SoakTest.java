@@ -43,8 +43,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Members with real threads, under random calls and store faults. Callbacks block, throw, wait for futures and close their
- * member. The seed decides the choices of each thread, but not how the threads interleave.
+ * Members with real threads, under random calls and store faults. Callbacks block, throw, wait for futures and close
+ * their member. The seed decides the choices of each thread, but not how the threads interleave.
  *
  * <p>{@code -Drollcall.soak.seconds=600} runs it for longer, {@code -Drollcall.soak.seed=N} with another seed.
  */

@@ -7,7 +7,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Many random schedules, as {@code scripts/rollcall simulate} runs them. Only one in ten has applications, which take time. */
+/**
+ * Many random schedules, as {@code scripts/rollcall simulate} runs them. Only one in ten has applications, which take
+ * time.
+ */
 @Timeout(600)
 class SimulationRunsTest {
   private static final int SEEDS = 250;
