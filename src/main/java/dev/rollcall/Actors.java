@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
  * and only under the live lease of that member. When the member fails or leaves, the primary moves the actor to another
  * member. Thread-safe.
  *
- * <p>Calls of {@link #activate}, {@link #place}, {@link #deactivate} and {@link #move} for one actor take effect in the order in which they
- * were made.
+ * <p>Calls of {@link #activate}, {@link #place}, {@link #deactivate} and {@link #move} for one actor take effect in the
+ * order in which they were made.
  *
  * <p>Futures complete on the threads that wait for the store. They complete exceptionally
  *

@@ -323,6 +323,7 @@ public final class Application implements ActorListener, MembershipListener {
     synchronized (calling) {
       synchronized (history) {
         leaves++;
+        sampler.setLeaving(true);
         happened(Fact.ASKED_TO_LEAVE);
       }
       return leave.get();
@@ -337,6 +338,7 @@ public final class Application implements ActorListener, MembershipListener {
       joined.thenRun(() -> {
         synchronized (history) {
           if (leaves == leavesBefore) {
+            sampler.setLeaving(false);
             happened(Fact.JOINED);
           }
         }

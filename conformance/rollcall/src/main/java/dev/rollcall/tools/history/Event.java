@@ -130,6 +130,8 @@ public sealed interface Event {
     WAITS,
     HAS_WAITED,
     ASKED_TO_LEAVE,
+    /** The drain timeout has passed since then. The member drops the claims that it could not release. */
+    LEAVE_OVERDUE,
     /** The future of a join has completed, and the member was not asked to leave since the call. */
     JOINED,
     /** {@code close} has returned. */

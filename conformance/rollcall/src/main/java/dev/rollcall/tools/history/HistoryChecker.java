@@ -55,6 +55,7 @@ public final class HistoryChecker {
     boolean isToldLost;
     boolean owesReport;
     boolean isLeaving;
+    boolean isLeaveOverdue;
     int askedToLeaveAt;
     boolean isClosed;
     int waits;
@@ -115,7 +116,11 @@ public final class HistoryChecker {
       }
       case WAITS -> member.waits++;
       case HAS_WAITED -> member.waits--;
-      case JOINED -> member.isLeaving = false;
+      case LEAVE_OVERDUE -> member.isLeaveOverdue = true;
+      case JOINED -> {
+        member.isLeaving = false;
+        member.isLeaveOverdue = false;
+      }
       case CLOSED -> member.isClosed = true;
     }
   }

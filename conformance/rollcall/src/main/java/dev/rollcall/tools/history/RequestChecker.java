@@ -83,6 +83,7 @@ final class RequestChecker {
   private boolean isTrue(Request request) {
     Called call = request.call;
     Answered answer = request.answer;
+    Member member = history.member(call.source());
     PlacementRecord now = answer.stored();
     boolean wasStored = now.epoch() > answer.epoch() || (now.epoch() == answer.epoch()
         && now.host().map(host -> host.node().equals(answer.host())).orElse(true));
@@ -97,7 +98,7 @@ final class RequestChecker {
       case DEACTIVATE -> !isStillHere;
       case CAMPAIGN -> wasStored && byName.get(call.name()).stream().noneMatch(other -> other.is(Method.RESIGN)
           && other.isOf(call.source()) && other.calledAt < request.calledAt && other.call.runs() >= answer.epoch());
-      case RESIGN -> !isStillHere || !history.member(call.source()).hasLeaseSince(request.calledAt);
+      case RESIGN -> !isStillHere || !member.hasLeaseSince(request.calledAt) || member.isLeaveOverdue;
       case SERVE -> false;
     };
   }

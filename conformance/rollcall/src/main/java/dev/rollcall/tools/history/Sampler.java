@@ -30,6 +30,8 @@ final class Sampler {
   private final Map<Drained, Long> drains = new LinkedHashMap<>();
   private boolean hasLease;
   private long leaseEndNanos;
+  private boolean isLeaveTimed;
+  private long leaveNanos;
 
   Sampler(History history, Source source, Host host) {
     this.history = history;
@@ -53,6 +55,10 @@ final class Sampler {
       history.record(new Happened(source, Fact.LEASE_VALID));
     }
     leaseEndNanos = before + left;
+    if (isLeaveTimed && after - leaveNanos >= host.drainTimeout().toNanos()) {
+      isLeaveTimed = false;
+      history.record(new Happened(source, Fact.LEAVE_OVERDUE));
+    }
     drains.entrySet().removeIf(drain -> {
       if (host.runs(drain.getKey().name()) == drain.getKey().epoch()) {
         drain.setValue(before);
@@ -62,6 +68,12 @@ final class Sampler {
       }
       return false;
     });
+  }
+
+  /** Begins or ends to watch the drain of a member that leaves. The caller holds the lock of the history. */
+  void setLeaving(boolean isLeaving) {
+    leaveNanos = isLeaveTimed ? leaveNanos : host.clock().getAsLong();
+    isLeaveTimed = isLeaving;
   }
 
   /** Records what the member shows of a name, and returns the placement. */

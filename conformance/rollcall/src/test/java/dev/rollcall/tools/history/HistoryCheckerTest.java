@@ -229,6 +229,20 @@ class HistoryCheckerTest {
   }
 
   @Test
+  void when_a_leaving_leader_cannot_release_then_its_resignation_may_complete_only_after_the_drain_timeout() {
+    lead();
+    happens(Fact.ASKED_TO_LEAVE, Fact.LEAVE_OVERDUE);
+    call(Method.RESIGN, 0);
+    answer(Outcome.GRANTED, 0);
+    violatesAtOnce();
+
+    happens(Fact.JOINED, Fact.ASKED_TO_LEAVE);
+    call(Method.RESIGN, 0);
+    answer(Outcome.GRANTED, 0);
+    violatesAtOnce(FUTURES_TELL_THE_TRUTH);
+  }
+
+  @Test
   void when_a_future_fails_with_an_undocumented_exception_then_it_lies() {
     call(Method.ACTIVATE, 0);
     answer(Outcome.UNDOCUMENTED, 0);

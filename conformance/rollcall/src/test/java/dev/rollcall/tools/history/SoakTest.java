@@ -38,7 +38,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -113,8 +112,10 @@ class SoakTest {
 
     synchronized (history) {
       System.out.println("soak with seed " + SEED + " for " + LASTS.toSeconds() + " s: " + counts);
-      assertThat(violations.get()).as(() -> "seed " + SEED + ", after\n"
-          + latestEvents.stream().map(Event::toString).collect(Collectors.joining("\n"))).isEmpty();
+      if (!violations.get().isEmpty()) {
+        latestEvents.forEach(System.out::println);
+      }
+      assertThat(violations.get()).as("seed %d; the events before are printed", SEED).isEmpty();
       assertThat(joins).allMatch(CompletableFuture::isDone);
       assertThat(counts).containsKeys("GRANTED", "STARTED", "STOPPED");
     }
