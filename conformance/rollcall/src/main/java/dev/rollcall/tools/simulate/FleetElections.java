@@ -120,7 +120,9 @@ public final class FleetElections {
   /** Returns the fences of a process, by election. */
   Map<ActorId, Fence> fences(FleetMember member) {
     Map<ActorId, Fence> fences = new TreeMap<>();
-    of(member).forEach(election -> member.driver().election(election.value()).fence()
+    // The getters of an earlier build may wait for the store, and the process may be killed meanwhile.
+    MemberBuild.Driver process = member.driver();
+    List.copyOf(of(member)).forEach(election -> process.election(election.value()).fence()
         .ifPresent(fence -> fences.put(election, fence)));
     return fences;
   }
