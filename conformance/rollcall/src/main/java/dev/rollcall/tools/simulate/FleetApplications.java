@@ -185,6 +185,8 @@ final class FleetApplications {
       process.driver().health();
     }
     if (strikes(own.get(ScheduledAction.FAIL_CALLBACKS))) {
+      // As a monitor would, before the member has released what failed.
+      process.inBackground(process.driver()::health);
       throw new Application.Failure();
     }
   }
