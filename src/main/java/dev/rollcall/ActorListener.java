@@ -12,9 +12,9 @@ public interface ActorListener {
 
   /**
    * The member runs the actor: it was activated here or moved here. The call begins only under a valid lease; after
-   * {@link MembershipListener#leaseLost} it waits until the lease is regained. If this method throws, the actor does not run here.
-   * The primary then moves it to another member, or this member tries again later. {@link #deactivated} is not called
-   * for an activation that failed.
+   * {@link MembershipListener#leaseLost} it waits until the lease is regained. If this method throws, the actor does
+   * not run here. The primary then moves it to another member, or this member tries again later. {@link #deactivated}
+   * is not called for an activation that failed.
    *
    * @param epoch the number of this activation, higher than the number of any earlier activation of the actor
    */

@@ -41,13 +41,13 @@ public interface Actors {
   CompletableFuture<Long> activate(ActorId actor);
 
   /**
-   * Makes sure that the actor has a host. If it has none, the {@link PlacementStrategy} of this member chooses one among
-   * the members that take actors, this one or another, which then starts to run the actor. This member itself need not
-   * take any. An actor that has a host stays there.
+   * Makes sure that the actor has a host. If it has none, the {@link PlacementStrategy} of this member chooses one
+   * among the members that take actors, this one or another, which then starts to run the actor. This member itself
+   * need not take any. An actor that has a host stays there.
    *
-   * @return completes with the actor's placement, as {@link #locate} returns it; the host may not have started the actor
-   *     yet. Completes exceptionally as the future of {@link #activate} does, with the reason {@code TARGET_NOT_ACTIVE} if
-   *     no member takes the actor now, and with any exception that the strategy throws
+   * @return completes with the actor's placement, as {@link #locate} returns it; the host may not have started the
+   *     actor yet. Completes exceptionally as the future of {@link #activate} does, with the reason {@code
+   *     TARGET_NOT_ACTIVE} if no member takes the actor now, and with any exception that the strategy throws
    * @throws UnsupportedOperationException if these are not the actors of a {@link ClusterMember} that comes from {@link
    *     ClusterMember#builder}, and cannot place any
    */
@@ -59,11 +59,11 @@ public interface Actors {
    * Stops the actor and removes its host, once {@link ActorListener#deactivated} has returned, or after the {@code
    * drainTimeout}. So the actor does not start elsewhere before its work here has ended.
    *
-   * <p>A callback may wait for the future. If it is a callback of this actor, the host is removed without waiting for it.
-   * Any other callback invokes {@code deactivated} itself meanwhile, if that would be queued behind it.
+   * <p>A callback may wait for the future. If it is a callback of this actor, the host is removed without waiting for
+   * it. Any other callback invokes {@code deactivated} itself meanwhile, if that would be queued behind it.
    *
-   * @return completes when the actor has no host. Completes exceptionally as the future of {@link #activate} does; after an
-   *     unknown outcome the member keeps trying to remove the host
+   * @return completes when the actor has no host. Completes exceptionally as the future of {@link #activate} does;
+   *     after an unknown outcome the member keeps trying to remove the host
    */
   CompletableFuture<Void> deactivate(ActorId actor);
 

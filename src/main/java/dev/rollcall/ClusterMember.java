@@ -25,9 +25,9 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>A member has one thread for the steps of the protocol, which wait for the store, and one for timers. It starts other
- * threads when it has work for them. docs/guarantees.md says which code runs on which thread, may block, and may call the
- * member.
+ * <p>A member has one thread for the steps of the protocol, which wait for the store, and one for timers. It starts
+ * other threads when it has work for them. docs/guarantees.md says which code runs on which thread, may block, and may
+ * call the member.
  *
  * <p>The member survives outages of the store, pauses of its process, suspended machines, and steps of unknown outcome.
  * Unless a method says otherwise, it answers from the member's own clocks and memory, without the store. A process may
@@ -78,7 +78,8 @@ public interface ClusterMember extends AutoCloseable {
 
   /**
    * Gives up the office of primary, and stays a member. Another member takes the office if one can. This one does not
-   * stand for it again for the time of a lease. If this member is not primary, nothing changes: it may still be elected.
+   * stand for it again for the time of a lease. If this member is not primary, nothing changes: it may still be
+   * elected.
    *
    * @return completes when this member is no longer primary; at once if it is not. Completes exceptionally with {@link
    *     CancellationException} if the member is closed first. Waiting for it in a listener throws, as with {@link
@@ -161,10 +162,10 @@ public interface ClusterMember extends AutoCloseable {
    * leaseLost} and {@code primaryLost}. They hear nothing afterwards. Then completes all open futures of the member
    * exceptionally.
    *
-   * <p>Waits for the resignations, for the member's thread, and until the listeners were told, each for at most the time
-   * of one step. An interrupt does not shorten the wait; the thread stays interrupted. If a listener calls this method,
-   * the listeners are told after that call. An election whose callback or job has not returned by then, such as that of the
-   * caller, is handed over when it has. Closing again does nothing.
+   * <p>Waits for the resignations, for the member's thread, and until the listeners were told, each for at most the
+   * time of one step. An interrupt does not shorten the wait; the thread stays interrupted. If a listener calls this
+   * method, the listeners are told after that call. An election whose callback or job has not returned by then, such as
+   * that of the caller, is handed over when it has. Closing again does nothing.
    */
   @Override
   void close();
@@ -204,25 +205,27 @@ public interface ClusterMember extends AutoCloseable {
      * Sets whether this member takes actors; by default, whether it has an {@link #actorListener}. A member that takes
      * none cannot activate any either.
      *
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and cannot
+     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
+     *     cannot
      */
     default Builder hostsActors(boolean hosts) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot choose whether to host actors");
     }
 
     /**
-     * Sets where this member moves actors, while it is primary and when it leaves, and where it places them on request; by
-     * default at the members with the fewest actors.
+     * Sets where this member moves actors, while it is primary and when it leaves, and where it places them on request;
+     * by default at the members with the fewest actors.
      */
     Builder placement(PlacementStrategy placement);
 
     /**
      * Sets whether this member gives actors to members that have fewer, as its {@link #placement} strategy says: by
      * default only with the strategies of this library. Actors begin to move when no member has come or gone for two
-     * leases, and each member moves at most a sixteenth of its actors, and at most 100, ten times in a lease. Actors that
-     * were {@linkplain Actors#activate activated} here stay.
+     * leases, and each member moves at most a sixteenth of its actors, and at most 100, ten times in a lease. Actors
+     * that were {@linkplain Actors#activate activated} here stay.
      *
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and cannot
+     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
+     *     cannot
      */
     default Builder rebalance(boolean moves) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot choose whether to move actors");
@@ -249,20 +252,21 @@ public interface ClusterMember extends AutoCloseable {
     Builder executor(Executor executor);
 
     /**
-     * Sets the executor that calls the {@link #actorListener}, for different actors at the same time and for each actor in
-     * order. By default these calls come one at a time, in order with those of the other listener, so slow ones delay all
-     * that follow. The rules of {@link #executor} apply, but the calls may block.
+     * Sets the executor that calls the {@link #actorListener}, for different actors at the same time and for each actor
+     * in order. By default these calls come one at a time, in order with those of the other listener, so slow ones
+     * delay all that follow. The rules of {@link #executor} apply, but the calls may block.
      *
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and cannot
+     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
+     *     cannot
      */
     default Builder actorExecutor(Executor executor) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot call an actor listener elsewhere");
     }
 
     /**
-     * Sets the executor for the application's requests, which wait for the store, and for the placement strategy when it
-     * serves one; by default a few threads of the member. Elections and hand-overs do not use it. The rules of {@link
-     * #executor} apply.
+     * Sets the executor for the application's requests, which wait for the store, and for the placement strategy when
+     * it serves one; by default a few threads of the member. Elections and hand-overs do not use it. The rules of
+     * {@link #executor} apply.
      */
     Builder workers(Executor workers);
 
@@ -287,17 +291,19 @@ public interface ClusterMember extends AutoCloseable {
      *
      * @param atMost after this time, the member is closed although it has not left
      * @throws IllegalArgumentException if the time is negative
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and cannot
+     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
+     *     cannot
      */
     default Builder leaveOnClose(Duration atMost) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot leave on close");
     }
 
     /**
-     * Sets whether starting this member warms up the JVM; true by default. Once in a process, a background thread then runs
-     * hand-overs between two members in memory for a few seconds, so that the first real one runs compiled code.
+     * Sets whether starting this member warms up the JVM; true by default. Once in a process, a background thread then
+     * runs hand-overs between two members in memory for a few seconds, so that the first real one runs compiled code.
      *
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and cannot
+     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
+     *     cannot
      */
     default Builder warmUp(boolean warmsUp) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot choose whether to warm up");
@@ -310,8 +316,8 @@ public interface ClusterMember extends AutoCloseable {
     Builder clock(LongSupplier clock);
 
     /**
-     * Sets the wall clock; the system's by default. The lease ends as soon as this clock or the monotonic one shows that it
-     * is over. Otherwise only people read its times. Any thread may call it; it must not block.
+     * Sets the wall clock; the system's by default. The lease ends as soon as this clock or the monotonic one shows
+     * that it is over. Otherwise only people read its times. Any thread may call it; it must not block.
      */
     Builder wallClock(InstantSource wallClock);
 

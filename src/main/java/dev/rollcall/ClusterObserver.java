@@ -16,10 +16,11 @@ import java.util.SortedMap;
  * }
  * }</pre>
  *
- * <p>The listener is first told the current state: {@code viewChanged}, {@code changed} and {@code joined} for each member,
- * and {@code primaryElected} if there is a primary. Then it is told each change once, in order, as the listener of a
- * member is; see {@link MembershipListener}. The events about a member's own lease and end do not occur. The listener is
- * called on the observer's thread. If it blocks, the observer learns nothing meanwhile, and continues without a loss.
+ * <p>The listener is first told the current state: {@code viewChanged}, {@code changed} and {@code joined} for each
+ * member, and {@code primaryElected} if there is a primary. Then it is told each change once, in order, as the listener
+ * of a member is; see {@link MembershipListener}. The events about a member's own lease and end do not occur. The
+ * listener is called on the observer's thread. If it blocks, the observer learns nothing meanwhile, and continues
+ * without a loss.
  *
  * <p>Answers come from the observer's memory, unless a method says otherwise. A watch of the store reports changes, so
  * answers are normally current. They may be out of date for up to ten seconds if a watch is lost, and for longer while
@@ -34,8 +35,8 @@ public interface ClusterObserver extends AutoCloseable {
 
   /**
    * Observes a cluster. Reads its current state before it returns. If the store cannot be reached in time, returns an
-   * observer that knows nothing yet, and keeps trying. If there is no cluster of this name, there are no members until the
-   * first one joins.
+   * observer that knows nothing yet, and keeps trying. If there is no cluster of this name, there are no members until
+   * the first one joins.
    *
    * @param store not closed with the observer
    * @throws IllegalArgumentException if this is not a valid name of a cluster
@@ -58,8 +59,8 @@ public interface ClusterObserver extends AutoCloseable {
   Optional<PrimaryInfo> primary();
 
   /**
-   * Returns where an actor runs; empty if it has no host, or waits to be moved. Reads the store if the observer does not
-   * know the location, or has known it for ten seconds. So a request may reach a former host if the actor has moved
+   * Returns where an actor runs; empty if it has no host, or waits to be moved. Reads the store if the observer does
+   * not know the location, or has known it for ten seconds. So a request may reach a former host if the actor has moved
    * while its host lives on. The former host does not run the actor: let it refuse the request, and call {@link
    * #locateAgain}.
    *
@@ -69,8 +70,8 @@ public interface ClusterObserver extends AutoCloseable {
   Optional<ActorLocation> locate(ActorId actor);
 
   /**
-   * Returns where an actor runs that was not found at this location. Reads the store, unless the observer has learned of
-   * a later location since.
+   * Returns where an actor runs that was not found at this location. Reads the store, unless the observer has learned
+   * of a later location since.
    *
    * @return this location again if the actor is still placed there: it may not have started yet, so wait a little
    * @throws dev.rollcall.store.StoreUnavailableException as {@link #locate} does
@@ -79,9 +80,9 @@ public interface ClusterObserver extends AutoCloseable {
   Optional<ActorLocation> locateAgain(ActorLocation wrong);
 
   /**
-   * Returns the leader of an {@link Election}; empty if no member leads. Reads the store if the observer does not know the
-   * leader, or has known it for ten seconds. So a request may reach a former leader: let a member that does not lead
-   * refuse it.
+   * Returns the leader of an {@link Election}; empty if no member leads. Reads the store if the observer does not know
+   * the leader, or has known it for ten seconds. So a request may reach a former leader: let a member that does not
+   * lead refuse it.
    *
    * @throws dev.rollcall.store.StoreUnavailableException if the store has to be read and cannot be reached
    * @throws DamagedValueException if a value in the store cannot be read
@@ -100,9 +101,9 @@ public interface ClusterObserver extends AutoCloseable {
   Optional<Complaint> complaint();
 
   /**
-   * Stops. The other methods then return what was known last. The listener hears nothing afterwards. Waits for a call of
-   * the listener that is under way, for at most five seconds, unless the listener itself closes the observer. Closing
-   * again does nothing.
+   * Stops. The other methods then return what was known last. The listener hears nothing afterwards. Waits for a call
+   * of the listener that is under way, for at most five seconds, unless the listener itself closes the observer.
+   * Closing again does nothing.
    */
   @Override
   void close();

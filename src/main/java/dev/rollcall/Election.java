@@ -34,9 +34,9 @@ public interface Election {
   /**
    * Stands for this election, from now until {@link #resign}.
    *
-   * @return completes with the term when this member leads; at once if it does. Cancel it to no longer stand, unless this
-   *     member leads already, or has another reason to stand. If this member resigns first, it is cancelled. Completes
-   *     exceptionally with {@link IllegalStateException} while the member is in a terminal state, see {@link
+   * @return completes with the term when this member leads; at once if it does. Cancel it to no longer stand, unless
+   *     this member leads already, or has another reason to stand. If this member resigns first, it is cancelled.
+   *     Completes exceptionally with {@link IllegalStateException} while the member is in a terminal state, see {@link
    *     MemberHealth#needsRestart}
    */
   CompletableFuture<Long> campaign();
@@ -51,9 +51,9 @@ public interface Election {
   Optional<Fence> fence();
 
   /**
-   * Gives up the lead, if this member has it, and no longer stands. {@link #isLeader} is false when this method returns. Another member is elected only after all listeners
-   * have returned from {@link ElectionListener#lost}, and services have ended, or after the {@code drainTimeout}. These
-   * services are not started again; listeners stay.
+   * Gives up the lead, if this member has it, and no longer stands. {@link #isLeader} is false when this method
+   * returns. Another member is elected only after all listeners have returned from {@link ElectionListener#lost}, and
+   * services have ended, or after the {@code drainTimeout}. These services are not started again; listeners stay.
    *
    * @return completes when this member no longer leads. A listener or a job of this election must not wait for it
    */
@@ -67,14 +67,16 @@ public interface Election {
    */
   CompletableFuture<Optional<LeaderInfo>> leader();
 
-  /** Tells the listener whenever this member gains or loses the lead. If it leads now, the listener hears that first. */
+  /**
+   * Tells the listener whenever this member gains or loses the lead. If it leads now, the listener hears that first.
+   */
   void listen(ElectionListener listener);
 
   /**
-   * Stands for this election, and runs a job on a thread of its own whenever this member leads. When the lead is over, the
-   * thread is interrupted. If the member resigns or leaves, no other member is elected before the job has returned, or
-   * until the {@code drainTimeout} is over. If the member was paused or cut off for longer than its lease, another member
-   * may lead while the job still runs: only the {@link #fence} keeps the old one from writing.
+   * Stands for this election, and runs a job on a thread of its own whenever this member leads. When the lead is over,
+   * the thread is interrupted. If the member resigns or leaves, no other member is elected before the job has returned,
+   * or until the {@code drainTimeout} is over. If the member was paused or cut off for longer than its lease, another
+   * member may lead while the job still runs: only the {@link #fence} keeps the old one from writing.
    *
    * <p>A job that returns earlier is not run again until this member is elected again. If it throws, the member lets
    * others lead, and stands again after the time of a lease.

@@ -1,8 +1,8 @@
 package dev.rollcall;
 
 /**
- * Is told when this member gains and loses the lead in an {@link Election}. The calls about one election come in order, one
- * at a time; those about others may come at the same time. A call may block, but not forever: see {@link #lost}.
+ * Is told when this member gains and loses the lead in an {@link Election}. The calls about one election come in order,
+ * one at a time; those about others may come at the same time. A call may block, but not forever: see {@link #lost}.
  */
 public interface ElectionListener {
 
@@ -10,9 +10,9 @@ public interface ElectionListener {
   default void gained(long term) {}
 
   /**
-   * The lead is over, and the jobs have been interrupted. All work for it must end before the call returns. A member that resigns or leaves waits for this
-   * before another can be elected, at most for the {@code drainTimeout}. A member that lost its lease cannot make others
-   * wait.
+   * The lead is over, and the jobs have been interrupted. All work for it must end before the call returns. A member
+   * that resigns or leaves waits for this before another can be elected, at most for the {@code drainTimeout}. A member
+   * that lost its lease cannot make others wait.
    */
   default void lost(long term) {}
 }

@@ -7,18 +7,18 @@ package dev.rollcall;
  * and the member holds no lock during a call. An exception is logged and affects only its own call. A slow listener
  * receives events late; by then the member may know more.
  *
- * <p>A call may block, and may call the member. But waiting in a call for the future of {@code join()}, {@code
- * leave()} or {@code resign()} throws {@link IllegalStateException} at once, because these complete only after the call has returned. A
- * call that takes longer than a lease shows in the member's health.
+ * <p>A call may block, and may call the member. But waiting in a call for the future of {@code join()}, {@code leave()}
+ * or {@code resign()} throws {@link IllegalStateException} at once, because these complete only after the call has
+ * returned. A call that takes longer than a lease shows in the member's health.
  *
  * <p>Each change of the members is told once, in order, with the view right after it: {@link #viewChanged}, then {@link
  * #changed}, then {@link #joined}, {@link #left} or {@link #failed}. What the application keeps for a process that has
  * ended, such as a connection, is void then, even if the node is in the view again.
  *
  * <p>The store keeps the latest 1,000 changes, and those of members of earlier releases are missing. Where a change is
- * missing, this member compares the views before and after: then several changes are told with the later view, and a node
- * that came back several times is told once. A process of an earlier release may be told as failed although it left, if
- * its node failed within the last day.
+ * missing, this member compares the views before and after: then several changes are told with the later view, and a
+ * node that came back several times is told once. A process of an earlier release may be told as failed although it
+ * left, if its node failed within the last day.
  *
  * <p>While this node is not a member, it is told nothing of others. To find out which of them have a new process,
  * compare the views before and after with {@link MembershipView#restartedSince}.
@@ -48,15 +48,15 @@ public interface MembershipListener {
   default void failed(NodeId node, MembershipView view) {}
 
   /**
-   * There is a newer view. It is the next one, unless changes are missing in the store. Before this node's first view there
-   * is {@link MembershipView#NONE}.
+   * There is a newer view. It is the next one, unless changes are missing in the store. Before this node's first view
+   * there is {@link MembershipView#NONE}.
    */
   default void viewChanged(MembershipView before, MembershipView after) {}
 
   /**
    * A node joined, left or was failed. This is the same news as {@link #joined}, {@link #left} or {@link #failed}, with
-   * the incarnation of the process, and the address and tags of a node that joined. That this node has left or was failed
-   * is told only by those.
+   * the incarnation of the process, and the address and tags of a node that joined. That this node has left or was
+   * failed is told only by those.
    */
   default void changed(MembershipChange change, MembershipView view) {}
 
@@ -70,8 +70,8 @@ public interface MembershipListener {
   default void primaryLost(PrimaryInfo former) {}
 
   /**
-   * This member's lease has expired: it may not act until the lease is renewed. Every expiry is reported, however short.
-   * The event is never dropped, and overtakes queued calls of the {@link ActorListener}.
+   * This member's lease has expired: it may not act until the lease is renewed. Every expiry is reported, however
+   * short. The event is never dropped, and overtakes queued calls of the {@link ActorListener}.
    */
   default void leaseLost() {}
 

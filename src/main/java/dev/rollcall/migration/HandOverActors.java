@@ -9,8 +9,8 @@ import dev.rollcall.protocol.ProcessState;
 import java.util.Map;
 
 /**
- * A process gives actors that are placed at it to other members: all of them, or none. The process must stop them before
- * the transaction begins. So the actors of a node that leaves wait for no primary.
+ * A process gives actors that are placed at it to other members: all of them, or none. The process must stop them
+ * before the transaction begins. So the actors of a node that leaves wait for no primary.
  *
  * <p>TLA+: {@code HandOverActors}.
  */

@@ -12,8 +12,9 @@ import dev.rollcall.protocol.schema.Registry;
 import java.util.Map;
 
 /**
- * A candidate becomes the leader of an election whose leader is gone, or has lost its lease: enough nodes suspect it. Only
- * for elections. After an unknown outcome, try {@link ActivateActor} first: it finds out whether the process leads.
+ * A candidate becomes the leader of an election whose leader is gone, or has lost its lease: enough nodes suspect it.
+ * Only for elections. After an unknown outcome, try {@link ActivateActor} first: it finds out whether the process
+ * leads.
  *
  * <p>TLA+: {@code TakeDueActor}.
  */

@@ -211,8 +211,8 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   /**
-   * Notices the expiry of the lease, and fires the timers of actors and elections. {@link #run} does so too, but may wait
-   * for the store; this never does. Thread-safe.
+   * Notices the expiry of the lease, and fires the timers of actors and elections. {@link #run} does so too, but may
+   * wait for the store; this never does. Thread-safe.
    *
    * @return as {@link #run}
    */
@@ -335,7 +335,9 @@ public final class MemberDriver implements AutoCloseable {
     return member.events.isTelling() || actorPolicy.isInCallback() || elections.calls().ofCaller().isPresent();
   }
 
-  /** Returns whether the calling thread is in a call to a listener, or in a job, which delays later calls. Thread-safe. */
+  /**
+   * Returns whether the calling thread is in a call to a listener, or in a job, which delays later calls. Thread-safe.
+   */
   boolean isTelling() {
     return isInCallback() || elections.jobs().ofCaller().isPresent();
   }

@@ -19,10 +19,10 @@ import java.util.function.Supplier;
  * @param actorListener called on {@code actorExecutor}
  * @param metrics called on the member's thread
  * @param callbackExecutor calls the listeners and completes futures; gets one task at a time
- * @param actorExecutor calls {@code actorListener}, for several actors at once; empty for {@code callbackExecutor}, with
- *     all other events in order
- * @param electionExecutor calls the listeners of elections, and {@code placement} for the member's own tasks, several at
- *     once; the calls may block
+ * @param actorExecutor calls {@code actorListener}, for several actors at once; empty for {@code callbackExecutor},
+ *     with all other events in order
+ * @param electionExecutor calls the listeners of elections, and {@code placement} for the member's own tasks, several
+ *     at once; the calls may block
  * @param workers runs the application's requests, which wait for the store
  * @param actorTransactions runs the transactions on actors that serve no request
  * @param electionTransactions runs the transactions on elections

@@ -133,8 +133,8 @@ final class ActorCalls {
    * Lets a callback wait for a request. The request may need callbacks of its actor, which would be queued behind the
    * caller. So the caller invokes them meanwhile. Returns at once on any other thread.
    *
-   * @param isRelease whether the request gives the actor up. If the caller is a callback of that very actor, the release
-   *     cannot wait for it, and goes ahead as after the drain timeout
+   * @param isRelease whether the request gives the actor up. If the caller is a callback of that very actor, the
+   *     release cannot wait for it, and goes ahead as after the drain timeout
    * @throws IllegalStateException if the request starts the actor again, and the caller has to return first
    */
   void serveUntil(CompletableFuture<?> answer, long nanos, ActorId actor, boolean isRelease)

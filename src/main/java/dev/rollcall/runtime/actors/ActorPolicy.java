@@ -37,9 +37,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The actors of a member, as a policy of the ownership machine. Transactions that serve a request of the application run
- * on its workers. All others have threads of their own, so that the application's load cannot delay them. Thread-safe,
- * except for the methods of {@link Policy}.
+ * The actors of a member, as a policy of the ownership machine. Transactions that serve a request of the application
+ * run on its workers. All others have threads of their own, so that the application's load cannot delay them.
+ * Thread-safe, except for the methods of {@link Policy}.
  */
 public final class ActorPolicy implements Policy {
   private final MemberContext member;
@@ -133,7 +133,8 @@ public final class ActorPolicy implements Policy {
   /**
    * Starts an actor that the store showed as moved here, unless it is no longer placed here.
    *
-   * @param then receives the result of the first try; empty if there was none, because the machine is busy with the actor
+   * @param then receives the result of the first try; empty if there was none, because the machine is busy with the
+   *     actor
    */
   void arrive(ActorId actor, Consumer<Optional<Table.Result>> then) {
     owner.change(() -> {
@@ -184,7 +185,9 @@ public final class ActorPolicy implements Policy {
     });
   }
 
-  /** Removes and returns some actors that have stopped since {@link #leave}. The member is woken when there are more. */
+  /**
+   * Removes and returns some actors that have stopped since {@link #leave}. The member is woken when there are more.
+   */
   List<ActorId> takeStopped(int most) {
     return owner.decide(() -> Stream.generate(stopped::pollFirst).limit(most).takeWhile(Objects::nonNull).toList());
   }

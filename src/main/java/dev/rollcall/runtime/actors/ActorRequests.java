@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's requests for actors. Those for one actor are given to the machine one at a time, in the order of the
- * calls, so the last one wins. Its methods must be called in a change of the owner.
+ * The application's requests for actors. Those for one actor are given to the machine one at a time, in the order of
+ * the calls, so the last one wins. Its methods must be called in a change of the owner.
  */
 final class ActorRequests {
   private final MemberContext member;
@@ -173,8 +173,8 @@ final class ActorRequests {
   }
 
   /**
-   * Reads whether the store still places a running actor here, and stops the actor if not. No step of the protocol takes
-   * an actor from its host, but an operator's repair may.
+   * Reads whether the store still places a running actor here, and stops the actor if not. No step of the protocol
+   * takes an actor from its host, but an operator's repair may.
    */
   private final class Confirmation extends Request<Void> {
     private final Consumer<Throwable> whenUnread;

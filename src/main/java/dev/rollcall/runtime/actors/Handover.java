@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives the actors of a member that leaves to others, before it leaves, so that they wait for no primary. Each goes as
- * soon as it has stopped. What cannot be given away soon is left to the primary. Created each time the member leaves. Not thread-safe.
+ * soon as it has stopped. What cannot be given away soon is left to the primary. Created each time the member leaves.
+ * Not thread-safe.
  *
  * <p>TLA+: {@code HandOverActors}.
  */

@@ -141,7 +141,9 @@ public final class MemberContext extends MemberBasics {
     }
   }
 
-  /** Reads as {@link #read}, for data that decides nothing by itself. Lists leave out damaged entries, and report them. */
+  /**
+   * Reads as {@link #read}, for data that decides nothing by itself. Lists leave out damaged entries, and report them.
+   */
   public <T> T readLenient(Function<Registry, T> read) {
     try (Transaction transaction = node.begin()) {
       return read.apply(new Registry(transaction.snapshot(), node.keys(), damage::found));

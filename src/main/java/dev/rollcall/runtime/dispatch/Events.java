@@ -17,14 +17,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the application, in order and one call at a time, on threads that do not belong to the protocol. Only the loss of
- * the lease overtakes the callbacks of actors, together with the events before it. Thread-safe: the thread that adds the
- * first pending call also starts their execution.
+ * Calls the application, in order and one call at a time, on threads that do not belong to the protocol. Only the loss
+ * of the lease overtakes the callbacks of actors, together with the events before it. Thread-safe: the thread that adds
+ * the first pending call also starts their execution.
  */
 public final class Events {
   /**
-   * The maximum number of pending calls, not counting those of actors. If there are more, membership events are dropped,
-   * because each of them holds a view. Events of the lease never are.
+   * The maximum number of pending calls, not counting those of actors. If there are more, membership events are
+   * dropped, because each of them holds a view. Events of the lease never are.
    */
   public static final int MOST_WAITING = 1_000;
 
@@ -141,8 +141,8 @@ public final class Events {
   }
 
   /**
-   * After all calls so far and all callbacks of actors, tells the listener that its lease and the primary are lost, if it
-   * does not know. It is told nothing else any more, because nothing may begin.
+   * After all calls so far and all callbacks of actors, tells the listener that its lease and the primary are lost, if
+   * it does not know. It is told nothing else any more, because nothing may begin.
    */
   public void end() {
     Runnable next;

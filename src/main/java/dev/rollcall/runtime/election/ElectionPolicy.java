@@ -41,9 +41,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elections of a member, as a policy of the ownership machine. Their transactions and callbacks have threads of their
- * own, so that the application's requests for actors cannot delay them. Thread-safe, except for the methods of {@link
- * Policy} and those that say "in a change".
+ * The elections of a member, as a policy of the ownership machine. Their transactions and callbacks have threads of
+ * their own, so that the application's requests for actors cannot delay them. Thread-safe, except for the methods of
+ * {@link Policy} and those that say "in a change".
  */
 public final class ElectionPolicy implements Policy {
   /** When the member reads an election again for which it is a candidate. */

@@ -39,8 +39,8 @@ import java.util.stream.Stream;
  * election when this member begins to stand, and then only when something may have changed: a leader resigned, which a
  * watch reports; the leader's node is silent; or a member is gone. Then the candidates take turns.
  *
- * <p>Each election that this member stands for has a turn, is being read or tried, follows its leader, or is led by this
- * member. Whatever ends one of these begins another.
+ * <p>Each election that this member stands for has a turn, is being read or tried, follows its leader, or is led by
+ * this member. Whatever ends one of these begins another.
  */
 public final class ElectionTask extends MemberTask {
   /** How many elections are read at once. */

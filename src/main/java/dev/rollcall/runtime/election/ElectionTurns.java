@@ -37,8 +37,8 @@ final class ElectionTurns {
   }
 
   /**
-   * Adds a turn after those of the candidates before this one. All but the first would try in vain. Each election has an
-   * order of its own, so that its leaders are spread over the members.
+   * Adds a turn after those of the candidates before this one. All but the first would try in vain. Each election has
+   * an order of its own, so that its leaders are spread over the members.
    *
    * @param former the earlier leader, which takes no turn
    */

@@ -262,7 +262,9 @@ final class MemberElection implements Election {
     }
   }
 
-  /** The jobs were interrupted already. Listeners come first, because they may unblock what is waited for after them. */
+  /**
+   * The jobs were interrupted already. Listeners come first, because they may unblock what is waited for after them.
+   */
   private void lost(long former) {
     term = 0;
     member.metrics.event("lost");

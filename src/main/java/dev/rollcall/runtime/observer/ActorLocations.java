@@ -16,8 +16,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Finds actors for an observer, and remembers where they are. A location is forgotten when its process has ended, when a
- * caller did not find the actor there, and after a while: an actor may also move while its host lives on, and nothing
+ * Finds actors for an observer, and remembers where they are. A location is forgotten when its process has ended, when
+ * a caller did not find the actor there, and after a while: an actor may also move while its host lives on, and nothing
  * but its own placement shows that. Thread-safe.
  */
 final class ActorLocations {

@@ -350,8 +350,8 @@ public final class Table {
     }
 
     /**
-     * Returns whether to invoke the callback now. It does so only once, and not for a start that was cancelled. Then the
-     * caller must fire {@code RETURN} or {@code THROW} after the callback.
+     * Returns whether to invoke the callback now. It does so only once, and not for a start that was cancelled. Then
+     * the caller must fire {@code RETURN} or {@code THROW} after the callback.
      */
     public boolean begin() {
       Pending waits = pending.get(name);

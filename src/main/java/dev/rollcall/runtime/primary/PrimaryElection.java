@@ -62,7 +62,9 @@ public final class PrimaryElection extends MemberTask {
   private final Deadline answers;
   /** Until then, a member that was asked to resign leaves the office to others. */
   private final Deadline rest;
-  /** The latest holder that this member knows of. If the office is vacant, its turn is the last: it left or resigned. */
+  /**
+   * The latest holder that this member knows of. If the office is vacant, its turn is the last: it left or resigned.
+   */
   private Optional<NodeId> latestHolder = Optional.empty();
   /** Read at most once while the candidate waits for answers, unless something changes. */
   private Optional<Electorate> electorate = Optional.empty();
@@ -85,8 +87,9 @@ public final class PrimaryElection extends MemberTask {
 
   /**
    * Returns a task that runs before the member reads who is primary. If a primary that lives gives up the office, the
-   * first in the order of succession stands at once, because others wait for it. The store tells it whether it is right.
-   * The others leave it the time of a step. So they do not delay it, and mostly learn of both changes in one read.
+   * first in the order of succession stands at once, because others wait for it. The store tells it whether it is
+   * right. The others leave it the time of a step. So they do not delay it, and mostly learn of both changes in one
+   * read.
    */
   public MemberTask succession() {
     return new MemberTask(member) {

@@ -108,9 +108,9 @@ public final class TraceValidator {
   /**
    * Validates a log from an initial state on.
    *
-   * @param log the events: an action with the parameters that are known, and the variables that are known after it, of a
-   *     function maybe only a part. The first may be the initial state, with the action {@link TraceState#INIT}. An event
-   *     with the action {@link #GIVEN} does not count. Indices rise
+   * @param log the events: an action with the parameters that are known, and the variables that are known after it, of
+   *     a function maybe only a part. The first may be the initial state, with the action {@link TraceState#INIT}. An
+   *     event with the action {@link #GIVEN} does not count. Indices rise
    * @throws IllegalArgumentException if an event shows a variable that the spec does not have
    */
   public Validation validate(Iterator<TraceState> log) {

@@ -260,8 +260,8 @@ final class SpecJobs {
   }
 
   /**
-   * Models as TLC reads them before production is explored. It takes TLC longer to read a small one than production to take
-   * all its steps, so what was read is kept until the spec changes. Thread-safe.
+   * Models as TLC reads them before production is explored. It takes TLC longer to read a small one than production to
+   * take all its steps, so what was read is kept until the spec changes. Thread-safe.
    */
   static final class ClosedModelCache {
     private final VerifyOptions options;

@@ -193,8 +193,8 @@ final class SpecStage {
   }
 
   /**
-   * Production is explored at once where the digest of the spec's state graph is pinned, and after TLC elsewhere. Failing
-   * stores and mutants take much longer, so they have a turn of their own.
+   * Production is explored at once where the digest of the spec's state graph is pinned, and after TLC elsewhere.
+   * Failing stores and mutants take much longer, so they have a turn of their own.
    */
   private void addExplorations(Manifest.Model model, Dependencies on, List<Job> all) {
     Optional<GraphDigest> pinned = model.digestOf(options.specDir());
@@ -235,8 +235,8 @@ final class SpecStage {
   }
 
   /**
-   * One step shows in a second an error that every job would fail with. Where only production has changed, an earlier run
-   * has read the spec.
+   * One step shows in a second an error that every job would fail with. Where only production has changed, an earlier
+   * run has read the spec.
    *
    * @throws BadSpecException if the spec does not parse
    */

@@ -112,7 +112,9 @@ public final class Rollcall {
     System.exit(run(args));
   }
 
-  /** Executes a command; what could not be printed is no success, since scripts would take an empty file for the result. */
+  /**
+   * Executes a command; what could not be printed is no success, since scripts would take an empty file for the result.
+   */
   static int run(String... args) {
     int exit = commandLine().execute(args);
     if (!System.out.checkError() || exit != VERIFIED) {
@@ -149,7 +151,9 @@ public final class Rollcall {
     return commandLine;
   }
 
-  /** Says in one line what is wrong with a value that is out of its range; after other misuse, how to use the command. */
+  /**
+   * Says in one line what is wrong with a value that is out of its range; after other misuse, how to use the command.
+   */
   private static int misused(ParameterException misuse, String[] arguments) {
     CommandLine command = misuse.getCommandLine();
     Optional<String> refusal = OptionRange.refusal(misuse);

@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /**
- * Shows the production objects as the variables of ActorMigration, those of the membership included. It only translates.
- * Values are remembered by what they show. Not thread-safe.
+ * Shows the production objects as the variables of ActorMigration, those of the membership included. It only
+ * translates. Values are remembered by what they show. Not thread-safe.
  */
 final class ActorProjection {
   /** Those that ClusterMembership does not have. */
@@ -118,8 +118,8 @@ final class ActorProjection {
   }
 
   /**
-   * Returns what a later step may depend on and the variables do not show: whether an actor waits to be activated where it
-   * was moved.
+   * Returns what a later step may depend on and the variables do not show: whether an actor waits to be activated where
+   * it was moved.
    *
    * <p>Left out, as no later step can tell:
    * <ul>

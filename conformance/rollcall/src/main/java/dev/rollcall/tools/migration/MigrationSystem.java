@@ -47,7 +47,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Actors on the production protocol, under the names of ActorMigration; or elections, of Elections. Not thread-safe. */
+/**
+ * Actors on the production protocol, under the names of ActorMigration; or elections, of Elections. Not thread-safe.
+ */
 final class MigrationSystem extends MembershipSystem {
   private final ProcessDriver driver;
   private final ActorConstants constants;
@@ -283,9 +285,9 @@ final class MigrationSystem extends MembershipSystem {
   }
 
   /**
-   * A process that has stopped an actor does not know whether the store knows. If its node is failed meanwhile, the actor
-   * stays stopped in any case. In the spec it stays hosted, by a process without a lease. Nor does a process lead an
-   * election that another takes before it knows that it was elected. In the spec it believes so for a while.
+   * A process that has stopped an actor does not know whether the store knows. If its node is failed meanwhile, the
+   * actor stays stopped in any case. In the spec it stays hosted, by a process without a lease. Nor does a process lead
+   * an election that another takes before it knows that it was elected. In the spec it believes so for a while.
    */
   @Override
   public boolean mayHappenMeanwhile(ActionInstance step, ActionInstance unsettled) {

@@ -39,8 +39,8 @@ class JournalMutantsTest {
   private interface Start extends BiFunction<Trace, SharedStore, ExplorableSystem> {}
 
   /**
-   * Guards whose loss no journal shows: it tells neither what clocks say, who reaches whom, nor whose settings or memory
-   * is whose, and the others write nothing on these traces.
+   * Guards whose loss no journal shows: it tells neither what clocks say, who reaches whom, nor whose settings or
+   * memory is whose, and the others write nothing on these traces.
    */
   private static final Set<String> UNSEEN = Set.of("DetectFailure.lease", "ElectPrimary.lease", "MarkNodeFailed.lease",
       "ActivateActor.lease", "MigrateActors.lease", "ElectPrimary.quorum", "MarkNodeFailed.quorum",

@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Each conjunct of the specification that journals are compared with matters: without it, a journal is accepted that is
- * rejected with it. TLA+'s parser finds the conjuncts. A new one needs a state in {@link #RUN} where it forbids something, or
- * a reason in {@link #UNSEEN}.
+ * rejected with it. TLA+'s parser finds the conjuncts. A new one needs a state in {@link #RUN} where it forbids
+ * something, or a reason in {@link #UNSEEN}.
  */
 class SpecConjunctsTest {
   private static final Path SPEC = Path.of("../../tla");

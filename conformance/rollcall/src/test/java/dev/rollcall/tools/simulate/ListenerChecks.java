@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A build whose listeners are checked: each view must follow the one before, and the changes that listeners are told must
- * lead from one to the next. Not thread-safe.
+ * A build whose listeners are checked: each view must follow the one before, and the changes that listeners are told
+ * must lead from one to the next. Not thread-safe.
  */
 final class ListenerChecks implements MemberBuild {
   private final MemberBuild build;

@@ -8,8 +8,8 @@ final class QueueThreads {
   private QueueThreads() {}
 
   /**
-   * Ends the queue and waits for its threads, which are in the group of the calling thread. TLC notifies them only once.
-   * A thread that is not waiting at that moment, because it has just started or is writing, would wait forever.
+   * Ends the queue and waits for its threads, which are in the group of the calling thread. TLC notifies them only
+   * once. A thread that is not waiting at that moment, because it has just started or is writing, would wait forever.
    */
   static void end(IStateQueue queue) {
     queue.finishAll();

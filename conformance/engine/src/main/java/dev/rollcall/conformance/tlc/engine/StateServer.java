@@ -20,9 +20,9 @@ import tlc2.util.BitVector;
 import tlc2.util.LongVec;
 
 /**
- * TLC's server: the queue, the fingerprints, the way back from each state, and a thread for each worker. It is not exported,
- * and its own procedure is not used: that opens ports on every address, evaluates no ASSUME, and reports a violation without
- * its name. Thread-safe.
+ * TLC's server: the queue, the fingerprints, the way back from each state, and a thread for each worker. It is not
+ * exported, and its own procedure is not used: that opens ports on every address, evaluates no ASSUME, and reports a
+ * violation without its name. Thread-safe.
  */
 final class StateServer extends TLCServer {
   private final long[] taken;
