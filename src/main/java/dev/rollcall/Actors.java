@@ -60,7 +60,9 @@ public interface Actors {
    * drainTimeout}. So the actor does not start elsewhere before its work here has ended.
    *
    * <p>A callback may wait for the future. If it is a callback of this actor, the host is removed without waiting for
-   * it. Any other callback invokes {@code deactivated} itself meanwhile, if that would be queued behind it.
+   * it. Any other callback invokes {@code deactivated} itself meanwhile, if that would be queued behind it. Wait for
+   * each future separately there: one that combines several cannot do so, and completes only after the {@code
+   * drainTimeout}.
    *
    * @return completes when the actor has no host. Completes exceptionally as the future of {@link #activate} does;
    *     after an unknown outcome the member keeps trying to remove the host

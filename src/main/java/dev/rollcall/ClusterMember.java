@@ -165,7 +165,7 @@ public interface ClusterMember extends AutoCloseable {
    * <p>Waits for the resignations, for the member's thread, and until the listeners were told, each for at most the
    * time of one step. An interrupt does not shorten the wait; the thread stays interrupted. If a listener calls this
    * method, the listeners are told after that call. An election whose callback or job has not returned by then, such as
-   * that of the caller, is handed over when it has. Closing again does nothing.
+   * that of the caller, is handed over when it has, with one try. Closing again does nothing.
    */
   @Override
   void close();

@@ -3,13 +3,16 @@ package dev.rollcall.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +104,28 @@ class GuaranteesOnThreadsTest {
 
       assertThat(Await.result(next)).isEqualTo(2);
       Await.until("it runs at n2", () -> n2.member().actors().count() == 1);
+    }
+  }
+
+  @Test
+  void when_a_callback_closes_its_member_and_waits_for_requests_then_they_end() throws Exception {
+    try (TestCluster cluster = new TestCluster(new MemoryStore(), CALM)) {
+      TestMember n1 = cluster.start("n1");
+      ClusterMember member = n1.member();
+      CompletableFuture<Long> earlier = member.election("bills").campaign();
+      CompletableFuture<List<Boolean>> failed = new CompletableFuture<>();
+      n1.heard().onEvent(event -> {
+        if (event.equals("joined n1")) {
+          member.close();
+          failed.complete(Stream.of(member.actors().deactivate(ActorId.of("a")), reports(n1).campaign(),
+              reports(n1).resign()).map(future -> future.handle((value, failure) -> failure != null).join()).toList());
+        }
+      });
+
+      member.join();
+
+      assertThat(Await.result(failed)).containsExactly(true, true, false);
+      Await.until("the earlier campaign has ended", earlier::isDone);
     }
   }
 

@@ -125,11 +125,13 @@ final class ActorRequests {
       end(open -> open.completeExceptionally(failure));
     }
 
-    /** The futures of a closed member are cancelled later, once its listeners have heard the end. */
+    /** A closed member cancels the future now, because one of its last callbacks may wait for it. */
     final void end(Consumer<CompletableFuture<T>> completion) {
       dequeue();
-      if (answer != null && table.situation().phase() != Phase.CLOSED) {
-        Runnable complete = () -> Optional.ofNullable(answer).ifPresent(completion);
+      if (answer != null) {
+        Consumer<CompletableFuture<T>> outcome =
+            table.situation().phase() == Phase.CLOSED ? context.dispatcher.futures::cancel : completion;
+        Runnable complete = () -> Optional.ofNullable(answer).ifPresent(outcome);
         owner.last(isOnWorker ? complete : () -> context.dispatcher.workers.add(complete));
       }
     }

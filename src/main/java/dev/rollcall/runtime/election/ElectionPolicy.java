@@ -19,7 +19,6 @@ import dev.rollcall.runtime.ownership.Entry.Wish;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.Policy;
-import dev.rollcall.runtime.ownership.Situation;
 import dev.rollcall.runtime.ownership.Table;
 import dev.rollcall.runtime.ownership.Transition;
 import dev.rollcall.runtime.view.Locations;
@@ -186,6 +185,7 @@ public final class ElectionPolicy implements Policy {
     Optional<ActorId> own = ofCaller();
     return owner.decide(() -> {
       table.broadcast(Transition.CLOSE);
+      List.copyOf(inUse).forEach(MemberElection::answerCampaigns);
       return table
           .when(() -> table.claims() == own.filter(id -> table.entry(id).claim() != Claim.FREE).stream().count());
     });
@@ -266,10 +266,8 @@ public final class ElectionPolicy implements Policy {
   /** A resignation is always granted in the end. */
   @Override
   public void answer(ActorId election, Machine.Effect answer, Table.@Nullable Result cause) {
-    if (table.situation().phase() != Situation.Phase.CLOSED) {
-      for (CompletableFuture<Void> resigned : Objects.requireNonNull(resignations.remove(election))) {
-        owner.last(() -> dispatcher.electionThreads.add(() -> resigned.complete(null)));
-      }
+    for (CompletableFuture<Void> resigned : Objects.requireNonNull(resignations.remove(election))) {
+      owner.last(() -> dispatcher.electionThreads.add(() -> resigned.complete(null)));
     }
   }
 

@@ -96,6 +96,8 @@ final class MemberElection implements Election {
     Entry entry = policy.table().entry(id);
     if (entry.mayWork() && entry.told() > 0) {
       campaigns.forEach(campaign -> onOwnThread(() -> campaign.complete(entry.told())));
+    } else if (policy.table().situation().phase() == Situation.Phase.CLOSED) {
+      campaigns.forEach(campaign -> onOwnThread(() -> dispatcher.futures.cancel(campaign)));
     } else {
       policy.terminal().ifPresent(why -> campaigns.forEach(campaign -> onOwnThread(() -> campaign.completeExceptionally(
           new IllegalStateException(member.self + " cannot lead " + id + " until it joins again: " + why.text())))));

@@ -306,7 +306,7 @@ class ActorsTest {
   }
 
   @Test
-  void an_activation_that_begins_after_its_incarnation_has_ended_is_refused() {
+  void an_activation_that_would_begin_after_its_incarnation_has_ended_fails_and_is_not_applied() {
     Blockable workers = new Blockable();
     ManualMember n1 = joined(new ManualMember("n1", store, Runnable::run, workers, Runnable::run, new LeastLoaded()));
     workers.blocked = true;
@@ -317,7 +317,7 @@ class ActorsTest {
     workers.blocked = false;
     workers.kept.forEach(Runnable::run);
 
-    assertThatThrownBy(activated::join).hasMessageContaining("NOT_IN_THIS_STATE");
+    assertThatThrownBy(activated::join).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
   }
 
