@@ -15,7 +15,7 @@
   <!-- The parts of one member, which share each other. No package of theirs is exported. -->
   <Match>
     <Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/>
-    <Class name="~dev\.rollcall\.runtime\.(loop|dispatch|core|view|detect|primary|actors|election|membership|observer)\..*"/>
+    <Class name="~dev\.rollcall\.runtime\.(loop|ownership|dispatch|core|view|detect|primary|actors|election|membership|observer)\..*"/>
   </Match>
   <!-- What one transaction has read; its own package adds to it what the transaction writes. -->
   <Match><Bug pattern="EI_EXPOSE_REP"/><Class name="dev.rollcall.protocol.schema.Registry"/></Match>
@@ -26,6 +26,11 @@
   <Match>
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
     <Class name="~dev\.rollcall\.runtime\.\w+\.(MemberContext|LeaveTask\$Drain|ViewSync|ReliableExecutor|ActivationTask|BalanceTask|ElectionTask|FailureDetection|MigrationTask|PendingRequests\$Request|PrimaryElection|SelfCheck|WaitingActors|WatchSignal)"/>
+  </Match>
+  <!-- One thread at a time uses the first two; the owner's lock guards the table. -->
+  <Match>
+    <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
+    <Class name="~dev\.rollcall\.runtime\.(MemberBuilder|MemberDriver|ownership\.Table)"/>
   </Match>
   <!-- FdbClient's lock guards the number of users. -->
   <Match>

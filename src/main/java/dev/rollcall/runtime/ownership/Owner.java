@@ -137,7 +137,7 @@ public final class Owner {
     deferred().last.add(task);
   }
 
-  private Deferred deferred() {
+  private synchronized Deferred deferred() {
     if (deferred == null) {
       deferred = new Deferred(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     }

@@ -11,7 +11,6 @@ import dev.rollcall.Placement;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.tools.history.Event.Answered;
-import dev.rollcall.tools.history.Event.Callback;
 import dev.rollcall.tools.history.Event.Called;
 import dev.rollcall.tools.history.Event.Drained;
 import dev.rollcall.tools.history.Event.Fact;
@@ -45,7 +44,7 @@ public final class Application implements ActorListener, MembershipListener {
   private final Conduct conduct;
   /** Held during a call, so that the history has the calls in the member's order. */
   private final Object calling = new Object();
-  private final ThreadLocal<Deque<Callback>> openCallbacks = ThreadLocal.withInitial(ArrayDeque::new);
+  private final ThreadLocal<Deque<Event.Callback>> openCallbacks = ThreadLocal.withInitial(ArrayDeque::new);
   private volatile boolean hostsActors = true;
   private volatile Host host;
   private volatile Sampler sampler;
@@ -283,14 +282,14 @@ public final class Application implements ActorListener, MembershipListener {
     }
   }
 
-  private Callback record(Name name, int worker, Stage stage, long epoch) {
+  private Event.Callback record(Name name, int worker, Stage stage, long epoch) {
     if (stage == Stage.STARTS) {
       synchronized (history) {
         workers.merge(new Drained(source, name, epoch), 1, Integer::sum);
         sampler.expectDrain(name, epoch);
       }
     }
-    Callback event = new Callback(source, name, worker, stage, epoch, sampler.look(name).stored());
+    Event.Callback event = new Event.Callback(source, name, worker, stage, epoch, sampler.look(name).stored());
     synchronized (history) {
       history.record(event);
       if ((stage == Stage.FAILED || stage == Stage.STOPPED)

@@ -1,7 +1,6 @@
 package dev.rollcall.tools.history;
 
 import dev.rollcall.protocol.schema.PlacementRecord;
-import dev.rollcall.tools.history.Event.Callback;
 import dev.rollcall.tools.history.Event.Drained;
 import dev.rollcall.tools.history.Event.Fact;
 import dev.rollcall.tools.history.Event.Happened;
@@ -84,7 +83,7 @@ public final class HistoryChecker {
       drained.add(timeout);
     } else if (event instanceof Seen seen) {
       seen(member, seen);
-    } else if (event instanceof Callback callback) {
+    } else if (event instanceof Event.Callback callback) {
       callback(member, callback);
     }
     requests.accept(event, position, findings);
@@ -159,7 +158,7 @@ public final class HistoryChecker {
     return !member(source).hasLeaseSince(since) || drained.contains(new Drained(source, name, epoch));
   }
 
-  private void callback(Member member, Callback event) {
+  private void callback(Member member, Event.Callback event) {
     Worker worker = new Worker(event.source(), event.name(), event.worker());
     Work work = works.get(worker);
     Stage expected = switch (event.stage()) {
@@ -183,7 +182,7 @@ public final class HistoryChecker {
     }
   }
 
-  private void starts(Member member, Worker worker, Callback event) {
+  private void starts(Member member, Worker worker, Event.Callback event) {
     Source source = event.source();
     findings.require(!member.isClosed, Property.NOTHING_STARTS_AFTER_CLOSE, event::toString);
     findings.require(!source.isExact() || (member.hasLease && isPlaced(source, event.epoch(), event.stored())),

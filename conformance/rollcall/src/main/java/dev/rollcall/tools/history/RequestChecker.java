@@ -2,7 +2,6 @@ package dev.rollcall.tools.history;
 
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.history.Event.Answered;
-import dev.rollcall.tools.history.Event.Callback;
 import dev.rollcall.tools.history.Event.Called;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.Event.Outcome;
@@ -74,7 +73,7 @@ final class RequestChecker {
       request.answeredAt = position;
       findings.require(request.is(Outcome.GRANTED) ? isTrue(request) : !request.is(Outcome.UNDOCUMENTED),
           Property.FUTURES_TELL_THE_TRUTH, () -> request + ", but it is " + Event.describe(answer.stored()));
-    } else if (event instanceof Callback callback && callback.stage() == Stage.FAILED) {
+    } else if (event instanceof Event.Callback callback && callback.stage() == Stage.FAILED) {
       failedAt.put(callback.name(), position);
     }
   }

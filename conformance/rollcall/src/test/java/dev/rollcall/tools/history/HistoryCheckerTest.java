@@ -17,7 +17,6 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.history.Event.Answered;
-import dev.rollcall.tools.history.Event.Callback;
 import dev.rollcall.tools.history.Event.Called;
 import dev.rollcall.tools.history.Event.Drained;
 import dev.rollcall.tools.history.Event.Fact;
@@ -62,7 +61,7 @@ class HistoryCheckerTest {
   }
 
   private void callbacks(Source source, long epoch, Stage... stages) {
-    Stream.of(stages).forEach(stage -> checker.accept(new Callback(source, name, 0, stage, epoch, stored)));
+    Stream.of(stages).forEach(stage -> checker.accept(new Event.Callback(source, name, 0, stage, epoch, stored)));
   }
 
   private void start(Source source) {

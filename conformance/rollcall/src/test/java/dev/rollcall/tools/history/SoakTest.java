@@ -16,7 +16,6 @@ import dev.rollcall.store.fdb.FdbCluster;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.ScriptedStore;
 import dev.rollcall.tools.history.Event.Answered;
-import dev.rollcall.tools.history.Event.Callback;
 import dev.rollcall.tools.history.Event.Happened;
 import dev.rollcall.tools.history.Event.Method;
 import java.time.Duration;
@@ -153,7 +152,7 @@ class SoakTest {
       latestEvents.remove();
     }
     Object kind = event instanceof Answered answer ? answer.outcome()
-        : event instanceof Callback callback ? callback.stage() : event instanceof Happened it ? it.fact() : null;
+        : event instanceof Event.Callback callback ? callback.stage() : event instanceof Happened it ? it.fact() : null;
     if (kind != null) {
       counts.merge(kind.toString(), 1, Integer::sum);
     }
