@@ -3,6 +3,7 @@ package dev.rollcall.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
 import dev.rollcall.ElectionListener;
@@ -126,6 +127,28 @@ class GuaranteesOnThreadsTest {
 
       assertThat(Await.result(failed)).containsExactly(true, true, false);
       Await.until("the earlier campaign has ended", earlier::isDone);
+    }
+  }
+
+  @Test
+  void when_a_callback_waits_for_the_activation_of_another_actor_then_that_starts_only_afterwards() throws Exception {
+    try (TestCluster cluster = new TestCluster(new MemoryStore(), CALM)) {
+      Heard heard = new Heard();
+      TestMember n1 = cluster.start("n1", builder -> builder.actorListener(heard));
+      Actors actors = n1.member().actors();
+      Await.result(n1.member().join());
+      heard.onEvent(event -> {
+        if (event.startsWith("activated parent")) {
+          actors.activate(ActorId.of(event.split(" ", -1)[1].replace("parent", "child"))).join();
+        }
+      });
+
+      for (int i = 0; i < 50; i++) {
+        actors.activate(ActorId.of("parent" + i));
+        heard.await("activated child" + i + " 1");
+      }
+
+      assertThat(heard.wasToldTwoThingsAtOnce()).isFalse();
     }
   }
 

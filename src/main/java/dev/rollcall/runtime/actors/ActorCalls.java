@@ -149,7 +149,11 @@ final class ActorCalls {
     owner.change(() -> waiting.add(caller));
     try {
       while (!answer.isDone() && !limit.isDue()) {
-        if (!serve(actor, isRelease) && !answer.isDone()) {
+        long left = limit.left();
+        if (serve(actor, isRelease)) {
+          // The caller's limit is for waiting, not for the callbacks that it has run.
+          limit.in(Duration.ofNanos(left));
+        } else if (!answer.isDone()) {
           LockSupport.parkNanos(limit.left());
         }
         if (Thread.interrupted()) {
@@ -164,7 +168,9 @@ final class ActorCalls {
   /** Returns whether there was something to do. */
   private boolean serve(ActorId actor, boolean isRelease) {
     if (!open.isCallerOf(actor)) {
-      Optional<Table.Call> due = owner.read(() -> Optional.ofNullable(table.dueCall(actor)));
+      // No request waits for the start of an actor that may work.
+      Optional<Table.Call> due =
+          owner.read(() -> Optional.ofNullable(table.entry(actor).mayWork() ? null : table.dueCall(actor)));
       due.ifPresent(this::invoke);
       return due.isPresent();
     } else if (isRelease) {

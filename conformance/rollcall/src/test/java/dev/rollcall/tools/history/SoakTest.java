@@ -67,7 +67,7 @@ class SoakTest {
   private final Random random = new Random(SEED);
   private final History history = new History(this::read, this::log);
   private final ExecutorService threads = Executors.newCachedThreadPool();
-  private final Map<NodeId, Process> processes = new ConcurrentHashMap<>();
+  private final Map<NodeId, Participant> processes = new ConcurrentHashMap<>();
   private final Queue<Application> closedLate = new ConcurrentLinkedQueue<>();
   private volatile boolean isCalm;
 
@@ -91,7 +91,7 @@ class SoakTest {
 
   @Test
   void when_applications_call_at_random_on_real_threads_then_their_history_has_all_properties() throws Exception {
-    NODES.forEach(node -> processes.put(node, new Process(node)));
+    NODES.forEach(node -> processes.put(node, new Participant(node)));
     processes.values().forEach(process -> process.join().join());
     List<Future<?>> users = NODES.stream().<Future<?>>map(node -> threads.submit(() -> use(node))).toList();
     watch(LASTS, () -> !history.violations().isEmpty());
@@ -100,7 +100,8 @@ class SoakTest {
       user.get();
     }
     closedLate.forEach(Application::closed);
-    List<CompletableFuture<?>> joins = processes.values().stream().<CompletableFuture<?>>map(Process::join).toList();
+    List<CompletableFuture<?>> joins =
+        processes.values().stream().<CompletableFuture<?>>map(Participant::join).toList();
 
     AtomicReference<Map<Property, String>> violations = new AtomicReference<>();
     watch(LONGEST_REST, () -> {
@@ -170,10 +171,10 @@ class SoakTest {
     boolean isLast = false;
     while (!isLast) {
       isLast = isCalm;
-      Process process = processes.get(node);
+      Participant process = processes.get(node);
       if (process.isToClose.get()) {
         process.close();
-        processes.put(node, new Process(node));
+        processes.put(node, new Participant(node));
         processes.get(node).join();
       } else if (!isLast) {
         process.act();
@@ -182,13 +183,13 @@ class SoakTest {
     }
   }
 
-  private final class Process {
+  private final class Participant {
     private final Application application;
     private final ClusterMember member;
     private final AtomicBoolean isToClose = new AtomicBoolean();
     private volatile long outageEndNanos = System.nanoTime();
 
-    Process(NodeId node) {
+    Participant(NodeId node) {
       boolean isSerial = random.nextBoolean();
       this.application = new Application(history, node, false, isSerial, (self, name, isStart) -> during(name));
       ClusterMember.Builder builder =
