@@ -140,7 +140,7 @@ class RollcallTest {
   void aSpecOfASystemThatIsNotThereIsBadInput() {
     assertThat(run("explore", "Small", "--spec", door().directory())).isEqualTo(2);
     assertThat(err).startsWith("error: no implementation is named \"door\"")
-        .contains("[membership, migration, elections, timing]");
+        .contains("[membership, migration, elections, timing, ownership]");
   }
 
   @Test
