@@ -88,7 +88,7 @@ public final class ElectionPolicy implements Policy {
 
   public Election election(String name) {
     ActorId id = Locations.electionId(name);
-    return owner.decide(() -> election(id));
+    return owner.read(() -> election(id));
   }
 
   private MemberElection election(ActorId id) {

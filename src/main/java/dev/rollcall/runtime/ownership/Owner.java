@@ -98,7 +98,7 @@ public final class Owner {
     }
   }
 
-  /** Reads what changes write, and changes nothing. */
+  /** Runs under the lock, but takes no step and defers nothing. */
   public synchronized <T> T read(Supplier<T> read) {
     return read.get();
   }

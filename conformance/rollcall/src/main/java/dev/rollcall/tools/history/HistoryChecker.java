@@ -106,7 +106,7 @@ public final class HistoryChecker {
         findings.require(member.isToldLost != isLost, Property.EVERY_EXPIRY_IS_REPORTED,
             () -> "leaseLost and leaseRegained do not alternate: " + event);
         member.isToldLost = isLost;
-        member.owesReport &= !isLost;
+        member.owesReport = member.owesReport && !isLost;
         member.leaselessAt = isLost ? position : member.leaselessAt;
       }
       case ASKED_TO_LEAVE -> {

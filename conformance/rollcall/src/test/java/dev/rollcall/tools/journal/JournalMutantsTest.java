@@ -44,7 +44,7 @@ class JournalMutantsTest {
    */
   private static final Set<String> UNSEEN = Set.of("DetectFailure.lease", "ElectPrimary.lease", "MarkNodeFailed.lease",
       "ActivateActor.lease", "MigrateActors.lease", "ElectPrimary.quorum", "MarkNodeFailed.quorum",
-      "MigrateActors.quorum", "NodeJoinComplete.quorum", "ActivateActor.owns",
+      "MigrateActors.quorum", "NodeJoinComplete.quorum",
       "NodeRecover.superseded", "PrimaryStepDown.lease", "SyncViews.owns", "SyncViews.state",
       "NodeJoin.settings", "SendHeartbeat.clone");
 
@@ -53,8 +53,7 @@ class JournalMutantsTest {
    * trace leads to where the guard matters.
    */
   private static final Set<String> WRITING_NOTHING =
-      Set.of("NodeJoinComplete.joining", "NodeLeave.state", "SendHeartbeat.claims", "TakeDueActor.lease",
-          "TakeDueActor.owns");
+      Set.of("NodeJoinComplete.joining", "NodeLeave.state", "SendHeartbeat.claims", "TakeDueActor.lease");
 
   /** Until its guard matters, each mutant leaves the same journals as the others. */
   private final Map<List<JournalEvent>, Boolean> rejected = new HashMap<>();

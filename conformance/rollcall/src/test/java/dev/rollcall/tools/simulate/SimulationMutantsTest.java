@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,8 +23,7 @@ class SimulationMutantsTest {
       "NodeJoin.left, Recovery", "NodeJoin.first, NoSplitBrain", "SendHeartbeat.owns, FailedMeansLeaseOver",
       "SendHeartbeat.alive, FailedMeansLeaseOver", "MarkNodeFailed.quorum, MinorityDecidesNothing",
       "MarkNodeFailed.votes, VotesFailNodes", "NodeRecover.failed, FailedMeansLeaseOver",
-      "ActivateActor.placed, RunsWherePlaced",
-      "DeactivateActor.placed, RunsWherePlaced"})
+      "ActivateActor.placed, RunsWherePlaced"})
   void a_missing_guard_breaks_a_promise(String guard, String promise) {
     ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.RATES);
     SimulationRuns runs = new SimulationRuns(MemberActions.mutants().get(guard), false);
@@ -31,5 +31,23 @@ class SimulationMutantsTest {
         .mapToObj(generator::generate).takeWhile(next -> runs.failures().isEmpty()).iterator(), result -> {});
     assertThat(runs.failures()).as("schedules that fail without %s", guard).isNotEmpty()
         .anySatisfy(failure -> assertThat(failure.broken()).contains(promise));
+  }
+
+  /** A member deactivates only what it holds. So this guard matters only for a retry, which few schedules have. */
+  @Test
+  void when_a_deactivation_is_repeated_after_another_member_took_the_actor_then_its_guard_keeps_the_promise() {
+    Schedule schedule = ScheduleFile.read("retry.json", """
+        {"seed":1,"nodes":3,"votes":1,"probes":false,"lasts":"PT1M","entries":[
+        {"at":"PT20S","action":"ActivateActor","nodes":["n1"],"actor":"actor1"},
+        {"at":"PT30S","action":"UnknownCommitted","nodes":["n1"],"rate":1.0},
+        {"at":"PT30.001S","action":"DeactivateActor","nodes":["n1"],"actor":"actor1"},
+        {"at":"PT30.001S","action":"CutStore","nodes":["n1"]},
+        {"at":"PT31S","action":"ActivateActor","nodes":["n2"],"actor":"actor1"},
+        {"at":"PT32S","action":"HealStore","nodes":["n1"]}
+        ]}""");
+
+    assertThat(new Simulation(schedule, MemberActions.STANDARD, false).run().broken()).isEmpty();
+    assertThat(new Simulation(schedule, MemberActions.mutants().get("DeactivateActor.placed"), false).run().broken())
+        .contains("RunsWherePlaced");
   }
 }
