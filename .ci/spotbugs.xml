@@ -36,10 +36,10 @@
   <Match>
     <Bug pattern="AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/><Class name="dev.rollcall.store.fdb.Connection"/>
   </Match>
-  <!-- Each explorer's thread has its own. -->
+  <!-- Each explorer's thread has its own; the history's lock guards a sampler. -->
   <Match>
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE"/>
-    <Class name="~dev\.rollcall\.(conformance\.adopt\.ObjectInspector|tools\.membership\.ProcessDriver)"/>
+    <Class name="~dev\.rollcall\.(conformance\.adopt\.ObjectInspector|tools\.(membership\.ProcessDriver|history\.Sampler))"/>
   </Match>
   <!-- The one worker of TLC counts. -->
   <Match>

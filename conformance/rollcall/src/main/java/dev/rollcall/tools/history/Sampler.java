@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -95,7 +96,8 @@ final class Sampler {
   void expectDrain(Name name, long epoch) {
     synchronized (history) {
       Map.Entry<Long, Long> earlier = storedAt.computeIfAbsent(name, any -> new TreeMap<>()).lowerEntry(epoch);
-      drains.putIfAbsent(new Drained(source, name, epoch), earlier == null ? createdNanos : earlier.getValue());
+      Long since = Optional.ofNullable(earlier).map(Map.Entry::getValue).orElse(createdNanos);
+      drains.putIfAbsent(new Drained(source, name, epoch), since);
     }
   }
 

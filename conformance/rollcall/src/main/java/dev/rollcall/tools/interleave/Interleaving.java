@@ -98,7 +98,7 @@ final class Interleaving {
   /** Returns the violations. */
   Map<Property, String> run() {
     int setup = chooser.choose(new Point(Kind.SETUP, 0, 0, 5));
-    boolean isHeld = setup % 2 == 1;
+    boolean isHeld = setup % 2 != 0;
     boolean isSerial = setup < 2;
     Name name = setup < 4 ? Name.actor("actor") : Name.election("election");
     Member first = new Member(NodeId.of("n1"), isSerial);
