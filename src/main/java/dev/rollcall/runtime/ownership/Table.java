@@ -50,6 +50,7 @@ public final class Table {
   private volatile long incarnation;
   private int claims;
   private int working;
+  private int mayWork;
 
   /**
    * @param backoffs creates the pauses between the tries of one transaction
@@ -112,7 +113,7 @@ public final class Table {
 
   /** Returns how many names run here now. Thread-safe. */
   public int count() {
-    return owner.underLease(() -> (int) entries.values().stream().filter(Entry::mayWork).count(), 0);
+    return owner.underLease(() -> owner.read(() -> mayWork), 0);
   }
 
   public Situation situation() {
@@ -216,6 +217,7 @@ public final class Table {
     }
     claims += Boolean.compare(after.claim() != Claim.FREE, before.claim() != Claim.FREE);
     working += Boolean.compare(after.work() != Work.IDLE, before.work() != Work.IDLE);
+    mayWork += Boolean.compare(after.mayWork(), before.mayWork());
   }
 
   private void perform(Machine.Effect effect, ActorId name, Entry entry, @Nullable Result cause) {
