@@ -92,8 +92,8 @@ public interface Actors {
   boolean runs(ActorId actor);
 
   /**
-   * Returns a copy of the actors that this member runs, each with its epoch. Empty if the lease is over. An actor whose
-   * start has had to wait for the lease is included once {@link ActorListener#activated} has begun.
+   * Returns a copy of the actors that this member runs, each with its epoch. Empty if the lease has expired. An actor
+   * whose start has had to wait for the lease is included once {@link ActorListener#activated} has begun.
    */
   SortedMap<ActorId, Long> running();
 

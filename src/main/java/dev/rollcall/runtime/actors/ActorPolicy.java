@@ -149,13 +149,17 @@ public final class ActorPolicy implements Policy {
 
   /** Returns the running actors that the application did not activate here. */
   List<ActorId> movable() {
-    return table.names(entry -> entry.mayWork() && entry.wish() == Wish.NONE);
+    return table.names(ActorPolicy::isMovable);
+  }
+
+  private static boolean isMovable(Entry entry) {
+    return entry.mayWork() && entry.wish() == Wish.NONE;
   }
 
   /** Moves those of these actors that are still {@link #movable}, each as soon as it has stopped. */
   void rebalance(Map<ActorId, NodeId> moves) {
     owner.change(() -> moves.forEach((actor, target) -> {
-      if (table.entry(actor).mayWork() && table.entry(actor).wish() == Wish.NONE) {
+      if (isMovable(table.entry(actor))) {
         targets.put(actor, target);
         table.fire(actor, Transition.YIELD);
       }

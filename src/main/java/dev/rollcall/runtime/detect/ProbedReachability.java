@@ -28,7 +28,7 @@ public final class ProbedReachability implements Reachability {
   private final BooleanSupplier isCandidate;
 
   /**
-   * @param silent returns the nodes that the process calls silent now; none if its own lease is over
+   * @param silent returns the nodes that the process calls silent now; none if its own lease has expired
    * @param isCandidate whether the member is a candidate that probes all Active nodes
    */
   public ProbedReachability(NodeId self, PeerProbes probes, Supplier<Set<NodeId>> silent, BooleanSupplier isCandidate) {

@@ -160,9 +160,9 @@ public final class Table {
   }
 
   /** As {@link #fire}, for a request. It does not wait for the backoff of an earlier one, and has tries of its own. */
-  public boolean request(ActorId name, Transition request) {
+  public void request(ActorId name, Transition request) {
     if (!fire(name, request)) {
-      return false;
+      return;
     }
     Pending waits = pending.get(name);
     if (waits != null) {
@@ -170,7 +170,6 @@ public final class Table {
       waits.backoff = null;
       fire(name, Transition.RETRY);
     }
-    return true;
   }
 
   /** Takes a transition of the member for all names, if its guards hold. */

@@ -63,7 +63,7 @@ public final class PrimaryElection extends MemberTask {
   /** Until then, a member that was asked to resign leaves the office to others. */
   private final Deadline rest;
   /**
-   * The latest holder that this member knows of. If the office is vacant, its turn is the last: it left or resigned.
+   * The latest holder that this member knows of. If there is no primary, its turn is the last: it left or resigned.
    */
   private Optional<NodeId> latestHolder = Optional.empty();
   /** Read at most once while the candidate waits for answers, unless something changes. */
