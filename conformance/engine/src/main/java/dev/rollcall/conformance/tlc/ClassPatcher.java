@@ -75,6 +75,11 @@ final class ClassPatcher extends ClassVisitor {
   @Override
   public MethodVisitor visitMethod(
       int access, String name, String descriptor, String signature, String[] exceptions) {
+    if (name.equals("finalize") && descriptor.equals("()V")) {
+      // It would run during a later run of the same copy, and change static state while TlcCopy restores that.
+      // The only one closes files, which the JDK does for an unreachable file anyway.
+      return null;
+    }
     MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
     if (caller.equals(FUNCTION) && name.equals("toTuple")) {
       next.visitCode();

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.tlc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -59,6 +60,15 @@ class RepeatedRunsTest {
           .forEach(config -> copies.add(copyUsedBy(Specs.lock(config))));
     }
     assertThat(copies).hasSizeLessThan(4);
+  }
+
+  /** That of the fingerprint set returns buffers to a static pool, and a later run could then get a null buffer. */
+  @Test
+  void when_a_run_has_ended_then_no_finalizer_of_it_can_disturb_the_next() throws ClassNotFoundException {
+    Class<?> fingerprints = copyUsedBy(Specs.lock("Passes")).loadClass("tlc2.tool.fp.DiskFPSet");
+
+    assertThat(fingerprints.getDeclaredMethods()).extracting(Method::getName).contains("close")
+        .doesNotContain("finalize");
   }
 
   @Test

@@ -39,6 +39,7 @@ class StepPropertiesTest {
   @MethodSource("mutants")
   void whatTlcRefutesByAPropertyIsRefutedByItsCheck(Manifest.Mutant mutant) {
     CheckResult result = new SpecMutants(SPEC, temp).runWithoutBaseline(mutant).result();
+    assertThat(result.outcome()).isInstanceOf(Outcome.Violated.class);
     List<TraceState> steps = ((Outcome.Violated) result.outcome()).counterexample().steps();
     TraceState first = steps.get(0);
     TraceHeader header =
