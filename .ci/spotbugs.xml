@@ -17,6 +17,8 @@
     <Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/>
     <Class name="~dev\.rollcall\.runtime\.(loop|ownership|dispatch|core|view|detect|primary|actors|election|membership|observer)\..*"/>
   </Match>
+  <!-- A test shares its stores, members and links with the kit. -->
+  <Match><Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/><Class name="~dev\.rollcall\.testkit\..*"/></Match>
   <!-- What one transaction has read; its own package adds to it what the transaction writes. -->
   <Match><Bug pattern="EI_EXPOSE_REP"/><Class name="dev.rollcall.protocol.schema.Registry"/></Match>
   <!-- Nobody depends on the tools' classes but the tools, which pass each other the very objects. -->

@@ -14,4 +14,5 @@ module dev.rollcall {
   exports dev.rollcall.store;
   exports dev.rollcall.store.fdb;
   exports dev.rollcall.store.memory;
+  exports dev.rollcall.testkit;
 }

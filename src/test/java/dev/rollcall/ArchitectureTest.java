@@ -25,7 +25,9 @@ import com.tngtech.archunit.library.Architectures.LayeredArchitecture.LayerDepen
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.runtime.MemberActivity;
 import dev.rollcall.runtime.MemberBuilder;
+import dev.rollcall.runtime.RunningMember;
 import dev.rollcall.runtime.observer.RunningObserver;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.Test;
 @AnalyzeClasses(packages = "dev.rollcall", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String RUNTIME = "dev.rollcall.runtime";
+  private static final String TEST_KIT = "dev.rollcall.testkit..";
 
   @ArchTest
   static final ArchRule productionKnowsNoTestsAndNoConformance = noClasses()
@@ -50,7 +53,7 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule onlyTheRuntimeStartsThreads = noClasses()
-      .that().resideOutsideOfPackage("..runtime..")
+      .that().resideOutsideOfPackages("..runtime..", TEST_KIT)
       // These hand on executors that others made; one sleeps on its caller's thread; and the JVM wants one as a thread.
       .and().haveNameNotMatching("dev\\.rollcall\\.(ClusterMember\\$Builder|store\\.fdb\\.(FdbStore|OpenWatches)"
           + "|store\\.fdb\\.(Connection|FdbClient)|store\\.Retries|store\\.fdb\\.ShutdownHook)")
@@ -58,6 +61,28 @@ class ArchitectureTest {
       .orShould().callMethodWhere(com.tngtech.archunit.core.domain.JavaCall.Predicates.target(
           com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching(".*Async")))
       .because("steps are pure: what runs them is handed the threads");
+
+  @ArchTest
+  static final ArchRule nothingNeedsTheTestKit = noClasses()
+      .that().resideOutsideOfPackage(TEST_KIT)
+      .should().dependOnClassesThat().resideInAPackage(TEST_KIT);
+
+  /** It may use {@link Thread}, to wait, and to inspect and interrupt the threads of members. */
+  @ArchTest
+  static final ArchRule theTestKitStartsNoThreads = noClasses()
+      .that().resideInAPackage(TEST_KIT)
+      .should().dependOnClassesThat(startsThreads().and(DescribedPredicate.not(simpleName("Thread"))))
+      .orShould().callCodeUnitWhere(DescribedPredicate.describe("creates a thread or runs something on one",
+          call -> call.getName().endsWith("Async")
+              || (call.getTargetOwner().isAssignableTo(Thread.class)
+                  && call.getName().matches("<init>|start.*|of.*"))));
+
+  @ArchTest
+  static final ArchRule theTestKitUsesOnlyTheApiAndTheRunningMember = classes()
+      .that().resideInAPackage(TEST_KIT)
+      .should().onlyDependOnClassesThat(
+          resideInAnyPackage("java..", "org.jspecify..", "dev.rollcall", "dev.rollcall.store", "..store.memory",
+              "..status", TEST_KIT).or(JavaClass.Predicates.belongToAnyOf(RunningMember.class, MemberActivity.class)));
 
   @ArchTest
   static final ArchRule onlyOneStoreKnowsFoundationDb = noClasses()

@@ -364,6 +364,11 @@ public final class MemberDriver implements AutoCloseable {
     return migrationTask.progress();
   }
 
+  /** Returns what the member is working on. Thread-safe. */
+  MemberActivity activity() {
+    return MemberActivity.of(member, actorPolicy, elections.table(), closed);
+  }
+
   /** Returns the actors of the member. Thread-safe. */
   public Actors actors() {
     return actors;

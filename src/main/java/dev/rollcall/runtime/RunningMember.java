@@ -36,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Runs a {@link MemberDriver} on its own thread. Thread-safe. */
-final class RunningMember implements ClusterMember {
+public final class RunningMember implements ClusterMember {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterMember.class);
 
   private final NodeContext context;
@@ -211,6 +211,23 @@ final class RunningMember implements ClusterMember {
     } else {
       leaveAndClose();
     }
+  }
+
+  /** Closes at once: the member neither leaves nor resigns from its elections first. */
+  public void halt() {
+    closed = true;
+    closeNow();
+  }
+
+  /** Returns what the member is working on. */
+  public MemberActivity activity() {
+    return driver.activity();
+  }
+
+  /** Returns a future that completes when the member has taken all earlier calls of join, leave and resign. */
+  public CompletableFuture<Void> requestsTaken() {
+    CompletableFuture<Void> taken = new CompletableFuture<>();
+    return thread.request(() -> taken.complete(null)) ? taken : CompletableFuture.completedFuture(null);
   }
 
   private void leaveAndClose() {

@@ -71,6 +71,11 @@ public final class ActorPolicy implements Policy {
     this.requests = new ActorRequests(member, table, context);
   }
 
+  /** Returns whether a request of the application is open. */
+  public boolean hasRequests() {
+    return owner.read(requests::isAnyOpen);
+  }
+
   public Table table() {
     return table;
   }

@@ -54,6 +54,10 @@ final class ActorRequests {
     this.table = table;
   }
 
+  boolean isAnyOpen() {
+    return !queues.isEmpty() || !placing.isEmpty();
+  }
+
   private abstract class Request<T> {
     final ActorId actor;
     /** Null once it is complete, so that a request that still waits keeps nothing of its caller. */

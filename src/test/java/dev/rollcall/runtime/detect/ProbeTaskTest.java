@@ -6,10 +6,10 @@ import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.SwitchedProbes;
-import dev.rollcall.runtime.WayToStore;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.testkit.StoreLink;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -24,7 +24,7 @@ class ProbeTaskTest {
   private static final int COUNT = 8;
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final StoreLink link = new StoreLink(store);
   private final SwitchedProbes[] probes = new SwitchedProbes[COUNT];
   private final ManualMember[] members = new ManualMember[COUNT];
 
@@ -32,7 +32,7 @@ class ProbeTaskTest {
   void all_join() {
     for (int i = 0; i < COUNT; i++) {
       probes[i] = new SwitchedProbes();
-      members[i] = new ManualMember("n" + (i + 1), i == 2 ? way : store, ManualMember.SETTINGS, probes[i]);
+      members[i] = new ManualMember("n" + (i + 1), i == 2 ? link : store, ManualMember.SETTINGS, probes[i]);
     }
     ManualMember.join(members);
     ManualMember.pass(POLL.multipliedBy(2), members);
@@ -65,7 +65,7 @@ class ProbeTaskTest {
 
   @Test
   void when_the_store_is_away_then_a_member_probes_the_same_peers() {
-    way.cut();
+    link.cutOff();
     members[2].pass(POLL.multipliedBy(10));
     assertThat(probes[2].probed()).isEqualTo(peers(1, 4, 5, 6, 7));
   }

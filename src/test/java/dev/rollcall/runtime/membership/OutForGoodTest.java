@@ -12,10 +12,10 @@ import dev.rollcall.doctor.Eviction;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.testkit.StoreLink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,10 +28,10 @@ class OutForGoodTest {
   private static final Duration LONG = ManualMember.CONFIG.failureTimeout().multipliedBy(3);
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final StoreLink link = new StoreLink(store);
 
   private ManualMember joined(MemberSettings settings) {
-    ManualMember n1 = new ManualMember("n1", way, settings);
+    ManualMember n1 = new ManualMember("n1", link, settings);
     assertNoNeedToRestart(n1);
     ManualMember.join(n1);
     assertThat(n1.driver().health().isReady()).isTrue();
@@ -127,7 +127,7 @@ class OutForGoodTest {
   @Test
   void when_the_store_is_away_then_a_member_is_ready_until_its_lease_is_over_and_needs_no_restart() {
     ManualMember n1 = joined(ManualMember.SETTINGS);
-    way.cut();
+    link.cutOff();
     n1.pass(ManualMember.CONFIG.leaseDuration().dividedBy(2));
     assertThat(n1.driver().health().isReady()).isTrue();
     n1.pass(LONG);

@@ -17,6 +17,7 @@ import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.testkit.StoreLink;
 import dev.rollcall.tools.operate.CommandClock;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -47,24 +48,13 @@ class NodeCommandTest {
   private final MemoryStore shared = new MemoryStore();
   private final List<FdbOptions> opened = new ArrayList<>();
   private final CompletableFuture<Runnable> signal = new CompletableFuture<>();
-  private volatile boolean away;
+  private final StoreLink network = new StoreLink(shared);
   @TempDir
   private Path temp;
 
   private Store open(FdbOptions location) {
     opened.add(location);
-    return new Store() {
-      @Override
-      public Transaction begin() {
-        if (away) {
-          throw StoreUnavailableException.withoutStackTrace("away");
-        }
-        return shared.begin();
-      }
-
-      @Override
-      public void close() {}
-    };
+    return new StoreLink(network);
   }
 
   private CommandRun run(String options) {
@@ -127,7 +117,7 @@ class NodeCommandTest {
     CompletableFuture<CommandRun> run = start("");
     await(() -> state() == NodeState.ACTIVE);
     // So that it cannot leave before the second.
-    away = true;
+    network.cutOff();
     signal.get().run();
     signal.get().run();
     CommandRun ended = run.get();
@@ -140,7 +130,7 @@ class NodeCommandTest {
   void leaving_takes_no_longer_than_it_may() throws Exception {
     CompletableFuture<CommandRun> run = start(" --leave-timeout 1s");
     await(() -> state() == NodeState.ACTIVE);
-    away = true;
+    network.cutOff();
     signal.get().run();
     CommandRun ended = run.get();
     assertThat(ended.exit()).isEqualTo(1);
@@ -152,9 +142,9 @@ class NodeCommandTest {
     CompletableFuture<CommandRun> run = start("");
     await(() -> state() == NodeState.ACTIVE);
     long since = System.nanoTime();
-    away = true;
+    network.cutOff();
     await(() -> System.nanoTime() - since > TimeUnit.SECONDS.toNanos(2));
-    away = false;
+    network.heal();
     long counter = new Registry(shared.snapshot(), KEYS).heartbeat(N1).orElseThrow().counter();
     await(() -> new Registry(shared.snapshot(), KEYS).heartbeat(N1).orElseThrow().counter() > counter + 8);
     signal.get().run();
@@ -195,10 +185,10 @@ class NodeCommandTest {
   void who_is_superseded_ends() throws Exception {
     CompletableFuture<CommandRun> run = start("");
     await(() -> state() == NodeState.ACTIVE);
-    away = true;
+    network.cutOff();
     try (ClusterMember next = ClusterMember.builder("orders", N1, shared).config(CONFIG).start()) {
       next.join().join();
-      away = false;
+      network.heal();
       assertThat(run.get().exit()).isEqualTo(1);
     }
     assertThat(run.get().out()).contains(" event=superseded node=n1\n");
@@ -233,7 +223,7 @@ class NodeCommandTest {
 
   @Test
   void a_store_that_cannot_be_opened_is_told() {
-    away = true;
+    network.cutOff();
     CommandRun run = CommandRun.of(new CommandEnvironment(place -> {
       throw StoreUnavailableException.withoutStackTrace("nobody answers");
     }, CommandClock.REAL, Operator.REAL, heard -> {}), "node", "--cluster", "orders", "--id", "n1", "--address",

@@ -28,6 +28,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.testkit.StoreLink;
 import dev.rollcall.tools.operate.CommandClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -221,15 +222,7 @@ final class World implements CommandClock, Operator {
   /** A store that outlives its closing, so that several commands can work on it. */
   Store open(FdbOptions location) {
     opened.add(location);
-    return new Store() {
-      @Override
-      public Transaction begin() {
-        return store.begin();
-      }
-
-      @Override
-      public void close() {}
-    };
+    return new StoreLink(store);
   }
 
   CommandRun run(String... arguments) {

@@ -1,0 +1,45 @@
+package dev.rollcall.runtime;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.runtime.actors.ActorPolicy;
+import dev.rollcall.runtime.core.Goal;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Table;
+import java.util.List;
+
+/**
+ * What a member is working on. The parts are read one after another, not at one instant. Immutable.
+ *
+ * @param staysMember whether it is a member or tries to become one
+ * @param leaving whether it has begun to leave and has not left yet
+ * @param hasEvents whether a callback or the completion of a future is queued or running
+ * @param hasRequests whether a request for an actor is open
+ * @param changing the actors that it is acquiring, starting, stopping or releasing
+ * @param started the actors whose start callback has returned, and that are to stay
+ * @param campaigns the elections for which it is a candidate
+ * @param leads the elections that it leads, and whose listeners have been told so
+ */
+public record MemberActivity(boolean staysMember, boolean leaving, boolean hasEvents, boolean hasRequests,
+    List<ActorId> changing, List<ActorId> started, List<ActorId> campaigns, List<ActorId> leads) {
+
+  public MemberActivity {
+    changing = List.copyOf(changing);
+    started = List.copyOf(started);
+    campaigns = List.copyOf(campaigns);
+    leads = List.copyOf(leads);
+  }
+
+  /** Reads in the order in which one kind of work causes the next, so that none slips through in between. */
+  static MemberActivity of(MemberContext member, ActorPolicy actors, Table elections, boolean closed) {
+    Goal goal = closed ? new Goal.None() : member.goal();
+    return new MemberActivity(goal instanceof Goal.Member, goal instanceof Goal.Leave, !member.events.isIdle(),
+        actors.hasRequests(), actors.table().names(entry -> !entry.isIdle() && !isStarted(entry)),
+        actors.table().names(MemberActivity::isStarted), elections.names(entry -> entry.wish() == Entry.Wish.ACQUIRE),
+        elections.names(MemberActivity::isStarted));
+  }
+
+  private static boolean isStarted(Entry entry) {
+    return entry.mayWork() && entry.work() == Entry.Work.RUNNING;
+  }
+}

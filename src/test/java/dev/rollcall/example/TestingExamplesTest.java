@@ -1,0 +1,80 @@
+package dev.rollcall.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ClusterMember;
+import dev.rollcall.Election;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.Store;
+import dev.rollcall.testkit.TestCluster;
+import dev.rollcall.testkit.TestNode;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The tests that the manual shows. */
+@Timeout(180)
+class TestingExamplesTest {
+  private static final Bytes REPORTS = Bytes.utf8("reports/");
+
+  @Test
+  void when_the_primary_crashes_then_another_member_takes_over() {
+    try (TestCluster cluster = new TestCluster()) {
+      cluster.start(3);
+      TestNode first = cluster.awaitPrimary();
+      first.crash();
+      assertThat(cluster.awaitPrimary()).isNotEqualTo(first);
+    }
+  }
+
+  @Test
+  void when_reports_are_not_fenced_then_the_test_fails() {
+    assertThatThrownBy(() -> assertNoStaleReport(reporter(false))).isInstanceOf(AssertionError.class)
+        .hasMessageContaining("not sorted");
+  }
+
+  @Test
+  void when_reports_are_fenced_then_the_test_passes() {
+    assertNoStaleReport(reporter(true));
+  }
+
+  static TestCluster.Application reporter(boolean fenced) {
+    return (builder, store) -> {
+      ClusterMember member = builder.start();
+      Election reports = member.election("reports");
+      reports.whileLeading(() -> {
+        while (true) {
+          reports.fence().ifPresent(fence -> store.run(transaction -> {
+            if (fenced) {
+              fence.check(transaction);
+            }
+            transaction.setVersionstampedKey(REPORTS, Bytes.EMPTY, Bytes.littleEndian(fence.token()));
+          }));
+          TimeUnit.MILLISECONDS.sleep(10);
+        }
+      });
+      return member;
+    };
+  }
+
+  static void assertNoStaleReport(TestCluster.Application application) {
+    try (TestCluster cluster = new TestCluster()) {
+      cluster.start(2, application);
+      TestNode old = cluster.awaitLeader("reports");
+      old.pause(); // Its job stops at its next write.
+      int written = terms(cluster.store()).size();
+      cluster.await("a new leader has written", () -> terms(cluster.store()).size() > written);
+      old.heal(); // That write goes on.
+      cluster.awaitSettled();
+      assertThat(terms(cluster.store())).isSorted();
+    }
+  }
+
+  static List<Long> terms(Store store) {
+    return store.call(transaction -> transaction.getRange(new KeyRange(REPORTS, REPORTS.prefixEnd()))).stream()
+        .map(report -> report.value().littleEndianLong()).toList();
+  }
+}

@@ -1,0 +1,164 @@
+package dev.rollcall.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.runtime.Await;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.ReadView;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreContract;
+import dev.rollcall.store.StoreLimits;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Without a fault, a link is a store like any other. */
+@Timeout(120)
+class StoreLinkTest extends StoreContract {
+  private static final Bytes KEY = Bytes.utf8("key");
+  private static final Bytes VALUE = Bytes.utf8("value");
+  private static final Duration SHORT = Duration.ofMillis(20);
+
+  private final AtomicLong nanos = new AtomicLong();
+  private final Store shared = new MemoryStore();
+  private final StoreLink link = new StoreLink(shared);
+
+  @Override
+  public Store newStore() {
+    return new StoreLink(new MemoryStore(MemorySnapshot.EMPTY, nanos::get));
+  }
+
+  @Override
+  public void growOld(Store store) {
+    nanos.addAndGet(StoreLimits.TRANSACTION_AGE.toNanos() + 1);
+  }
+
+  private Bytes stored() {
+    return shared.call(transaction -> transaction.get(KEY));
+  }
+
+  private static void write(Store store) {
+    try (Transaction transaction = store.begin()) {
+      transaction.set(KEY, VALUE);
+      transaction.commit();
+    }
+  }
+
+  /** A write on another thread, which has begun to wait. */
+  private final class WaitingWrite {
+    private final CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+    private final Thread thread = new Thread(() -> {
+      try {
+        write(link);
+        interrupted.complete(Thread.currentThread().isInterrupted());
+      } catch (RuntimeException e) {
+        interrupted.completeExceptionally(e);
+      }
+    });
+
+    WaitingWrite() {
+      thread.start();
+      Await.until("the write waits", () -> thread.getState() == Thread.State.TIMED_WAITING);
+    }
+  }
+
+  @Test
+  void when_a_link_is_cut_off_then_open_transactions_fail_too_and_write_nothing() {
+    try (Transaction open = link.begin()) {
+      ReadView snapshot = open.snapshot();
+      open.set(KEY, VALUE);
+      link.cutOff();
+      for (Runnable call : List.<Runnable>of(link::begin, () -> open.get(KEY), () -> snapshot.get(KEY),
+          () -> open.getRange(new KeyRange(KEY, VALUE)), () -> open.watch(KEY), open::commit)) {
+        assertThatThrownBy(call::run).isInstanceOf(StoreUnavailableException.class);
+      }
+    }
+    assertThat(stored()).isNull();
+    link.heal();
+    write(link);
+    assertThat(stored()).isEqualTo(VALUE);
+  }
+
+  @Test
+  void when_a_key_changes_during_a_fault_then_its_watch_fires_only_after_the_healing() {
+    for (Runnable fault : List.<Runnable>of(link::cutOff, link::hang, link::pause)) {
+      CompletableFuture<Void> watch = link.call(transaction -> transaction.watch(KEY));
+      fault.run();
+      shared.run(transaction -> transaction.add(KEY, 1));
+      assertThat(watch).as("%s", link).isNotDone();
+      link.heal();
+      assertThat(watch).isCompleted();
+    }
+  }
+
+  @Test
+  void when_a_link_hangs_then_a_call_outlasts_an_interrupt_and_goes_on_after_the_healing() throws Exception {
+    link.hang();
+    WaitingWrite write = new WaitingWrite();
+    write.thread.interrupt();
+    assertThat(stored()).isNull();
+    assertThat(link.hasHeldTransactions()).isTrue();
+    link.heal();
+    assertThat(Await.result(write.interrupted)).isTrue();
+    assertThat(stored()).isEqualTo(VALUE);
+    assertThat(link.hasHeldTransactions()).isFalse();
+  }
+
+  @Test
+  void when_a_link_hangs_then_a_timeout_fails_a_begin_and_leaves_a_commit_unknown() {
+    try (Transaction open = link.begin(SHORT)) {
+      open.set(KEY, VALUE);
+      link.hang();
+      assertThatThrownBy(() -> link.begin(SHORT)).isInstanceOf(StoreUnavailableException.class);
+      assertThat(open.tryCommit()).isEqualTo(CommitOutcome.Unknown.INSTANCE);
+    }
+    link.heal();
+    assertThat(stored()).isNull();
+    assertThat(link.hasHeldTransactions()).isFalse();
+  }
+
+  @Test
+  void when_a_thread_would_wait_for_its_own_fault_then_it_is_told() {
+    link.hang();
+    assertThatIllegalStateException().isThrownBy(link::begin).withMessageContaining("would wait forever");
+    link.pause();
+    assertThatIllegalStateException().isThrownBy(() -> link.begin(SHORT)).withMessageContaining("(paused)");
+  }
+
+  @Test
+  void when_a_link_is_slow_then_transactions_succeed_late_or_time_out() throws Exception {
+    link.slow(SHORT);
+    write(link);
+    link.slow(Duration.ofDays(1));
+    assertThatThrownBy(() -> link.begin(SHORT)).isInstanceOf(StoreUnavailableException.class);
+    WaitingWrite write = new WaitingWrite();
+    link.heal();
+    assertThat(Await.result(write.interrupted)).isFalse();
+    assertThatIllegalArgumentException().isThrownBy(() -> link.slow(Duration.ZERO));
+  }
+
+  @Test
+  void when_a_link_is_closed_then_calls_and_watches_fail_and_the_shared_store_stays_open() {
+    CompletableFuture<Void> watch = link.call(transaction -> transaction.watch(KEY));
+    link.hang();
+    WaitingWrite write = new WaitingWrite();
+    link.close();
+    assertThatThrownBy(() -> Await.result(write.interrupted)).hasCauseInstanceOf(StoreUnavailableException.class);
+    assertThatThrownBy(watch::join).hasCauseInstanceOf(StoreUnavailableException.class);
+    assertThatIllegalStateException().isThrownBy(link::begin);
+    assertThatIllegalStateException().isThrownBy(link::heal);
+    assertThat(stored()).isNull();
+  }
+}

@@ -1,0 +1,226 @@
+package dev.rollcall.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.Election;
+import dev.rollcall.NodeId;
+import dev.rollcall.runtime.Await;
+import dev.rollcall.status.StatusReader;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Waiting, the report of a timeout, misuse and closing. */
+@Timeout(180)
+class TestClusterTest {
+  private static final ActorId CART = ActorId.of("cart");
+  private static final Duration SHORT = Duration.ofMillis(50);
+  private static final Duration LONG = Duration.ofSeconds(60);
+
+  private final TestCluster cluster = new TestCluster();
+  private final CountDownLatch entered = new CountDownLatch(1);
+  private final CountDownLatch released = new CountDownLatch(1);
+
+  @AfterEach
+  void closeCluster() {
+    released.countDown();
+    cluster.setTimeout(LONG);
+    cluster.close();
+  }
+
+  private void stuckInApplication() {
+    entered.countDown();
+    Await.opened(released);
+  }
+
+  private static ActorListener onActivated(Consumer<ActorId> callback) {
+    return new ActorListener() {
+      @Override
+      public void activated(ActorId actor, long epoch) {
+        callback.accept(actor);
+      }
+    };
+  }
+
+  private List<String> threads() {
+    return Thread.getAllStackTraces().keySet().stream().map(Thread::getName)
+        .filter(name -> name.startsWith("rollcall-" + cluster.name() + "-")).toList();
+  }
+
+  /** On a busy machine, other obstacles may come and go. */
+  private void assertUnsettledBecause(String... parts) {
+    cluster.setTimeout(SHORT);
+    Await.until(() -> "a timeout names " + List.of(parts) + ": " + cluster, () -> {
+      try {
+        cluster.awaitSettled();
+        return false;
+      } catch (AssertionError e) {
+        return Stream.of(parts).allMatch(e.getMessage()::contains);
+      }
+    });
+    cluster.setTimeout(LONG);
+  }
+
+  @Test
+  void when_the_cluster_has_settled_then_all_actors_have_started_also_after_a_crash() {
+    Set<ActorId> started = ConcurrentHashMap.newKeySet();
+    TestNode first = cluster.start("a", (builder, store) -> builder.hostsActors(true).start());
+    IntStream.range(0, 50).forEach(i -> first.member().actors().place(ActorId.of("shard-" + i)));
+    cluster.awaitSettled();
+    assertThat(new StatusReader(cluster.store(), cluster.name()).read().orElseThrow().actorsPlaced()).isEqualTo(50);
+    cluster.start(2, (builder, store) -> builder.actorListener(onActivated(started::add)).start());
+    first.crash();
+    cluster.awaitSettled();
+    assertThat(started).hasSize(50);
+  }
+
+  @Test
+  void when_members_leave_or_are_closed_then_the_cluster_settles_without_them() {
+    List<TestNode> nodes = cluster.start(3);
+    nodes.get(0).member().leave();
+    cluster.awaitSettled();
+    assertThat(nodes.get(2).member().view().contains(nodes.get(0).id())).isFalse();
+    nodes.get(1).member().close();
+    cluster.awaitSettled();
+    assertThat(nodes.get(2).member().view().members()).containsExactly(nodes.get(2).id());
+  }
+
+  @Test
+  void when_an_observer_is_cut_off_then_it_learns_nothing_until_it_is_healed() {
+    cluster.start(1);
+    TestObserver router = cluster.observe();
+    cluster.awaitSettled();
+    router.link().cutOff();
+    cluster.start(1);
+    cluster.awaitSettled();
+    assertThat(router.observer().view().contains(NodeId.of("n2"))).isFalse();
+    router.link().heal();
+    cluster.awaitSettled();
+    assertThat(router.observer().view().size()).isEqualTo(2);
+    router.close();
+    cluster.awaitSettled();
+  }
+
+  @Test
+  void when_a_callback_is_stuck_then_the_timeout_shows_each_node_and_the_stack() {
+    TestNode host =
+        cluster.start("host",
+            (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
+    List<TestNode> others = cluster.start(2);
+    host.member().actors().activate(CART);
+    Await.opened(entered);
+    others.get(0).cutOff();
+    others.get(1).crash();
+    assertUnsettledBecause("timed out after 50 ms waiting until the cluster has settled: ",
+        "host is starting or stopping cart", "host: no fault, ACTIVE, primary, lease ", "LISTENER_BLOCKED: ",
+        "actors starting or stopping: cart", "n1: cut off, ACTIVE, no lease", "STORE_UNREACHABLE: ", "n2: crashed",
+        "thread rollcall-" + cluster.name() + "-host-listener is TIMED_WAITING", "stuckInApplication");
+    assertThat(cluster.toString()).as("idle threads").doesNotContain("getTask");
+    released.countDown();
+    cluster.awaitSettled();
+  }
+
+  @Test
+  void when_the_only_candidate_cannot_begin_to_lead_then_the_cluster_has_not_settled() {
+    Election election = cluster.start(1).get(0).member().election("job");
+    election.openWhileLeading(() -> {
+      stuckInApplication();
+      return () -> {};
+    });
+    assertUnsettledBecause("no live node leads job", "campaigns for: job");
+    released.countDown();
+    cluster.awaitSettled();
+  }
+
+  @Test
+  void when_no_node_can_host_an_actor_then_the_cluster_has_not_settled() throws Exception {
+    TestNode host = cluster.start("host", (builder, store) -> builder.hostsActors(true).start());
+    cluster.start("gateway", (builder, store) -> builder.hostsActors(false).start());
+    Await.result(host.member().actors().place(CART));
+    host.crash();
+    assertUnsettledBecause("1 actor(s) wait to move");
+  }
+
+  @Test
+  void when_a_waiting_thread_is_interrupted_then_the_wait_fails_and_closing_still_works() {
+    cluster.start(1);
+    Thread.currentThread().interrupt();
+    assertThatThrownBy(() -> cluster.await("never", () -> false)).isInstanceOf(AssertionError.class)
+        .hasMessageContaining("interrupted while waiting until never\nn1: ");
+    cluster.close();
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(threads()).isEmpty();
+  }
+
+  @Test
+  void when_the_cluster_is_closed_then_hung_calls_and_stuck_callbacks_end_and_no_thread_is_left() {
+    TestNode host =
+        cluster.start("host",
+            (builder, store) -> builder.actorListener(onActivated(a -> stuckInApplication())).start());
+    host.member().actors().activate(CART);
+    host.member().election("job").whileLeading(() -> TimeUnit.DAYS.sleep(1));
+    Await.opened(entered);
+    List<TestNode> others = cluster.start(2);
+    others.get(0).hang();
+    others.get(1).pause();
+    cluster.observe().link().hang();
+    Await.until("calls hang", () -> others.stream().allMatch(node -> node.link().hasHeldTransactions()));
+    assertThat(threads()).isNotEmpty();
+    cluster.close();
+    assertThat(threads()).isEmpty();
+  }
+
+  @Test
+  void when_a_job_ignores_interrupts_then_closing_fails_with_its_stack() {
+    CompletableFuture<Void> end = new CompletableFuture<>();
+    cluster.start(1).get(0).member().election("job").whileLeading(() -> {
+      entered.countDown();
+      end.join();
+    });
+    Await.opened(entered);
+    cluster.setTimeout(SHORT);
+    try {
+      assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class).hasMessageContaining("-n1-job is ")
+          .hasMessageContaining("when_a_job_ignores_interrupts");
+    } finally {
+      end.complete(null);
+    }
+  }
+
+  @Test
+  void when_the_cluster_is_misused_then_the_error_says_how() {
+    TestNode node = cluster.start(1).get(0);
+    assertThatIllegalArgumentException().isThrownBy(() -> cluster.start("n1", (builder, store) -> builder.start()))
+        .withMessageContaining("restart()");
+    assertThatIllegalArgumentException().isThrownBy(() -> cluster.node("n2"))
+        .withMessage("there is no node n2; the nodes are [n1]");
+    assertThatIllegalArgumentException().isThrownBy(() -> cluster.start(0));
+    assertThatIllegalArgumentException().isThrownBy(() -> cluster.start("a", (builder, store) -> node.member()))
+        .withMessageContaining("must return the result of start()");
+    assertThatIllegalStateException().isThrownBy(() -> cluster.start("a", (builder, store) -> {
+      throw new IOException("no file");
+    })).withMessageContaining("a did not start").withCauseInstanceOf(IOException.class);
+    assertThat(cluster.nodes()).containsExactly(cluster.node("n1"));
+    cluster.close();
+    for (Runnable call : List.<Runnable>of(() -> cluster.start(1), cluster::awaitSettled, cluster::awaitPrimary,
+        cluster::observe, node::restart, node::heal)) {
+      assertThatIllegalStateException().isThrownBy(call::run).withMessage("the test cluster is closed");
+    }
+  }
+}

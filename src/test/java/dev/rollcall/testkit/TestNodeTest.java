@@ -1,0 +1,178 @@
+package dev.rollcall.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.Complaint;
+import dev.rollcall.Fence;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.StaleFenceException;
+import dev.rollcall.runtime.Await;
+import dev.rollcall.status.ClusterStatus;
+import dev.rollcall.status.StatusReader;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** What each fault does to a member. */
+@Timeout(180)
+class TestNodeTest {
+  private static final ActorId CART = ActorId.of("cart");
+  /** No stall of the machine ends this lease. */
+  private static final MembershipConfig PATIENT =
+      MembershipConfig.builder().leaseDuration(Duration.ofMinutes(10)).build();
+
+  private final TestCluster cluster = new TestCluster();
+
+  @AfterEach
+  void closeCluster() {
+    cluster.close();
+  }
+
+  private static ClusterMember candidateAndHost(ClusterMember.Builder builder, Store store) {
+    ClusterMember member = builder.hostsActors(true).start();
+    member.election("job").campaign();
+    return member;
+  }
+
+  @Test
+  void when_a_node_crashes_then_it_writes_nothing_more_although_it_would_leave_on_close() throws Exception {
+    try (TestCluster patient = new TestCluster(PATIENT)) {
+      AtomicBoolean drained = new AtomicBoolean();
+      TestNode node = patient.start("a", (builder, store) -> candidateAndHost(
+          builder.leaveOnClose(Duration.ofHours(1)).drain(() -> {
+            drained.set(true);
+            return CompletableFuture.completedFuture(null);
+          }), store));
+      Await.result(node.member().actors().activate(CART));
+      patient.awaitSettled();
+      node.crash();
+      ClusterStatus status = new StatusReader(patient.store(), patient.name()).read().orElseThrow();
+      assertThat(status.view().members()).containsExactly(node.id());
+      assertThat(status.primary()).isPresent();
+      assertThat(status.electionsLed()).isOne();
+      assertThat(status.actorsPlaced()).isOne();
+      assertThat(drained).isFalse();
+      assertThatIllegalStateException().isThrownBy(node.store()::begin);
+    }
+  }
+
+  @Test
+  void when_a_host_crashes_and_restarts_then_its_actor_moves_and_its_application_starts_again() throws Exception {
+    List<Store> stores = new CopyOnWriteArrayList<>();
+    TestNode node = cluster.start("a", (builder, store) -> {
+      stores.add(store);
+      return candidateAndHost(builder, store);
+    });
+    TestNode other = cluster.start("b", TestNodeTest::candidateAndHost);
+    Await.result(node.member().actors().place(CART));
+    cluster.awaitSettled();
+    long incarnation = node.member().view().incarnation(node.id());
+    node.crash();
+    assertThat(cluster.awaitHost(CART)).isEqualTo(other);
+    assertThat(cluster.awaitLeader("job")).isEqualTo(other);
+    node.restart();
+    cluster.awaitSettled();
+    assertThat(other.member().view().incarnation(node.id())).isNotIn(0L, incarnation);
+    assertThat(stores).hasSize(2).doesNotHaveDuplicates().endsWith(node.store());
+  }
+
+  @Test
+  void when_all_nodes_restart_at_once_then_the_cluster_settles_again() {
+    cluster.start(3, TestNodeTest::candidateAndHost).forEach(TestNode::restart);
+    cluster.awaitSettled();
+    assertThat(cluster.nodes()).allMatch(node -> node.member().view().size() == 3);
+  }
+
+  @Test
+  void when_nodes_are_cut_off_or_hang_then_they_notice_are_failed_and_return_when_healed() {
+    List<TestNode> nodes = cluster.start(3);
+    nodes.get(0).cutOff();
+    nodes.get(1).hang();
+    assertThatThrownBy(nodes.get(0).store()::begin).isInstanceOf(StoreUnavailableException.class);
+    cluster.awaitSettled();
+    assertThat(nodes.get(2).member().view().members()).containsExactly(nodes.get(2).id());
+    for (TestNode node : nodes.subList(0, 2)) {
+      assertThat(node.member().leaseLeft()).isZero();
+      cluster.await(node + " misses the store", () -> !node.member().health().storeReachable());
+      node.heal();
+    }
+    cluster.awaitSettled();
+    assertThat(nodes).allMatch(node -> node.member().view().size() == 3);
+  }
+
+  @Test
+  void when_the_store_of_a_node_is_slow_then_its_member_reports_that() {
+    TestNode node = cluster.start(1).get(0);
+    node.slow(MemberSettings.of(TestCluster.DEFAULT_CONFIG).heartbeatInterval().plusMillis(5));
+    cluster.await("it reports a slow store", () -> node.member().health().complainsOf(Complaint.Code.STORE_SLOW));
+  }
+
+  @Test
+  void when_a_node_is_paused_then_it_notices_nothing_until_it_is_healed() {
+    cluster.start(2);
+    TestNode old = cluster.awaitPrimary();
+    old.pause();
+    Duration lease = old.member().leaseLeft();
+    cluster.awaitSettled();
+    // A heartbeat that was committed just before the pause may have extended it.
+    assertThat(old.member().leaseLeft()).isGreaterThanOrEqualTo(lease);
+    assertThat(old.member().view().size()).isPositive();
+    long term = cluster.awaitPrimary().member().primary().orElseThrow().term();
+    old.heal();
+    assertThat(old.member().fence()).matches(fence -> fence.isEmpty() || fence.get().token() > term);
+  }
+
+  @Test
+  void when_the_lease_of_a_leader_expires_then_its_fence_is_stale_and_it_joins_again() {
+    cluster.start(2, TestNodeTest::candidateAndHost);
+    Map<TestNode, Fence> fences = new HashMap<>();
+    cluster.await("a node leads", () -> {
+      cluster.nodes().forEach(node -> node.member().election("job").fence().ifPresent(its -> fences.put(node, its)));
+      return !fences.isEmpty();
+    });
+    TestNode old = fences.keySet().iterator().next();
+    old.expireLease();
+    assertThatThrownBy(() -> old.store().run(fences.get(old)::check)).isInstanceOf(StaleFenceException.class);
+    cluster.awaitSettled();
+    assertThat(old.member().view().size()).isEqualTo(2);
+  }
+
+  @Test
+  void when_the_lease_of_the_only_node_expires_then_its_listener_is_told() {
+    AtomicBoolean lost = new AtomicBoolean();
+    TestNode node = cluster.start("a", (builder, store) -> builder.listener(new MembershipListener() {
+      @Override
+      public void leaseLost() {
+        lost.set(true);
+      }
+    }).start());
+    cluster.awaitSettled();
+    node.expireLease();
+    cluster.await("the listener is told", lost::get);
+    cluster.awaitSettled();
+  }
+
+  @Test
+  void when_a_node_has_crashed_then_it_takes_no_more_faults() {
+    TestNode node = cluster.start(1).get(0);
+    node.crash();
+    for (Runnable call : List.<Runnable>of(node::crash, node::heal, node::cutOff, node::hang, node::expireLease)) {
+      assertThatIllegalStateException().isThrownBy(call::run).withMessage("n1 has crashed; restart() starts it again");
+    }
+  }
+}
