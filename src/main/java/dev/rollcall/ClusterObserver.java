@@ -59,12 +59,13 @@ public interface ClusterObserver extends AutoCloseable {
   Optional<PrimaryInfo> primary();
 
   /**
-   * Returns where an actor runs; empty if it has no host, or waits to be moved. Reads the store if the observer does
-   * not know the location, or has known it for ten seconds. So a request may reach a former host if the actor has moved
-   * while its host lives on. The former host does not run the actor: let it refuse the request, and call {@link
-   * #locateAgain}.
+   * Returns where an actor runs; empty if it has no host, or waits to be moved. The observer caches up to 65,536
+   * locations, each for at most ten seconds, and watches up to 256 of them for changes. So a request may reach a former
+   * host. That host does not run the actor: let it refuse the request, and call {@link #locateAgain}.
    *
-   * @throws dev.rollcall.store.StoreUnavailableException if the store has to be read and cannot be reached
+   * <p>While the store is unavailable, returns the last known answer, however old, and {@link #isCurrent} is false.
+   *
+   * @throws dev.rollcall.store.StoreUnavailableException if the store is unavailable, and no answer is cached
    * @throws DamagedValueException if a value in the store cannot be read
    */
   Optional<ActorLocation> locate(ActorId actor);
@@ -73,22 +74,35 @@ public interface ClusterObserver extends AutoCloseable {
    * Returns where an actor runs that was not found at this location. Reads the store, unless the observer has learned
    * of a later location since.
    *
-   * @return this location again if the actor is still placed there: it may not have started yet, so wait a little
+   * @return this location again if the actor is still placed there and may not have started yet, or if the store is
+   *     unavailable: wait a little
    * @throws dev.rollcall.store.StoreUnavailableException as {@link #locate} does
    * @throws DamagedValueException as {@link #locate} does
    */
   Optional<ActorLocation> locateAgain(ActorLocation wrong);
 
   /**
-   * Returns the leader of an {@link Election}; empty if no member leads. Reads the store if the observer does not know
-   * the leader, or has known it for ten seconds. So a request may reach a former leader: let a member that does not
-   * lead refuse it.
+   * Returns the leader of an {@link Election}; empty if no member leads. Leaders are cached as {@link #locate} caches
+   * actors, also during an outage of the store, and a watch reports the resignation of any of them. A request may still
+   * reach a former leader: let a member that does not lead refuse it, and call {@link #leaderAgain}.
    *
-   * @throws dev.rollcall.store.StoreUnavailableException if the store has to be read and cannot be reached
+   * @throws dev.rollcall.store.StoreUnavailableException if the store is unavailable, and no answer is cached
    * @throws DamagedValueException if a value in the store cannot be read
    */
   default Optional<LeaderInfo> leader(String election) {
     throw new UnsupportedOperationException("this observer cannot find leaders");
+  }
+
+  /**
+   * Returns the leader of an election after this one has refused a request. Reads the store, unless the observer has
+   * learned of a later term since.
+   *
+   * @return this leader again if the store still names it, or is unavailable: wait a little
+   * @throws dev.rollcall.store.StoreUnavailableException as {@link #leader} does
+   * @throws DamagedValueException as {@link #leader} does
+   */
+  default Optional<LeaderInfo> leaderAgain(String election, LeaderInfo wrong) {
+    return leader(election);
   }
 
   /**

@@ -6,79 +6,220 @@ import dev.rollcall.MemberInfo;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.observer.ObserverDriver.Known;
+import dev.rollcall.runtime.observer.PlacementWatches.Watch;
 import dev.rollcall.runtime.view.Locations;
 import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 /**
- * Finds actors for an observer, and remembers where they are. A location is forgotten when its process has ended, when
- * a caller did not find the actor there, and after a while: an actor may also move while its host lives on, and nothing
- * but its own placement shows that. Thread-safe.
+ * Finds actors, or leaders, for an observer, and caches where they are. Thread-safe; a cache hit takes no lock.
+ *
+ * <p>A location is read again when its watch has fired, when its process has ended, when a caller did not find the
+ * actor there, and after {@link ObserverDriver#REFRESH}. Nothing removes an entry for these reasons: each entry has the
+ * watch and the view number of its own transaction, and each hit checks them. So a change during a read cannot leave a
+ * stale entry, and the last answer remains for an outage of the store.
  */
 final class ActorLocations {
-  /** The memory is cleared at this size. */
-  private static final int MOST = 1 << 16;
+  static final int CAPACITY = 1 << 16;
+  /** How long a caller waits for the store if there is a last known location to answer with. */
+  private static final Duration PATIENCE = Duration.ofMillis(250);
+  /** How long watches are ignored after a read that found no change. They may fire early, or for another election. */
+  static final Duration QUIET = Duration.ofMillis(100);
 
   private final Store store;
   private final Keys keys;
   private final LongSupplier clock;
-  private final Supplier<Known> cluster;
-  private final Map<ActorId, Found> known = new ConcurrentHashMap<>();
+  private final ObserverDriver driver;
+  private final Executor background;
+  private final PlacementWatches watches;
+  private final BoundedCache<ActorId, Found> cache = new BoundedCache<>(CAPACITY);
+  private final Map<ActorId, CompletableFuture<Found>> reads = new ConcurrentHashMap<>();
 
   /**
-   * A location that was read.
+   * The result of a read.
    *
    * @param viewNumber the number of the view that the store had then
+   * @param quietUntilNanos until when the watch is ignored
    */
-  private record Found(ActorLocation location, long viewNumber, long readNanos) {}
+  private record Found(Optional<ActorLocation> location, long viewNumber, Watch watch, long quietUntilNanos) {}
 
-  ActorLocations(Store store, Keys keys, LongSupplier clock, Supplier<Known> cluster) {
+  /** @param background runs the reads that a caller may stop waiting for */
+  ActorLocations(Store store, Keys keys, LongSupplier clock, ObserverDriver driver, Executor background) {
     this.store = store;
     this.keys = keys;
     this.clock = clock;
-    this.cluster = cluster;
+    this.driver = driver;
+    this.background = background;
+    this.watches = new PlacementWatches(keys.actors(), clock);
   }
 
   Optional<ActorLocation> locate(ActorId actor) {
-    return remembered(actor, 0).or(() -> read(actor));
+    return locateAfter(actor, 0);
   }
 
-  Optional<ActorLocation> locateAgain(ActorLocation wrong) {
-    return remembered(wrong.actor(), wrong.epoch()).or(() -> read(wrong.actor()));
+  /** As {@link #locate}, but reads the store unless the cached location is of a later epoch than this one. */
+  Optional<ActorLocation> locateAfter(ActorId actor, long epoch) {
+    Found last = cache.get(actor);
+    if (last == null) {
+      return fetch(actor, epoch, false).location;
+    } else if (isTrusted(last, epoch)) {
+      return last.location;
+    } else if (driver.outage().isOngoing()) {
+      // The driver tries too, but it backs off, and its listener may block.
+      if (driver.outage().claimTrial()) {
+        CompletableFuture<Found> trial = new CompletableFuture<>();
+        if (reads.putIfAbsent(actor, trial) == null) {
+          start(actor, trial, background);
+        }
+      }
+      return lastKnown(last);
+    }
+    try {
+      return fetch(actor, epoch, lastKnown(last).filter(known -> known.epoch() > epoch).isPresent()).location;
+    } catch (StoreUnavailableException e) {
+      return lastKnown(last);
+    }
   }
 
-  /** Returns the location of the actor if it is still trusted, and in a later epoch than this one. */
-  private Optional<ActorLocation> remembered(ActorId actor, long epoch) {
-    return Optional.ofNullable(known.get(actor))
-        .filter(found -> found.location.epoch() > epoch && isTrusted(found)).map(Found::location);
+  /** An empty result is never trusted: the next host or leader may come at any time, and no view shows it. */
+  private boolean isTrusted(Found found, long epoch) {
+    return found.location.isPresent() && found.location.get().epoch() > epoch && isHostAlive(found)
+        && !watches.isExpired(found.watch)
+        && (!found.watch.hasFired() || clock.getAsLong() - found.quietUntilNanos < 0);
   }
 
-  private boolean isTrusted(Found found) {
-    Known now = cluster.get();
-    MemberInfo host = found.location.host();
+  private Optional<ActorLocation> lastKnown(Found found) {
+    return found.location.filter(location -> isHostAlive(found));
+  }
+
+  private boolean isHostAlive(Found found) {
+    Known now = driver.known();
+    MemberInfo host = found.location.orElseThrow().host();
     MemberInfo member = now.members().get(host.node());
     // The observer may not know a member yet that this location already names.
-    boolean lives = found.viewNumber > now.view().number()
-        || member != null && member.incarnation() == host.incarnation();
-    return lives && clock.getAsLong() - found.readNanos <= ObserverDriver.REFRESH.toNanos();
+    return found.viewNumber > now.view().number() || (member != null && member.incarnation() == host.incarnation());
   }
 
-  private Optional<ActorLocation> read(ActorId actor) {
+  /**
+   * Reads a name, or shares the read that is in flight. That one began before this call, so it may have missed what the
+   * caller already knows. If its result is not trusted, the next read answers.
+   */
+  private Found fetch(ActorId actor, long epoch, boolean mayGiveUp) {
+    for (boolean isFirst = true;; isFirst = false) {
+      CompletableFuture<Found> own = new CompletableFuture<>();
+      CompletableFuture<Found> read = reads.computeIfAbsent(actor, any -> {
+        // A read may have ended since the caller missed the cache.
+        Found cached = cache.get(actor);
+        if (cached != null && isTrusted(cached, epoch)) {
+          own.complete(cached);
+          return null;
+        }
+        return own;
+      });
+      if (read == null) {
+        return own.join();
+      }
+      boolean isOwn = read.equals(own);
+      if (isOwn) {
+        start(actor, own, mayGiveUp ? background : Runnable::run);
+      }
+      Found found = await(read, mayGiveUp);
+      if (isOwn || !isFirst || isTrusted(found, epoch)) {
+        return found;
+      }
+    }
+  }
+
+  private Found await(CompletableFuture<Found> read, boolean mayGiveUp) {
+    if (mayGiveUp && !endsInTime(read)) {
+      String why = "the store has not answered for " + PATIENCE.toMillis() + " ms";
+      driver.lookupFailed(why);
+      throw StoreUnavailableException.withoutStackTrace(why);
+    }
+    try {
+      return read.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof Error error) {
+        throw error;
+      }
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  private static boolean endsInTime(CompletableFuture<Found> read) {
+    try {
+      read.get(PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+      return true;
+    } catch (ExecutionException | TimeoutException e) {
+      return read.isDone();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw StoreUnavailableException.withoutStackTrace("interrupted while waiting for the store");
+    }
+  }
+
+  private void start(ActorId actor, CompletableFuture<Found> result, Executor executor) {
+    try {
+      executor.execute(() -> {
+        try {
+          Found found = read(actor);
+          cache.put(actor, found);
+          driver.outage().end();
+          // Before the result, so that a caller who does not trust it finds a later read.
+          reads.remove(actor, result);
+          result.complete(found);
+        } catch (Throwable e) {
+          fail(actor, result, e);
+        }
+      });
+    } catch (Throwable e) {
+      fail(actor, result, e);
+    }
+  }
+
+  private void fail(ActorId actor, CompletableFuture<Found> result, Throwable failure) {
+    if (failure instanceof StoreUnavailableException) {
+      driver.lookupFailed("the store did not answer: " + failure.getMessage());
+    }
+    reads.remove(actor, result);
+    result.completeExceptionally(failure);
+  }
+
+  private Found read(ActorId actor) {
     long began = clock.getAsLong();
+    Watch shared = watches.shared(actor);
     try (Transaction transaction = store.begin(ObserverDriver.TIMEOUT)) {
       Optional<ActorLocation> location = Locations.read(transaction.snapshot(), keys, actor);
-      if (known.size() >= MOST) {
-        known.clear();
+      if (location.isEmpty()) {
+        return new Found(location, 0, Watch.none(began), began);
       }
-      location.ifPresentOrElse(
-          found -> known.put(actor, new Found(found, new Registry(transaction.snapshot(), keys).viewNumber(), began)),
-          () -> known.remove(actor));
-      return location;
+      long viewNumber = new Registry(transaction.snapshot(), keys).viewNumber();
+      Watch watch = watches.add(transaction, actor, began, shared);
+      transaction.tryCommit();
+      Found before = cache.get(actor);
+      boolean firedInVain = before != null && before.watch.hasFired() && before.location.equals(location);
+      return new Found(location, viewNumber, watch, firedInVain ? began + QUIET.toNanos() : began);
     }
+  }
+
+  /** Call this from time to time. */
+  void cancelExpiredWatches() {
+    watches.cancelExpired();
+  }
+
+  void close() {
+    watches.close();
   }
 }

@@ -68,6 +68,7 @@ public final class ObserverDriver implements AutoCloseable {
   private final Deadline deadline;
   private final Deadline retry;
   private final Backoff pauses;
+  private final StoreOutage outage;
   private final Queue<Event> untold = new ArrayDeque<>();
   private Map<Bytes, DamagedValueException> damaged = Map.of();
   private List<CompletableFuture<Void>> watches = List.of();
@@ -98,6 +99,7 @@ public final class ObserverDriver implements AutoCloseable {
     this.deadline = this.clock.deadline();
     this.retry = this.clock.deadline();
     this.pauses = this.clock.backoff();
+    this.outage = new StoreOutage(clock);
   }
 
   /**
@@ -135,12 +137,13 @@ public final class ObserverDriver implements AutoCloseable {
     try {
       advance(found);
       complaint = null;
+      outage.end();
       readNanos = clock.now();
       retry.off();
       pauses.reset();
       deadline.in(clock.refresh(REFRESH));
     } catch (StoreUnavailableException e) {
-      failed(new Complaint(Code.STORE_UNREACHABLE, "the store did not answer: " + e.getMessage()));
+      failed(outage.begin("the store did not answer: " + e.getMessage()));
     } catch (DamagedValueException e) {
       found.put(e.key(), e);
       failed(new Complaint(Code.DAMAGED_KEY, String.valueOf(e.getMessage())));
@@ -255,14 +258,26 @@ public final class ObserverDriver implements AutoCloseable {
     return known;
   }
 
+  /** Thread-safe. */
+  StoreOutage outage() {
+    return outage;
+  }
+
+  /** Records that a lookup found the store unavailable, and has this driver find out when that ends. Thread-safe. */
+  void lookupFailed(String why) {
+    outage.begin(why);
+    signal.tell();
+  }
+
   /** Returns why the latest read failed, or why changes are seen late; empty if all is well. Thread-safe. */
   Optional<Complaint> complaint() {
-    return Optional.ofNullable(complaint).or(signal::complaint);
+    return Optional.ofNullable(complaint).or(outage::complaint).or(signal::complaint);
   }
 
   /** Returns whether the latest state was read lately. Thread-safe. */
   public boolean isCurrent() {
-    return !closed && complaint == null && clock.since(readNanos).compareTo(REFRESH.multipliedBy(2)) <= 0;
+    return !closed && complaint == null && !outage.isOngoing()
+        && clock.since(readNanos).compareTo(REFRESH.multipliedBy(2)) <= 0;
   }
 
   /** Tells the listener nothing from now on. Thread-safe. */

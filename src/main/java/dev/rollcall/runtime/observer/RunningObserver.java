@@ -20,30 +20,45 @@ import java.time.InstantSource;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.LoggerFactory;
 
 /** Runs an {@link ObserverDriver} on its own thread. Thread-safe. */
 public final class RunningObserver implements ClusterObserver {
   private static final Duration LONGEST_CLOSE = Duration.ofSeconds(5);
+  private static final Duration LONGEST_IDLE = Duration.ofSeconds(30);
 
   private final Keys keys;
   private final ObserverDriver driver;
   private final ActorLocations actors;
   private final ActorLocations leaders;
   private final MemberThread thread;
+  private final ExecutorService lookups;
 
   private RunningObserver(Store store, Keys keys, MembershipListener listener) {
     this.keys = keys;
-    this.thread = new MemberThread(work -> {
-      Thread created = new Thread(work, "rollcall-" + keys.cluster() + "-observer");
-      created.setDaemon(true);
-      return created;
-    }, new FailureLog(LoggerFactory.getLogger(ClusterObserver.class), "cluster=" + keys.cluster()));
+    this.thread = new MemberThread(daemons("observer"),
+        new FailureLog(LoggerFactory.getLogger(ClusterObserver.class), "cluster=" + keys.cluster()));
+    // Each read has a caller that waits for it, or has just given up, so the callers bound the number of threads.
+    this.lookups = new ThreadPoolExecutor(0, Integer.MAX_VALUE, LONGEST_IDLE.toNanos(), TimeUnit.NANOSECONDS,
+        new SynchronousQueue<>(), daemons("lookup"), (read, closed) -> read.run());
     this.driver = new ObserverDriver(store, keys, listener, System::nanoTime, InstantSource.system(),
         () -> ThreadLocalRandom.current().nextDouble(), thread::wake);
-    this.actors = new ActorLocations(store, keys, System::nanoTime, driver::known);
-    this.leaders = new ActorLocations(store, keys.elections(), System::nanoTime, driver::known);
+    this.actors = new ActorLocations(store, keys, System::nanoTime, driver, lookups);
+    this.leaders = new ActorLocations(store, keys.elections(), System::nanoTime, driver, lookups);
+  }
+
+  private ThreadFactory daemons(String role) {
+    return work -> {
+      Thread created = new Thread(work, "rollcall-" + keys.cluster() + "-" + role);
+      created.setDaemon(true);
+      return created;
+    };
   }
 
   /** Opens an observer; {@link ClusterObserver#open} explains the parameters. */
@@ -51,8 +66,14 @@ public final class RunningObserver implements ClusterObserver {
     RunningObserver observer = new RunningObserver(
         Objects.requireNonNull(store, "store"), new Keys(cluster), Objects.requireNonNull(listener, "listener"));
     observer.driver.read();
-    observer.thread.start(observer.driver::run, observer.driver::close);
+    observer.thread.start(observer::run, observer.driver::close);
     return observer;
+  }
+
+  private long run() {
+    actors.cancelExpiredWatches();
+    leaders.cancelExpiredWatches();
+    return driver.run();
   }
 
   @Override
@@ -82,12 +103,22 @@ public final class RunningObserver implements ClusterObserver {
 
   @Override
   public Optional<ActorLocation> locateAgain(ActorLocation wrong) {
-    return actors.locateAgain(Objects.requireNonNull(wrong, "wrong"));
+    return actors.locateAfter(Objects.requireNonNull(wrong, "wrong").actor(), wrong.epoch());
   }
 
   @Override
   public Optional<LeaderInfo> leader(String election) {
-    return leaders.locate(Locations.electionId(election)).map(found -> new LeaderInfo(found.host(), found.epoch()));
+    return leaderAfter(election, 0);
+  }
+
+  @Override
+  public Optional<LeaderInfo> leaderAgain(String election, LeaderInfo wrong) {
+    return leaderAfter(election, Objects.requireNonNull(wrong, "wrong").term());
+  }
+
+  private Optional<LeaderInfo> leaderAfter(String election, long term) {
+    return leaders.locateAfter(Locations.electionId(election), term)
+        .map(found -> new LeaderInfo(found.host(), found.epoch()));
   }
 
   @Override
@@ -103,6 +134,9 @@ public final class RunningObserver implements ClusterObserver {
   @Override
   public void close() {
     driver.silence();
+    actors.close();
+    leaders.close();
+    lookups.shutdown();
     thread.end();
     try {
       thread.awaitEnd(LONGEST_CLOSE);

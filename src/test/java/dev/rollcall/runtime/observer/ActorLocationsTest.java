@@ -18,6 +18,7 @@ import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,13 +37,15 @@ class ActorLocationsTest {
   private long nowNanos;
   private final ObserverDriver observer = new ObserverDriver(
       store, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {});
-  private final ActorLocations actors = new ActorLocations(way, KEYS, () -> nowNanos, observer::known);
+  private final ActorLocations actors = new ActorLocations(way, KEYS, () -> nowNanos, observer, Runnable::run);
 
   @BeforeEach
   void n2_runs_the_actor() {
     ManualMember.join(n1, n2);
     place(n2, 1);
     observer.run();
+    // As for an actor beyond those that are watched.
+    way.watches(watch -> new CompletableFuture<>());
     way.onCall(call -> reads.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0));
   }
 
@@ -87,12 +90,12 @@ class ActorLocationsTest {
   @Test
   void when_an_actor_was_not_found_then_its_next_location_is_read_once() {
     ActorLocation wrong = actors.locate(CART).orElseThrow();
-    assertThat(actors.locateAgain(wrong)).as("it has not started yet").contains(wrong);
+    assertThat(actors.locateAfter(CART, wrong.epoch())).as("it has not started yet").contains(wrong);
     place(n1, 2);
     assertThat(actors.locate(CART)).as("the host lives on").contains(wrong);
-    ActorLocation next = actors.locateAgain(wrong).orElseThrow();
+    ActorLocation next = actors.locateAfter(CART, wrong.epoch()).orElseThrow();
     assertThat(next.host().address()).isEqualTo("n1:1");
-    assertThat(actors.locateAgain(wrong)).contains(next);
+    assertThat(actors.locateAfter(CART, wrong.epoch())).contains(next);
     assertThat(actors.locate(CART)).contains(next);
     assertThat(reads).hasValue(3);
   }

@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.ClusterObserver;
+import dev.rollcall.LeaderInfo;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.Heard;
 import dev.rollcall.runtime.WayToStore;
 import dev.rollcall.store.memory.MemoryStore;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +45,40 @@ class RunningObserverTest {
         assertThat(observer.members()).isEmpty();
         assertThat(observer.primary()).isEmpty();
       }
+    }
+  }
+
+  @Test
+  void when_watches_are_lost_and_a_leader_has_resigned_then_asking_again_finds_the_next_term() throws Exception {
+    WayToStore way = new WayToStore(store);
+    way.watches(watch -> new CompletableFuture<>());
+    try (ClusterMember member = ClusterMember.builder("orders", N1, store).start();
+        ClusterObserver observer = ClusterObserver.open(way, "orders")) {
+      Await.result(member.join());
+      Await.result(member.election("reports").campaign());
+      LeaderInfo wrong = observer.leader("reports").orElseThrow();
+      assertThat(observer.leaderAgain("reports", wrong)).contains(wrong);
+      Await.result(member.election("reports").resign());
+      long term = Await.result(member.election("reports").campaign());
+      assertThat(observer.leaderAgain("reports", wrong)).map(LeaderInfo::term).contains(term);
+      assertThat(observer.leader("reports")).map(LeaderInfo::term).contains(term);
+    }
+  }
+
+  @Test
+  void when_the_store_hangs_then_the_last_known_leader_is_named_until_it_answers() throws Exception {
+    WayToStore way = new WayToStore(store);
+    try (ClusterMember member = ClusterMember.builder("orders", N1, store).start();
+        ClusterObserver observer = ClusterObserver.open(way, "orders")) {
+      Await.result(member.join());
+      Await.result(member.election("reports").campaign());
+      LeaderInfo known = observer.leader("reports").orElseThrow();
+      way.pause();
+      Await.result(member.election("reports").resign());
+      assertThat(observer.leader("reports")).contains(known);
+      assertThat(observer.isCurrent()).isFalse();
+      way.resume();
+      Await.until("it has recovered", () -> observer.isCurrent() && observer.leader("reports").isEmpty());
     }
   }
 

@@ -1,0 +1,147 @@
+package dev.rollcall.runtime.observer;
+
+import static dev.rollcall.runtime.observer.Router.KEYS;
+import static dev.rollcall.runtime.observer.Router.node;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Election;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.schema.ActorKeys;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An observer follows leaders and actors without polling. Its clock stands still unless a test moves it. */
+class PlacementWatchesTest {
+  private static final ActorId REPORTS = ActorId.of("reports");
+  private static final Duration STEP = Duration.ofMillis(25);
+
+  private final MemoryStore store = new MemoryStore();
+  private final ManualMember n1 = new ManualMember("n1", store);
+  private final ManualMember n2 = new ManualMember("n2", store);
+  private final ManualMember n3 = new ManualMember("n3", store);
+  private final Router router = new Router(store);
+
+  @BeforeEach
+  void n3_leads() {
+    ManualMember.join(n1, n2, n3);
+    n3.awaits(election(n3).campaign());
+    router.driver.run();
+  }
+
+  private static Election election(ManualMember member) {
+    return member.driver().election(REPORTS.value());
+  }
+
+  private String leader() {
+    return node(router.leaders.locate(REPORTS));
+  }
+
+  private void locateMany(ActorLocations locations, Keys keys, int count) {
+    for (int i = 0; i < count; i++) {
+      Router.place(store, keys, ActorId.of("other-" + i), n1);
+      assertThat(locations.locate(ActorId.of("other-" + i))).isPresent();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1_000})
+  void when_a_leader_resigns_then_the_vacancy_and_the_next_leader_are_seen_at_once(int otherElections) {
+    locateMany(router.leaders, KEYS.elections(), otherElections);
+    assertThat(leader()).isEqualTo("n3");
+    n3.awaits(election(n3).resign());
+    assertThat(leader()).isEqualTo("none");
+    n2.awaits(election(n2).campaign());
+    assertThat(leader()).isEqualTo("n2");
+    n2.awaits(election(n2).resign());
+    n1.awaits(election(n1).campaign());
+    assertThat(leader()).isEqualTo("n1");
+  }
+
+  @Test
+  void when_a_leader_dies_then_its_successor_is_seen_before_the_node_is_failed() {
+    CompletableFuture<Long> elected = election(n2).campaign();
+    assertThat(leader()).isEqualTo("n3");
+    ManualMember.timeUntil(elected::isDone, STEP, n1, n2);
+    router.driver.run();
+    assertThat(router.driver.known().members()).containsKey(NodeId.of("n3"));
+    assertThat(leader()).isEqualTo("n2");
+  }
+
+  @Test
+  void when_an_actor_is_moved_or_deactivated_then_that_is_seen_at_once() {
+    ActorId cart = ActorId.of("cart");
+    n1.awaits(n1.driver().actors().activate(cart));
+    assertThat(node(router.actors.locate(cart))).isEqualTo("n1");
+    n1.awaits(n1.driver().actors().move(cart, NodeId.of("n2")));
+    assertThat(node(router.actors.locate(cart))).isEqualTo("n2");
+    ManualMember.timeUntil(() -> n2.driver().actors().runs(cart), STEP, n2);
+    n2.awaits(n2.driver().actors().deactivate(cart));
+    assertThat(node(router.actors.locate(cart))).isEqualTo("none");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1_000})
+  void when_the_leader_changes_during_a_read_then_the_result_is_not_used_again(int otherElections) {
+    locateMany(router.leaders, KEYS.elections(), otherElections);
+    router.onCall(call -> {
+      if (call.equals("tryCommit") && election(n3).isLeader()) {
+        n3.awaits(election(n3).resign());
+        n2.awaits(election(n2).campaign());
+      }
+    });
+    assertThat(leader()).isEqualTo("n3");
+    assertThat(leader()).isEqualTo("n2");
+  }
+
+  @Test
+  void when_nothing_changes_then_nothing_is_read() {
+    leader();
+    router.pass(ObserverDriver.REFRESH);
+    assertThat(router.transactionsOf(this::leader)).isZero();
+  }
+
+  @Test
+  void when_many_names_are_cached_then_the_watches_are_few_and_are_cancelled_when_idle() {
+    long ofDriver = router.openWatches();
+    locateMany(router.actors, KEYS, 1_000);
+    assertThat(router.openWatches() - ofDriver).isEqualTo(PlacementWatches.MOST);
+    locateMany(router.leaders, KEYS.elections(), 1_000);
+    assertThat(router.openWatches() - ofDriver - 2L * PlacementWatches.MOST).isBetween(1L, (long) ActorKeys.GROUPS);
+    router.leaders.close();
+    leader();
+    router.actors.cancelExpiredWatches();
+    assertThat(router.openWatches() - ofDriver).isEqualTo(PlacementWatches.MOST);
+    router.pass(ObserverDriver.REFRESH.plusNanos(1));
+    router.actors.cancelExpiredWatches();
+    assertThat(router.openWatches()).isEqualTo(ofDriver);
+    for (int i = 0; i < 3; i++) {
+      router.actors.locateAfter(ActorId.of("other-999"), 1);
+    }
+    assertThat(router.openWatches() - ofDriver).as("a name gets a free watch, and only one").isOne();
+  }
+
+  @Test
+  void when_watches_fail_then_locations_are_still_cached() {
+    router.way.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many")));
+    leader();
+    assertThat(router.transactionsOf(this::leader)).isZero();
+  }
+
+  @Test
+  void when_watches_fire_without_a_change_then_the_reads_are_spaced() {
+    router.way.watches(watch -> CompletableFuture.completedFuture(null));
+    leader();
+    assertThat(router.transactionsOf(this::leader)).isOne();
+    assertThat(router.transactionsOf(this::leader)).isZero();
+    router.pass(ActorLocations.QUIET);
+    assertThat(router.transactionsOf(this::leader)).isOne();
+  }
+}
