@@ -4,6 +4,7 @@ import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.store.Store;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CancellationException;
@@ -148,6 +149,11 @@ public interface ClusterMember extends AutoCloseable {
    */
   default Election election(String name) {
     throw new UnsupportedOperationException("this member cannot stand for elections");
+  }
+
+  /** Returns the names of the elections that this member leads now, in ascending order. Does not read the store. */
+  default List<String> ledElections() {
+    return List.of();
   }
 
   /** Returns the health of this member, for a health endpoint. */

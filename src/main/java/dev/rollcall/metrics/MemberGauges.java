@@ -10,9 +10,11 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -25,12 +27,15 @@ import java.util.function.Predicate;
  * old one, both share the gauges, which show the member that was started last.
  */
 final class MemberGauges {
+  /** How many elections get a gauge of their own. None is replaced, because each name is a time series for good. */
+  static final int MOST_ELECTIONS = 100;
   /** The gauges of all members that are not closed. */
   private static final Map<Place, MemberGauges> SHOWN = new HashMap<>();
 
   private final MeterRegistry registry;
   private final Tags tags;
   private final List<Meter> registered = new ArrayList<>();
+  private final Set<String> elections = new HashSet<>();
   private final List<ClusterMember> members = new CopyOnWriteArrayList<>();
 
   private record Place(MeterRegistry registry, Tags tags) {}
@@ -47,6 +52,17 @@ final class MemberGauges {
       gauges.members.add(member);
       if (gauges.registered.isEmpty()) {
         gauges.register();
+      }
+      member.ledElections().forEach(gauges::register);
+    }
+  }
+
+  /** Shows whether the member leads this election, unless too many are shown or the member is hidden. */
+  static void showElection(MeterRegistry registry, Tags tags, String election) {
+    synchronized (SHOWN) {
+      MemberGauges gauges = SHOWN.get(new Place(registry, tags));
+      if (gauges != null) {
+        gauges.register(election);
       }
     }
   }
@@ -84,9 +100,18 @@ final class MemberGauges {
         member -> member.view().size());
     show("rollcall.actors.running", "Actors that run here while the lease holds", Tags.empty(),
         member -> member.actors().count());
+    show("rollcall.elections.leading", "Elections that this member leads under a valid lease", Tags.empty(),
+        member -> member.ledElections().size());
     registered.add(TimeGauge
         .builder("rollcall.lease.left", () -> read(member -> member.leaseLeft().toNanos()), TimeUnit.NANOSECONDS)
         .description("How long the lease still holds").tags(tags).register(registry));
+  }
+
+  private void register(String election) {
+    if (elections.size() < MOST_ELECTIONS && elections.add(election)) {
+      show("rollcall.elections.leader", "Whether this member leads the election under a valid lease",
+          Tags.of("election", election), member -> oneIf(member.election(election).isLeader()));
+    }
   }
 
   private void yesOrNo(String name, String description, Predicate<ClusterMember> value) {

@@ -1,5 +1,6 @@
 package dev.rollcall.metrics;
 
+import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberMetrics;
 import io.micrometer.core.instrument.Counter;
@@ -40,8 +41,15 @@ public final class MembershipMeters implements MemberMetrics, MeterBinder {
   @Override
   public synchronized void bindTo(MeterRegistry registry) {
     if (registries.add(registry) && member != null) {
-      MemberGauges.show(registry, tags, member);
+      show(registry, member);
     }
+  }
+
+  private void show(MeterRegistry registry, ClusterMember shown) {
+    MemberGauges.show(registry, tags, shown);
+    // A counter that appears with its first count shows no increase, so an alert would miss the first failure.
+    failedStarts(registry).increment(0);
+    failedJobs(registry).increment(0);
   }
 
   /** @throws IllegalStateException if another member uses these meters and is not closed */
@@ -53,7 +61,7 @@ public final class MembershipMeters implements MemberMetrics, MeterBinder {
     }
     member = started;
     tags = Tags.of("cluster", started.cluster(), "node", started.node().toString());
-    registries.forEach(registry -> MemberGauges.show(registry, tags, started));
+    registries.forEach(registry -> show(registry, started));
   }
 
   @Override
@@ -77,6 +85,47 @@ public final class MembershipMeters implements MemberMetrics, MeterBinder {
     registries.forEach(registry -> Counter.builder("rollcall.events")
         .description("Events that were passed to the listener")
         .tags(tags).tags("event", name).register(registry).increment());
+  }
+
+  @Override
+  public void moved(String action, int actors) {
+    registries.forEach(registry -> moves(registry, action).increment(actors));
+  }
+
+  @Override
+  public void startFailed(ActorId actor) {
+    registries.forEach(registry -> failedStarts(registry).increment());
+  }
+
+  @Override
+  public void jobFailed(String election) {
+    registries.forEach(registry -> failedJobs(registry).increment());
+  }
+
+  private Counter moves(MeterRegistry registry, String action) {
+    return Counter.builder("rollcall.actors.moved").description("Actors that this member moved to another host")
+        .tags(tags).tags("action", action).register(registry);
+  }
+
+  private Counter failedStarts(MeterRegistry registry) {
+    return Counter.builder("rollcall.actors.start.failures").description("Starts of actors that threw")
+        .tags(tags).register(registry);
+  }
+
+  private Counter failedJobs(MeterRegistry registry) {
+    return Counter.builder("rollcall.elections.job.failures")
+        .description("Terms given up because a job or service threw")
+        .tags(tags).register(registry);
+  }
+
+  @Override
+  public void elected(String election) {
+    registries.forEach(registry -> MemberGauges.showElection(registry, tags, election));
+  }
+
+  @Override
+  public boolean isThreadSafe() {
+    return true;
   }
 
   @Override

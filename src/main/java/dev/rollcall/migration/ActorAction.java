@@ -22,6 +22,7 @@ public abstract class ActorAction extends GuardedAction<ActorAttempt> {
       NodeContext context, ProcessState process, Map<ActorId, NodeId> targets, long epoch) {
     ActorAttempt attempt = new ActorAttempt(context, process, targets, epoch);
     Result result = attempt(attempt, any -> false);
+    context.actorSteps().tried(this, result.refusal(), result.isKnown(), targets.size(), attempt.now().nanos());
     if (result.refusal() != null) {
       return new ActorOutcome.Refused(result.refusal());
     }

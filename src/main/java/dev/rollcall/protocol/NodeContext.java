@@ -25,11 +25,21 @@ import java.util.function.Supplier;
  * @param wallClock for times that people read, and to notice a suspension of the machine
  * @param tokens returns a new token for each call, different from every token of any process
  * @param journal where the process records its actions; {@link Journal#OFF} for no journal
+ * @param actorSteps receives each try of an action on actors or elections
  */
 public record NodeContext(
     NodeId self, String address, Tags tags, Hosting hosting, Keys keys, Store store, LongSupplier clock,
     InstantSource wallClock, Reachability reachability, MembershipConfig config, Supplier<UUID> tokens,
-    Journal journal) {
+    Journal journal, ActorStepListener actorSteps) {
+
+  /** For a process that does not measure its steps. */
+  public NodeContext(
+      NodeId self, String address, Tags tags, Hosting hosting, Keys keys, Store store, LongSupplier clock,
+      InstantSource wallClock, Reachability reachability, MembershipConfig config, Supplier<UUID> tokens,
+      Journal journal) {
+    this(self, address, tags, hosting, keys, store, clock, wallClock, reachability, config, tokens, journal,
+        ActorStepListener.NONE);
+  }
 
   /** For a node that takes any actors. */
   public NodeContext(
@@ -57,11 +67,17 @@ public record NodeContext(
   /** Returns the same surroundings for actions on elections, which have keys of their own. */
   public NodeContext forElections() {
     return new NodeContext(
-        self, address, tags, hosting, keys.elections(), store, clock, wallClock, reachability, config, tokens, journal);
+        self, address, tags, hosting, keys.elections(), store, clock, wallClock, reachability, config, tokens, journal,
+        actorSteps);
   }
 
   public NodeContext withReachability(Reachability reachability) {
     return new NodeContext(
-        self, address, tags, hosting, keys, store, clock, wallClock, reachability, config, tokens, journal);
+        self, address, tags, hosting, keys, store, clock, wallClock, reachability, config, tokens, journal, actorSteps);
+  }
+
+  public NodeContext withActorSteps(ActorStepListener listener) {
+    return new NodeContext(
+        self, address, tags, hosting, keys, store, clock, wallClock, reachability, config, tokens, journal, listener);
   }
 }

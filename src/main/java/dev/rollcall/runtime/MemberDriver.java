@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
@@ -22,6 +23,7 @@ import dev.rollcall.runtime.actors.ActorPolicy;
 import dev.rollcall.runtime.actors.BalanceTask;
 import dev.rollcall.runtime.actors.MemberActors;
 import dev.rollcall.runtime.actors.MigrationTask;
+import dev.rollcall.runtime.core.ActorStepMetrics;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberState;
 import dev.rollcall.runtime.core.MemberTask;
@@ -65,6 +67,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberDriver implements AutoCloseable {
   private final MemberContext member;
   private final Dispatcher dispatcher;
+  private final ActorStepMetrics actorSteps;
   private final SelfCheck selfCheck;
   private final ViewSync viewSync;
   private final ActivationTask activationTask;
@@ -104,6 +107,7 @@ public final class MemberDriver implements AutoCloseable {
     HeartbeatWatch heartbeats = parts.heartbeats;
     this.member = parts.member;
     this.dispatcher = parts.dispatcher;
+    this.actorSteps = parts.actorSteps;
     this.selfCheck = new SelfCheck(member.settings);
     Table.Timing timing =
         new Table.Timing(member.settings.drainTimeout(), member.clock::backoff, environment.triesAgain());
@@ -200,6 +204,9 @@ public final class MemberDriver implements AutoCloseable {
     if (requests.complete()) {
       wait = 0;
     }
+    if (actorSteps.report()) {
+      wait = 0;
+    }
     noticeTerminalState();
     wait = Math.min(wait, runTimers());
     if (wait == Deadline.NEVER) {
@@ -281,6 +288,7 @@ public final class MemberDriver implements AutoCloseable {
     member.events.end();
     whenAllIsTold(dispatcher.futures::close);
     dispatcher.close();
+    actorSteps.reportAll();
     member.metrics.closed();
   }
 
@@ -372,6 +380,11 @@ public final class MemberDriver implements AutoCloseable {
   /** Returns the election with this name. Thread-safe. */
   public Election election(String name) {
     return elections.election(name);
+  }
+
+  /** Returns the names of the elections that the member leads now. Thread-safe. */
+  public List<String> ledElections() {
+    return elections.table().running().keySet().stream().map(ActorId::value).toList();
   }
 
   /** Returns the health of the member. Thread-safe. */

@@ -6,6 +6,7 @@ import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.runtime.actors.ActorContext;
+import dev.rollcall.runtime.core.ActorStepMetrics;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.detect.HeartbeatWatch;
 import dev.rollcall.runtime.detect.ProbedReachability;
@@ -21,6 +22,7 @@ final class MemberParts {
   final MemberContext member;
   final HeartbeatWatch heartbeats;
   final ActorContext actors;
+  final ActorStepMetrics actorSteps;
 
   MemberParts(NodeContext node, Protocol protocol, ActorActions actorActions, MemberSettings settings,
       MemberEnvironment environment, Logger log) {
@@ -31,8 +33,9 @@ final class MemberParts {
         environment.electionTransactions(), environment.spare());
     this.dispatcher = new Dispatcher(basics, environment.listener(), threads, node::reading, environment.wakeTimer());
     this.reachability = new ProbedReachability(node.self(), environment.probes(), this::silent, this::isProbing);
-    this.member =
-        new MemberContext(basics, node.withReachability(reachability), protocol, dispatcher.events, this::widenWatch);
+    this.actorSteps = new ActorStepMetrics(basics);
+    this.member = new MemberContext(basics, node.withReachability(reachability).withActorSteps(actorSteps), protocol,
+        dispatcher.events, this::widenWatch);
     this.heartbeats = new HeartbeatWatch(member);
     this.actors = new ActorContext(node, dispatcher, actorActions, environment.placement(), environment.triesAgain());
   }

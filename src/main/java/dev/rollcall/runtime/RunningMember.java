@@ -186,6 +186,11 @@ final class RunningMember implements ClusterMember {
   }
 
   @Override
+  public List<String> ledElections() {
+    return driver.ledElections();
+  }
+
+  @Override
   public MemberHealth health() {
     MemberHealth health = driver.health();
     if (!isOver()) {

@@ -46,6 +46,8 @@ class MetricsPageTest {
       ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store).metrics(meters).start();
       meters.step("NodeJoin", "performed", Duration.ofMillis(1));
       meters.event("joined");
+      meters.moved("MigrateActors", 1);
+      meters.elected("reports");
       meters.paused(Duration.ofSeconds(1));
       Set<String> rows = registry.getMeters().stream().map(Meter::getId).map(MetricsPageTest::row)
           .collect(Collectors.toCollection(TreeSet::new));

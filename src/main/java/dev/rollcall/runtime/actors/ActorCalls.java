@@ -114,6 +114,7 @@ final class ActorCalls {
   }
 
   private void failedToStart(Table.Call call, Throwable thrown) {
+    member.metrics.startFailed(call.name());
     ThrownFor failure = ThrownFor.now(owner, call.name(), thrown);
     owner.change(() -> {
       latestFailure = failure;

@@ -10,7 +10,6 @@ import dev.rollcall.migration.HandOverActors;
 import dev.rollcall.migration.HandoverBatch;
 import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.runtime.core.MemberContext;
-import dev.rollcall.runtime.core.Steps;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.StoreUnavailableException;
 import java.util.List;
@@ -123,13 +122,9 @@ public final class Handover {
   }
 
   private ActorOutcome handOver(Map<ActorId, NodeId> moves) {
-    long began = member.clock.now();
     ActorOutcome outcome =
         actors.context().actions.action(HandOverActors.class).perform(member.node, member.process(), moves);
     boolean performed = outcome instanceof ActorOutcome.Performed;
-    member.metrics.step(HandOverActors.class.getSimpleName(), performed ? "performed"
-        : outcome instanceof ActorOutcome.Refused refused ? Steps.result(refused.reason()) : "unknown",
-        member.clock.since(began));
     if (performed) {
       limit.in(member.settings.pollInterval());
       member.log.info("hands over {} actors={}", member.logId(), moves.size());

@@ -123,7 +123,6 @@ public final class MigrationTask extends MemberTask {
   }
 
   private void plan() {
-    long began = clock.now();
     try {
       DueActors read = queue.read();
       isIdle = read.isNone();
@@ -136,11 +135,10 @@ public final class MigrationTask extends MemberTask {
         due = read;
         placement.begin(ready, read.loads());
       } else {
-        made(queue.move(member.process(), read, Map.of()), read.isLast(), began);
+        made(queue.move(member.process(), read, Map.of()), read.isLast());
       }
     } catch (StoreUnavailableException e) {
-      made(new MigrationProgress(List.of(), OptionalLong.empty(), Optional.of(Refusal.STORE_UNAVAILABLE)),
-          false, began);
+      made(new MigrationProgress(List.of(), OptionalLong.empty(), Optional.of(Refusal.STORE_UNAVAILABLE)), false);
     }
   }
 
@@ -152,9 +150,8 @@ public final class MigrationTask extends MemberTask {
       deadline.in(settings.pollInterval());
       return;
     }
-    long began = clock.now();
     try {
-      made(queue.move(member.process(), planned, chosen.get()), planned.isLast(), began);
+      made(queue.move(member.process(), planned, chosen.get()), planned.isLast());
     } catch (DamagedValueException e) {
       waits(planned, String.valueOf(e.getMessage()));
       throw e;
@@ -167,7 +164,7 @@ public final class MigrationTask extends MemberTask {
     waiting.polled(due.isLast(), due.count());
   }
 
-  private void made(MigrationProgress all, boolean isLast, long began) {
+  private void made(MigrationProgress all, boolean isLast) {
     List<MigrationResult> tried = all.results().stream()
         .filter(result -> result instanceof MigrationResult.Moved || !restartDelay.waits(result.candidate())).toList();
     MigrationProgress batch = new MigrationProgress(tried, all.left(), all.refusal());
@@ -185,9 +182,6 @@ public final class MigrationTask extends MemberTask {
       restartDelay.passed();
     }
     String result = batch.refusal().map(refusal -> refusal.name().toLowerCase(Locale.ROOT)).orElse("performed");
-    if (!tried.isEmpty() || batch.refusal().isPresent()) {
-      member.metrics.step(MigrateActors.class.getSimpleName(), result, clock.since(began));
-    }
     logBatch(batch, result);
     if (batch.moved() > 0) {
       // The deadline stays due, so the next batch follows at once.

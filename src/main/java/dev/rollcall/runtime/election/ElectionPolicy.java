@@ -226,6 +226,7 @@ public final class ElectionPolicy implements Policy {
       if (table.entry(election).mayWork() && table.entry(election).held() == term) {
         latestFailure = failure;
         failed.add(election);
+        owner.later(() -> member.metrics.jobFailed(election.value()));
         table.fire(election, Transition.YIELD);
         owner
             .later(() -> member.failures.warn("service failed", " election=" + election + "; others may lead", thrown));

@@ -253,6 +253,7 @@ final class MemberElection implements Election {
   private void gained(long now) {
     term = now;
     member.metrics.event("gained");
+    member.metrics.elected(id.value());
     listeners.forEach(this::gain);
   }
 

@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.loop;
 
+import dev.rollcall.ActorId;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
@@ -68,6 +69,31 @@ public class MemberBasics {
     @Override
     public void event(String name) {
       guarded(() -> metrics.event(name));
+    }
+
+    @Override
+    public void moved(String action, int actors) {
+      guarded(() -> metrics.moved(action, actors));
+    }
+
+    @Override
+    public void startFailed(ActorId actor) {
+      guarded(() -> metrics.startFailed(actor));
+    }
+
+    @Override
+    public void elected(String election) {
+      guarded(() -> metrics.elected(election));
+    }
+
+    @Override
+    public void jobFailed(String election) {
+      guarded(() -> metrics.jobFailed(election));
+    }
+
+    @Override
+    public boolean isThreadSafe() {
+      return metrics.isThreadSafe();
     }
 
     @Override

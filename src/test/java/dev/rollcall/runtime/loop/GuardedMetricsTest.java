@@ -3,6 +3,7 @@ package dev.rollcall.runtime.loop;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.NodeId;
@@ -31,6 +32,26 @@ class GuardedMetricsTest {
     @Override
     public void paused(Duration late) {
       fail("paused");
+    }
+
+    @Override
+    public void moved(String action, int actors) {
+      fail("moved");
+    }
+
+    @Override
+    public void startFailed(ActorId actor) {
+      fail("startFailed");
+    }
+
+    @Override
+    public void elected(String election) {
+      fail("elected");
+    }
+
+    @Override
+    public void jobFailed(String election) {
+      fail("jobFailed");
     }
 
     @Override
@@ -64,8 +85,13 @@ class GuardedMetricsTest {
     guarded.step("NodeJoin", "performed", Duration.ZERO);
     guarded.event("joined");
     guarded.paused(Duration.ZERO);
+    guarded.moved("MigrateActors", 1);
+    guarded.startFailed(ActorId.of("cart"));
+    guarded.elected("reports");
+    guarded.jobFailed("reports");
     guarded.closed();
-    assertThat(called).containsExactlyInAnyOrder("step", "event", "paused", "closed");
+    assertThat(called).containsExactlyInAnyOrder(
+        "step", "event", "paused", "moved", "startFailed", "elected", "jobFailed", "closed");
   }
 
   @Test

@@ -108,6 +108,12 @@ final class SimulatedProcess {
           fleet.hasPerformed(member, action);
         }
       }
+
+      /** A simulation has one thread. */
+      @Override
+      public boolean isThreadSafe() {
+        return true;
+      }
     };
   }
 

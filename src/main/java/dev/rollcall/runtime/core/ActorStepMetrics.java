@@ -1,0 +1,66 @@
+package dev.rollcall.runtime.core;
+
+import dev.rollcall.Refusal;
+import dev.rollcall.migration.HandOverActors;
+import dev.rollcall.migration.MigrateActors;
+import dev.rollcall.protocol.ActorStepListener;
+import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.runtime.loop.MemberBasics;
+import java.time.Duration;
+import java.util.Queue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports the steps on actors and elections to the member's metrics. Many threads take these steps, but metrics that
+ * are not thread-safe expect them on the member's thread, so they wait in a queue. Thread-safe, except for
+ * {@link #report} and {@link #reportAll}.
+ */
+public final class ActorStepMetrics implements ActorStepListener {
+  /** Further steps are not reported while the member's thread is that far behind. */
+  private static final int CAPACITY = 1 << 16;
+  /** How many steps one run of the member reports, so that a backlog does not delay the heartbeat. */
+  static final int BATCH = 100;
+
+  private final MemberBasics member;
+  private final boolean isThreadSafe;
+  private final Queue<Runnable> queue = new LinkedBlockingQueue<>(CAPACITY);
+
+  public ActorStepMetrics(MemberBasics member) {
+    this.member = member;
+    this.isThreadSafe = member.metrics.isThreadSafe();
+  }
+
+  @Override
+  public void tried(GuardedAction<?> action, @Nullable Refusal refusal, boolean isKnown, int actors, long beganNanos) {
+    Duration took = member.clock.since(beganNanos);
+    String result = refusal != null ? Steps.result(refusal) : isKnown ? "performed" : "unknown";
+    boolean moved = refusal == null && isKnown && (action instanceof MigrateActors || action instanceof HandOverActors);
+    Runnable report = () -> {
+      member.metrics.step(action.name(), result, took);
+      if (moved) {
+        member.metrics.moved(action.name(), actors);
+      }
+    };
+    if (isThreadSafe) {
+      report.run();
+    } else if (queue.offer(report)) {
+      member.wake.run();
+    }
+  }
+
+  /** Reports some of the queued steps, and returns whether more are queued. Call this on the member's thread. */
+  public boolean report() {
+    for (int i = 0; i < BATCH && !queue.isEmpty(); i++) {
+      queue.remove().run();
+    }
+    return !queue.isEmpty();
+  }
+
+  /** Reports all steps that are queued now. Call this on the member's thread. */
+  public void reportAll() {
+    for (int left = queue.size(); left > 0; left--) {
+      queue.remove().run();
+    }
+  }
+}

@@ -1,0 +1,115 @@
+package dev.rollcall.metrics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.NodeId;
+import dev.rollcall.runtime.Await;
+import dev.rollcall.store.memory.MemoryStore;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The meters of actors and elections, with running members. */
+class ActorMetersTest {
+  private final MeterRegistry registry = new SimpleMeterRegistry();
+  private final MembershipMeters meters = new MembershipMeters();
+  private final MemoryStore store = new MemoryStore();
+  private final List<ClusterMember> members = new ArrayList<>();
+
+  @AfterEach
+  void close() {
+    members.forEach(ClusterMember::close);
+  }
+
+  private ClusterMember join(String node, UnaryOperator<ClusterMember.Builder> with) throws Exception {
+    ClusterMember member =
+        with.apply(ClusterMember.builder("orders", NodeId.of(node), store).hostsActors(true)).start();
+    members.add(member);
+    Await.result(member.join());
+    return member;
+  }
+
+  private ClusterMember measured(UnaryOperator<ClusterMember.Builder> with) throws Exception {
+    meters.bindTo(registry);
+    return join("n1", builder -> with.apply(builder.metrics(meters)));
+  }
+
+  private double moved(String action) {
+    return registry.get("rollcall.actors.moved").tag("action", action).counter().count();
+  }
+
+  @Test
+  void when_actors_are_handed_over_then_steps_and_moved_actors_are_counted() throws Exception {
+    ClusterMember n1 = measured(builder -> builder);
+    for (int i = 0; i < 5; i++) {
+      Await.result(n1.actors().activate(ActorId.of("a" + i)));
+    }
+    assertThat(registry.get("rollcall.steps").tags("action", "ActivateActor", "result", "performed").timer().count())
+        .isEqualTo(5);
+    ClusterMember n2 = join("n2", builder -> builder);
+    Await.result(n1.actors().move(ActorId.of("a0"), n2.node()));
+    assertThat(moved("HandOverActors")).isEqualTo(1);
+    Await.result(n1.leave());
+    assertThat(moved("HandOverActors")).isEqualTo(5);
+  }
+
+  @Test
+  void when_a_start_throws_then_the_failure_and_the_move_by_the_primary_are_counted() throws Exception {
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    ClusterMember n1 = measured(builder -> builder.actorListener(new ActorListener() {
+      @Override
+      public void activated(ActorId actor, long epoch) {
+        if (isFirst.getAndSet(false)) {
+          throw new IllegalStateException("a test's failure");
+        }
+      }
+    }));
+    join("n2", builder -> builder);
+    assertThat(registry.get("rollcall.actors.start.failures").counter().count()).isZero();
+    Await.result(n1.actors().activate(ActorId.of("cart")).exceptionally(failure -> 0L));
+    Await.until("it is moved", () -> registry.find("rollcall.actors.moved").counters().stream()
+        .anyMatch(counter -> counter.count() > 0));
+    assertThat(moved("MigrateActors")).isEqualTo(1);
+    assertThat(registry.get("rollcall.actors.start.failures").counter().count()).isEqualTo(1);
+  }
+
+  @Test
+  void when_a_job_throws_then_it_is_counted() throws Exception {
+    measured(builder -> builder).election("reports").whileLeading(() -> {
+      throw new IllegalStateException("a test's failure");
+    });
+    Await.until("it is counted", () -> registry.get("rollcall.elections.job.failures").counter().count() > 0);
+  }
+
+  @Test
+  void when_a_member_leads_many_elections_then_all_are_counted_and_a_bounded_number_is_named() throws Exception {
+    ClusterMember n1 = measured(builder -> builder);
+    Await.result(n1.election("reports").campaign());
+    Await.until("it is named", () -> registry.find("rollcall.elections.leader").gauge() != null);
+    Gauge reports = registry.get("rollcall.elections.leader").tags("node", "n1", "election", "reports").gauge();
+    assertThat(reports.value()).isEqualTo(1);
+    Await.result(n1.election("reports").resign());
+    assertThat(reports.value()).isZero();
+    int many = MemberGauges.MOST_ELECTIONS + 20;
+    for (int i = 0; i < many; i++) {
+      Await.result(n1.election("e" + i).campaign());
+    }
+    MeterRegistry late = new SimpleMeterRegistry();
+    meters.bindTo(late);
+    for (MeterRegistry each : List.of(registry, late)) {
+      assertThat(each.get("rollcall.elections.leading").gauge().value()).isEqualTo(many);
+      assertThat(each.get("rollcall.elections.leader").gauges()).hasSize(MemberGauges.MOST_ELECTIONS);
+    }
+    n1.close();
+    assertThat(registry.find("rollcall.elections.leader").gauges()).isEmpty();
+  }
+}

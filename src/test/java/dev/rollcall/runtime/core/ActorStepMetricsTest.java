@@ -1,0 +1,65 @@
+package dev.rollcall.runtime.core;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.NodeId;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Metrics that are not thread-safe receive the steps on actors and elections from the member's driver. */
+class ActorStepMetricsTest {
+  private static final ActorId CART = ActorId.of("cart");
+  private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
+
+  private final MemoryStore store = new MemoryStore();
+  private final ManualMember n1 = new ManualMember("n1", store);
+  private final ManualMember n2 = new ManualMember("n2", store);
+
+  @BeforeEach
+  void join() {
+    ManualMember.join(n1, n2);
+  }
+
+  private static List<String> actorSteps(ManualMember member) {
+    return member.measured().stream().filter(line -> line.contains("Actor")).toList();
+  }
+
+  @Test
+  void when_a_worker_takes_a_step_then_the_driver_is_woken_and_reports_it() {
+    assertThat(n1.driver().actors().activate(CART)).isCompleted();
+    assertThat(actorSteps(n1)).isEmpty();
+    assertThat(n1.wantsToRun()).isTrue();
+    n1.driver().run();
+    assertThat(actorSteps(n1)).containsExactly("ActivateActor performed 0");
+  }
+
+  @Test
+  void when_actors_and_elections_change_then_each_step_is_reported_once() {
+    n1.awaits(n1.driver().actors().place(CART));
+    ManualMember.pass(POLL, n1, n2);
+    assertThat(n2.driver().actors().activate(CART)).isCompletedExceptionally();
+    n1.awaits(n1.driver().actors().move(CART, NodeId.of("n2")));
+    n1.awaits(n1.driver().election("reports").campaign());
+    n1.awaits(n1.driver().election("reports").resign());
+    ManualMember.pass(POLL, n1, n2);
+    assertThat(actorSteps(n1)).containsExactly("PlaceActor performed 0", "ActivateActor performed 0",
+        "HandOverActors performed 0", "ActivateActor performed 0", "DeactivateActor performed 0");
+    assertThat(actorSteps(n2)).containsExactly("ActivateActor placed_elsewhere 0", "ActivateActor performed 0");
+  }
+
+  @Test
+  void when_many_steps_are_queued_then_a_run_reports_a_batch_and_closing_reports_the_rest() {
+    for (int i = 0; i < 3 * ActorStepMetrics.BATCH; i++) {
+      assertThat(n1.driver().actors().activate(ActorId.of("a" + i))).isCompleted();
+    }
+    assertThat(n1.driver().run()).isZero();
+    assertThat(actorSteps(n1)).hasSize(ActorStepMetrics.BATCH);
+    n1.driver().close();
+    assertThat(actorSteps(n1)).hasSize(3 * ActorStepMetrics.BATCH);
+  }
+}
