@@ -21,6 +21,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
@@ -119,6 +120,7 @@ final class ActorLocations {
   private Found fetch(ActorId actor, long epoch, boolean mayGiveUp) {
     for (boolean isFirst = true;; isFirst = false) {
       CompletableFuture<Found> own = new CompletableFuture<>();
+      AtomicBoolean isOwn = new AtomicBoolean();
       CompletableFuture<Found> read = reads.computeIfAbsent(actor, any -> {
         // A read may have ended since the caller missed the cache.
         Found cached = cache.get(actor);
@@ -126,17 +128,17 @@ final class ActorLocations {
           own.complete(cached);
           return null;
         }
+        isOwn.set(true);
         return own;
       });
       if (read == null) {
         return own.join();
       }
-      boolean isOwn = read.equals(own);
-      if (isOwn) {
+      if (isOwn.get()) {
         start(actor, own, mayGiveUp ? background : Runnable::run);
       }
       Found found = await(read, mayGiveUp);
-      if (isOwn || !isFirst || isTrusted(found, epoch)) {
+      if (isOwn.get() || !isFirst || isTrusted(found, epoch)) {
         return found;
       }
     }
