@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -33,7 +34,7 @@ public final class LeastLoaded implements PlacementStrategy {
   }
 
   /**
-   * @param capacity the most actors of one node, at least 1
+   * @param capacity the most actors of one node, at least 1; see {@link #limit}
    * @throws IllegalArgumentException if the capacity is below 1
    */
   public LeastLoaded(long capacity) {
@@ -107,6 +108,11 @@ public final class LeastLoaded implements PlacementStrategy {
       chosen.put(candidate.actor(), taker.node);
     }
     return chosen;
+  }
+
+  @Override
+  public OptionalLong limit(NodeLoad node) {
+    return most == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(most);
   }
 
   /** The nodes of a zone that have room. */

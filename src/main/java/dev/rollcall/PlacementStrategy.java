@@ -3,6 +3,7 @@ package dev.rollcall;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -36,5 +37,18 @@ public interface PlacementStrategy {
     SortedMap<NodeId, Long> loads = new TreeMap<>();
     nodes.forEach(load -> loads.put(load.node(), load.actors()));
     return choose(candidates, loads);
+  }
+
+  /**
+   * Returns the most actors that a node may have; empty, the default, for no limit. Several members choose at the same
+   * time, each from numbers that may be out of date. So a strategy cannot keep a limit by its choices alone. The
+   * transaction that writes a choice checks this limit, and the strategy is asked again if the node has become full.
+   * Actors that are chosen for a node beyond its limit are treated as if they had been left out.
+   *
+   * <p>It is called after {@link #chooseAmong}, on the same thread, for each node that was chosen. {@link
+   * Actors#activate} and {@link Actors#move} ask no strategy, so they may exceed the limit.
+   */
+  default OptionalLong limit(NodeLoad node) {
+    return OptionalLong.empty();
   }
 }

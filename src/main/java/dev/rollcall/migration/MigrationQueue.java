@@ -90,8 +90,13 @@ public final class MigrationQueue {
    * @throws DamagedValueException if a value cannot be read that is not the placement of a single actor
    */
   public MigrationProgress move(ProcessState process, DueActors due, Map<ActorId, NodeId> chosen) {
+    return move(process, due, chosen, Limits.NONE);
+  }
+
+  /** As the other method, but moves nothing if a node would have more actors than its limit. */
+  public MigrationProgress move(ProcessState process, DueActors due, Map<ActorId, NodeId> chosen, Limits limits) {
     SortedMap<ActorId, NodeId> moves = DueActors.moves(due.candidates(), due.loads(), chosen);
-    BatchOutcome outcome = moves.isEmpty() ? BatchOutcome.NOTHING : moved(process, due, moves);
+    BatchOutcome outcome = moves.isEmpty() ? BatchOutcome.NOTHING : moved(process, due, moves, limits);
     if (outcome.refusal().isEmpty()) {
       passOver(due, moves);
     }
@@ -105,9 +110,9 @@ public final class MigrationQueue {
   /**
    * Moves all these actors. Removes actors with damaged placements from {@code moves} and leaves them where they are.
    */
-  private BatchOutcome moved(ProcessState process, DueActors due, SortedMap<ActorId, NodeId> moves) {
+  private BatchOutcome moved(ProcessState process, DueActors due, SortedMap<ActorId, NodeId> moves, Limits limits) {
     try {
-      BatchOutcome outcome = BatchOutcome.of(context, process, action, moves);
+      BatchOutcome outcome = BatchOutcome.of(context, process, limits.on(action), moves);
       if (!outcome.refusal().equals(Optional.of(Refusal.NOT_DUE)) || !damaged.find(due.candidates())) {
         return outcome;
       }
@@ -117,7 +122,7 @@ public final class MigrationQueue {
       }
     }
     due.candidates().stream().filter(c -> damaged.problem(c).isPresent()).forEach(c -> moves.remove(c.actor()));
-    return moves.isEmpty() ? BatchOutcome.NOTHING : BatchOutcome.of(context, process, action, moves);
+    return moves.isEmpty() ? BatchOutcome.NOTHING : BatchOutcome.of(context, process, limits.on(action), moves);
   }
 
   /** Actors that no node took must not delay the actors after them. */

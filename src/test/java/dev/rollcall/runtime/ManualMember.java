@@ -17,6 +17,7 @@ import dev.rollcall.migration.MigrationProgress;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
@@ -97,7 +98,19 @@ public final class ManualMember {
   private ManualMember(Keys keys, String id, Store store, Executor callbackExecutor, Executor workers, Executor spare,
       PlacementStrategy placement, MembershipConfig config, MemberSettings settings, PeerProbes probes,
       Supplier<CompletionStage<?>> drain) {
-    context = new NodeContext(NodeId.of(id), id + ":1", Tags.NONE, keys, store, () -> nowNanos,
+    this(keys, id, store, callbackExecutor, workers, spare, placement, config, settings, probes, drain, Hosting.ANY);
+  }
+
+  /** One that takes these actors. */
+  public ManualMember(String id, Store store, Hosting hosting) {
+    this(KEYS, id, store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded(), CONFIG, SETTINGS,
+        PeerProbes.NONE, () -> CompletableFuture.completedFuture(null), hosting);
+  }
+
+  private ManualMember(Keys keys, String id, Store store, Executor callbackExecutor, Executor workers, Executor spare,
+      PlacementStrategy placement, MembershipConfig config, MemberSettings settings, PeerProbes probes,
+      Supplier<CompletionStage<?>> drain, Hosting hosting) {
+    context = new NodeContext(NodeId.of(id), id + ":1", Tags.NONE, hosting, keys, store, () -> nowNanos,
         () -> Instant.EPOCH.plusNanos(nowNanos + suspendedNanos), peer -> true, config, UUID::randomUUID, Journal.OFF);
     environment =
         new MemberEnvironment(heard, heard, metrics, callbackExecutor, workers, spare,

@@ -4,6 +4,7 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  */
 public final class WritablePlacements extends Placements {
   private final Transaction transaction;
+  private final Keys allKeys;
   private final List<Change> changes = new ArrayList<>(1);
   private final SortedMap<ActorHost, Long> loadDeltas = new TreeMap<>();
   private final SortedMap<NodeId, Long> arrivedDeltas = new TreeMap<>();
@@ -25,6 +27,7 @@ public final class WritablePlacements extends Placements {
   WritablePlacements(Transaction transaction, Keys keys) {
     super(transaction, keys);
     this.transaction = transaction;
+    this.allKeys = keys;
   }
 
   /** Places an actor at the process that starts to run it. The new epoch is above all its earlier ones. */
@@ -44,6 +47,35 @@ public final class WritablePlacements extends Placements {
     put(actor, latest(actor).placedAt(to), true);
     transaction.set(keys().arrival(to, actor), Bytes.EMPTY);
     arrivedDeltas.merge(to.node(), 1L, Long::sum);
+  }
+
+  /**
+   * Returns whether a process has room for more actors. If so, this transaction commits only if others that reserve
+   * have left it that room.
+   *
+   * <p>A conflict on the counter would let each activation and deactivation there abort the transaction. Instead it
+   * declares a bound for the load after its commit, as a write conflict on a key that names the bound and never has a
+   * value. It conflicts with those that have declared too high a bound since it began. So the commit before it is
+   * either in the load that it read, or has left room below its bound.
+   *
+   * @param more how many actors the transaction adds, at least 1
+   * @param goesFirst whether to declare the limit, and not the load that results. Then it conflicts with few that
+   *     commit before it, and all that are under way when it commits conflict with it
+   */
+  public boolean reserve(ActorHost host, long more, long limit, boolean goesFirst) {
+    long load = new Placements(transaction.snapshot(), allKeys).load(host);
+    if (load > limit - more) {
+      return false;
+    }
+    long bound = goesFirst ? limit : load + more;
+    transaction.addReadConflict(
+        new KeyRange(boundKey(host, bound - more + 1), boundKey(host, Long.MAX_VALUE).successor()));
+    transaction.addWriteConflict(boundKey(host, bound));
+    return true;
+  }
+
+  private Bytes boundKey(ActorHost host, long bound) {
+    return keys().host(host).concat(Bytes.bigEndian(bound));
   }
 
   /** Records that the process has activated an actor that was moved to it. */

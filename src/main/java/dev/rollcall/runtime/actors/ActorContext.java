@@ -7,11 +7,14 @@ import dev.rollcall.NodeLoad;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.ActorDirectory;
+import dev.rollcall.migration.Limits;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.dispatch.Dispatcher;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /** What the classes that place and run the actors of one member share. Thread-safe. */
@@ -32,9 +35,21 @@ public final class ActorContext {
     this.triesAgain = triesAgain;
   }
 
+  /**
+   * What a strategy has answered.
+   *
+   * @param limits those of the chosen nodes, for the transactions that write the choice
+   */
+  record Choice(Map<ActorId, NodeId> nodes, Limits limits) {
+    static final Choice NOTHING = new Choice(Map.of(), Limits.NONE);
+  }
+
   /** Calls the application's strategy, which need not be thread-safe. May block. */
-  synchronized Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
+  synchronized Choice choose(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
     // Copies the map, because its methods are also code of the application.
-    return new HashMap<>(strategy.chooseAmong(candidates, loads));
+    Map<ActorId, NodeId> chosen = new HashMap<>(strategy.chooseAmong(candidates, loads));
+    Set<NodeId> targets = new HashSet<>(chosen.values());
+    Limits limits = Limits.of(strategy, loads.stream().filter(load -> targets.contains(load.node())).toList());
+    return new Choice(limits.fit(candidates, loads, chosen), limits);
   }
 }

@@ -8,6 +8,7 @@ import dev.rollcall.Placement;
 import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorDirectory;
 import dev.rollcall.migration.ActorOutcome;
+import dev.rollcall.migration.Limits;
 import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.Transactions;
@@ -48,6 +49,9 @@ public final class ActorPolicy implements Policy {
   private final Table table;
   private final Transactions transactions;
   private final ActorCalls calls;
+
+  /** The limits of the latest moves for balance. */
+  private volatile Limits limits = Limits.NONE;
 
   // Guarded by the owner.
   private final ActorRequests requests;
@@ -157,7 +161,8 @@ public final class ActorPolicy implements Policy {
   }
 
   /** Moves those of these actors that are still {@link #movable}, each as soon as it has stopped. */
-  void rebalance(Map<ActorId, NodeId> moves) {
+  void rebalance(Map<ActorId, NodeId> moves, Limits ofTargets) {
+    limits = ofTargets;
     owner.change(() -> moves.forEach((actor, target) -> {
       if (isMovable(table.entry(actor))) {
         targets.put(actor, target);
@@ -241,8 +246,10 @@ public final class ActorPolicy implements Policy {
           .forEach(attempt -> moves.put(attempt.name(), Objects.requireNonNull(targets.get(attempt.name()))));
     });
     if (!tries.isEmpty()) {
+      // A move that the application asked for is not the strategy's choice.
+      Limits most = tries.stream().allMatch(attempt -> attempt.entry().wish() == Wish.MOVE) ? Limits.NONE : limits;
       Table.Result result =
-          moves.isEmpty() ? transactions.perform(tries.get(0)) : transactions.move(tries.get(0), moves);
+          moves.isEmpty() ? transactions.perform(tries.get(0)) : transactions.move(tries.get(0), moves, most);
       change.accept(() -> tries.forEach(attempt -> attempt.conclude(result)));
     }
   }

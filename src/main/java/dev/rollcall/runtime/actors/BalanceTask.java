@@ -3,6 +3,7 @@ package dev.rollcall.runtime.actors;
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.Complaint;
+import dev.rollcall.MembershipView;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
@@ -27,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives actors of this member to members that have fewer, so that a node that has joined gets its share. It begins once
- * the view has been the same for two leases, because a rolling restart moves enough actors by itself. Then it moves few
- * at a time. Actors that the application activated here stay, because they may be locks. None moves while the listener has
- * calls to catch up with: it could not end the work of the actor in time.
+ * no host has come or gone for two leases, because a rolling restart moves enough actors by itself; {@link HostChurn}
+ * limits that wait. Then it moves few at a time. Actors that the application activated here stay, because they may be
+ * locks. None moves while the listener has calls to catch up with: it could not end the work of the actor in time.
  *
  * <p>TLA+: {@code HandOverActors}.
  */
@@ -59,7 +60,7 @@ public final class BalanceTask extends MemberTask {
   private final boolean balances;
   private final ActorPolicy actors;
   private final PlacementCall placement;
-  private long view;
+  private final HostChurn churn;
   /** Whether some nodes of a large cluster were compared, and the next comparison is of all. */
   private boolean comparesAll;
   private @Nullable Question question;
@@ -77,6 +78,7 @@ public final class BalanceTask extends MemberTask {
     this.balances = balances;
     this.actors = actors;
     this.placement = new PlacementCall(member, actors.context());
+    this.churn = new HostChurn(member);
   }
 
   @Override
@@ -88,11 +90,13 @@ public final class BalanceTask extends MemberTask {
       placement.forgetFailure();
       return Deadline.NEVER;
     }
-    if (member.process().view().number() != view || !deadline.isSet()) {
-      view = member.process().view().number();
-      comparesAll = false;
-      question = null;
-      deadline.in(pause());
+    MembershipView view = member.process().view();
+    if (!deadline.isSet() || (!churn.knows(view) && !actors.hasClaims())) {
+      // A member without actors has none to give away, and so need not read who has come.
+      churn.skipTo(view);
+      beginAgainIn(pause());
+    } else if (!churn.knows(view)) {
+      churn.follow(view, this::pause).ifPresent(this::beginAgainIn);
     }
     if (!isBusy() && deadline.isDue()) {
       Question asked = question;
@@ -106,6 +110,12 @@ public final class BalanceTask extends MemberTask {
       }
     }
     return isBusy() ? Deadline.NEVER : deadline.left();
+  }
+
+  private void beginAgainIn(Duration time) {
+    comparesAll = false;
+    question = null;
+    deadline.in(time);
   }
 
   private boolean isBusy() {
@@ -135,6 +145,7 @@ public final class BalanceTask extends MemberTask {
     boolean isKnown = loads.containsKey(member.self) || member.node.hosting() != Hosting.ANY;
     if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
       placement.forgetFailure();
+      churn.balanced();
       deadline.in(pause().multipliedBy(2));
       return;
     }
@@ -154,6 +165,7 @@ public final class BalanceTask extends MemberTask {
   private SortedMap<NodeId, NodeLoad> allLoads() {
     SortedMap<NodeId, NodeLoad> loads = actors.directory().loads(member.damage::found);
     loads.keySet().removeAll(maybeDead.get());
+    loads.keySet().removeIf(churn::isNew);
     return loads;
   }
 
@@ -162,6 +174,7 @@ public final class BalanceTask extends MemberTask {
     List<NodeId> others = new ArrayList<>(member.process().view().members());
     others.remove(member.self);
     others.removeAll(maybeDead.get());
+    others.removeIf(churn::isNew);
     Collections.rotate(others, (int) (clock.random().getAsDouble() * others.size()));
     List<NodeId> some = new ArrayList<>(others.subList(0, Math.min(MOST_NODES, others.size())));
     some.add(member.self);
@@ -176,6 +189,7 @@ public final class BalanceTask extends MemberTask {
     int parts = Math.max(1, member.process().view().size() / MOST_NODES);
     if (moves.isEmpty() || moves.size() * TOO_MANY < asked.actors.size()) {
       comparesAll = false;
+      churn.balanced();
       deadline.in(pause().multipliedBy(2));
       return;
     } else if (!comparesAll && member.process().view().size() > MOST_NODES + 1) {
@@ -187,6 +201,6 @@ public final class BalanceTask extends MemberTask {
     Map<ActorId, NodeId> now = moves.entrySet().stream().limit(most)
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, TreeMap::new));
     deadline.in(member.config.leaseDuration().multipliedBy(parts).dividedBy(ROUNDS));
-    actors.rebalance(now);
+    actors.rebalance(now, placement.limits());
   }
 }

@@ -124,8 +124,8 @@ public final class Handover {
 
   private ActorOutcome handOver(Map<ActorId, NodeId> moves) {
     long began = member.clock.now();
-    ActorOutcome outcome =
-        actors.context().actions.action(HandOverActors.class).perform(member.node, member.process(), moves);
+    ActorOutcome outcome = placement.limits().on(actors.context().actions.action(HandOverActors.class))
+        .perform(member.node, member.process(), moves);
     boolean performed = outcome instanceof ActorOutcome.Performed;
     member.metrics.step(HandOverActors.class.getSimpleName(), performed ? "performed"
         : outcome instanceof ActorOutcome.Refused refused ? Steps.result(refused.reason()) : "unknown",

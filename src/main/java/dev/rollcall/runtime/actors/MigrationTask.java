@@ -154,7 +154,7 @@ public final class MigrationTask extends MemberTask {
     }
     long began = clock.now();
     try {
-      made(queue.move(member.process(), planned, chosen.get()), planned.isLast(), began);
+      made(queue.move(member.process(), planned, chosen.get(), placement.limits()), planned.isLast(), began);
     } catch (DamagedValueException e) {
       waits(planned, String.valueOf(e.getMessage()));
       throw e;

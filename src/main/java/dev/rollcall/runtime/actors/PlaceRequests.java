@@ -4,6 +4,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.Complaint;
 import dev.rollcall.NodeId;
+import dev.rollcall.NodeLoad;
 import dev.rollcall.Placement;
 import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorOutcome;
@@ -12,6 +13,7 @@ import dev.rollcall.migration.PlaceActor;
 import dev.rollcall.migration.PlacementBatch;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.runtime.actors.ActorContext.Choice;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.store.Backoff;
@@ -21,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +45,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlaceRequests {
   private static final int MOST_TRIES = 10;
+
+  private static final CompletableFuture<?> AT_ONCE = CompletableFuture.completedFuture(null);
 
   /** Refusals that a later try may overcome. */
   private static final Set<Refusal> PASSING =
@@ -74,6 +79,9 @@ final class PlaceRequests {
     /** The placement that an earlier try may have written; null if there is none. */
     @Nullable
     PlacementRecord ifApplied;
+    /** The loads at the latest try, if its target had a limit; otherwise null. */
+    @Nullable
+    Map<NodeId, NodeLoad> contested;
 
     Request(ActorId actor, CompletableFuture<Placement> answer) {
       this.actor = actor;
@@ -153,22 +161,40 @@ final class PlaceRequests {
     TreeSet<ActorId> actors = new TreeSet<>();
     batch.forEach(request -> actors.add(request.actor));
     PlacementBatch read = PlacementBatch.read(member.node, actors, member.damage::found);
-    Map<ActorId, NodeId> targets =
-        read.loads().isEmpty() ? Map.of() : read.targets(placement.choose(read.candidates(), read.loads()));
-    return batch.stream().map(request -> CompletableFuture.runAsync(() -> {
-      try {
-        write(request, read.placements().get(request.actor), targets.get(request.actor));
-      } catch (Throwable e) {
-        request.fail(e);
+    Choice choice = read.loads().isEmpty() ? Choice.NOTHING : placement.choose(read.candidates(), read.loads());
+    Map<ActorId, NodeId> targets = read.targets(choice.nodes());
+    PlaceActor action = choice.limits().on(context.actions.action(PlaceActor.class));
+    // Placements at a node with a limit conflict with each other, so each waits for the one before it.
+    Map<NodeId, CompletableFuture<?>> latest = new HashMap<>();
+    List<CompletableFuture<?>> written = new ArrayList<>();
+    for (Request request : batch) {
+      NodeId target = targets.get(request.actor);
+      NodeId limited = target != null && choice.limits().covers(target) ? target : null;
+      if (request.contested != null && !request.contested.equals(read.loads())) {
+        // Others have made progress. A request must not fail because it often loses the race for room.
+        request.tries = 0;
       }
-    }, context.dispatcher.workers::add)).toArray(CompletableFuture<?>[]::new);
+      request.contested = limited == null ? null : read.loads();
+      CompletableFuture<?> write = latest.getOrDefault(limited, AT_ONCE).thenRunAsync(() -> {
+        try {
+          write(request, read.placements().get(request.actor), target, action);
+        } catch (Throwable e) {
+          request.fail(e);
+        }
+      }, context.dispatcher.workers::add);
+      if (limited != null) {
+        latest.put(limited, write);
+      }
+      written.add(write);
+    }
+    return written.toArray(CompletableFuture<?>[]::new);
   }
 
   /**
    * @param found the actor's placement; null if it is damaged
    * @param target null if no node can take the actor
    */
-  private void write(Request request, @Nullable PlacementRecord found, @Nullable NodeId target) {
+  private void write(Request request, @Nullable PlacementRecord found, @Nullable NodeId target, PlaceActor action) {
     Optional<Placement> placed =
         found == null ? context.directory.locate(request.actor) : placement(found, request.ifApplied);
     request.ifApplied = null;
@@ -177,8 +203,7 @@ final class PlaceRequests {
     } else if (target == null) {
       request.refuse(Refusal.TARGET_NOT_ACTIVE);
     } else {
-      ActorOutcome outcome = context.actions.action(PlaceActor.class).perform(
-          member.node, process.get(), request.actor, target);
+      ActorOutcome outcome = action.perform(member.node, process.get(), request.actor, target);
       if (outcome instanceof ActorOutcome.Performed performed) {
         request.answer.complete(performed.placement(request.actor));
       } else if (outcome instanceof ActorOutcome.OutcomeUnknown unknown) {

@@ -6,6 +6,8 @@ import dev.rollcall.Complaint.Code;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
+import dev.rollcall.migration.Limits;
+import dev.rollcall.runtime.actors.ActorContext.Choice;
 import dev.rollcall.runtime.loop.MemberBasics;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +22,7 @@ import java.util.concurrent.CompletionException;
 final class PlacementCall {
   private final MemberBasics member;
   private final ActorContext context;
-  private volatile Call call = new Call(0, 0, CompletableFuture.completedFuture(Map.of()));
+  private volatile Call call = new Call(0, 0, CompletableFuture.completedFuture(Choice.NOTHING));
   private volatile String failure = "";
 
   PlacementCall(MemberBasics member, ActorContext context) {
@@ -28,14 +30,14 @@ final class PlacementCall {
     this.context = context;
   }
 
-  private record Call(int actors, long sinceNanos, CompletableFuture<Map<ActorId, NodeId>> answer) {}
+  private record Call(int actors, long sinceNanos, CompletableFuture<Choice> answer) {}
 
   /**
    * Starts a call, on a thread that the application's requests cannot keep busy. The member is woken when the call
    * returns, unless it returns before this method does.
    */
   void begin(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
-    CompletableFuture<Map<ActorId, NodeId>> answer = new CompletableFuture<>();
+    CompletableFuture<Choice> answer = new CompletableFuture<>();
     call = new Call(candidates.size(), member.clock.now(), answer);
     context.dispatcher.electionThreads.add(() -> choose(candidates, loads, answer));
     if (isUnderWay()) {
@@ -48,15 +50,15 @@ final class PlacementCall {
    *
    * @throws CompletionException if the strategy throws
    */
-  Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
-    CompletableFuture<Map<ActorId, NodeId>> answer = new CompletableFuture<>();
+  Choice choose(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
+    CompletableFuture<Choice> answer = new CompletableFuture<>();
     call = new Call(candidates.size(), member.clock.now(), answer);
     choose(candidates, loads, answer);
     return answer.join();
   }
 
   private void choose(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads,
-      CompletableFuture<Map<ActorId, NodeId>> answer) {
+      CompletableFuture<Choice> answer) {
     try {
       answer.complete(context.choose(candidates, List.copyOf(loads.values())));
     } catch (Throwable e) {
@@ -71,7 +73,7 @@ final class PlacementCall {
   /** Returns the answer of the latest call; empty if the call threw. */
   Optional<Map<ActorId, NodeId>> answer() {
     try {
-      Map<ActorId, NodeId> chosen = call.answer.join();
+      Map<ActorId, NodeId> chosen = call.answer.join().nodes();
       failure = "";
       return Optional.of(chosen);
     } catch (CompletionException e) {
@@ -80,6 +82,11 @@ final class PlacementCall {
       failure = cause.toString();
       return Optional.empty();
     }
+  }
+
+  /** Returns the limits that belong to the {@link #answer}. */
+  Limits limits() {
+    return call.answer.exceptionally(thrown -> Choice.NOTHING).join().limits();
   }
 
   /** Forgets a failure, because there is nothing to ask any more. */

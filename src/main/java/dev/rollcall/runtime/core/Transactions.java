@@ -13,6 +13,7 @@ import dev.rollcall.migration.ActorFence;
 import dev.rollcall.migration.ActorOutcome;
 import dev.rollcall.migration.DeactivateActor;
 import dev.rollcall.migration.HandOverActors;
+import dev.rollcall.migration.Limits;
 import dev.rollcall.migration.ReleaseActor;
 import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.protocol.Guard;
@@ -64,8 +65,8 @@ public final class Transactions {
   }
 
   /** Moves the actors of several tries of one incarnation, all or none. Never throws. */
-  public Table.Result move(Table.Try first, Map<ActorId, NodeId> moves) {
-    return guarded(first, process -> actions.action(HandOverActors.class).perform(node, process, moves));
+  public Table.Result move(Table.Try first, Map<ActorId, NodeId> moves, Limits limits) {
+    return guarded(first, process -> limits.on(actions.action(HandOverActors.class)).perform(node, process, moves));
   }
 
   /** Only an election is taken from a holder that is gone; the primary moves an actor. */

@@ -1,0 +1,92 @@
+package dev.rollcall.migration;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeLoad;
+import dev.rollcall.PlacementStrategy;
+import dev.rollcall.Refusal;
+import dev.rollcall.protocol.Guard;
+import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.store.Bytes;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/**
+ * The most actors that some nodes may have, as a {@link PlacementStrategy} states it. A strategy chooses from numbers
+ * that may be out of date, so the transaction that writes its choice checks them again. Immutable.
+ *
+ * <p>TLA+: none; a limit only refuses steps that the specification allows.
+ *
+ * @param most the limit of each node that has one
+ */
+public record Limits(Map<NodeId, Long> most) {
+  public static final Limits NONE = new Limits(Map.of());
+
+  public Limits {
+    most = Map.copyOf(most);
+  }
+
+  /** Asks the strategy for the limits of these nodes. */
+  public static Limits of(PlacementStrategy strategy, Collection<NodeLoad> nodes) {
+    Map<NodeId, Long> most = new HashMap<>();
+    nodes.forEach(node -> strategy.limit(node).ifPresent(limit -> most.put(node.node(), Math.max(0, limit))));
+    return new Limits(most);
+  }
+
+  public boolean covers(NodeId node) {
+    return most.containsKey(node);
+  }
+
+  /**
+   * Returns a choice without the last actors of each node that has no room for them. Otherwise they would have their
+   * whole batch refused, again and again.
+   */
+  public Map<ActorId, NodeId> fit(
+      List<MigrationCandidate> candidates, Collection<NodeLoad> nodes, Map<ActorId, NodeId> chosen) {
+    Map<NodeId, Long> room = new HashMap<>(most);
+    nodes.forEach(node -> room.computeIfPresent(node.node(), (any, limit) -> limit - node.actors()));
+    Map<ActorId, NodeId> fitting = new HashMap<>(chosen);
+    for (MigrationCandidate candidate : candidates) {
+      Long left = room.computeIfPresent(chosen.get(candidate.actor()), (any, before) -> before - 1);
+      if (left != null && left < 0) {
+        fitting.remove(candidate.actor());
+      }
+    }
+    return fitting;
+  }
+
+  /**
+   * Returns an action that also refuses, with {@link Refusal#TARGET_NOT_ACTIVE}, if a target has no room.
+   *
+   * @param action one that places actors at its targets
+   */
+  public <T extends ActorAction> T on(T action) {
+    if (most.isEmpty()) {
+      return action;
+    }
+    // A batch takes longer than the placement of one actor, and would lose each race against a stream of those.
+    boolean goesFirst = !(action instanceof PlaceActor);
+    List<Guard<? super ActorAttempt>> guards = new ArrayList<>(action.guards());
+    guards.add(new Guard<>("room", Refusal.TARGET_NOT_ACTIVE, attempt -> reserve(attempt, goesFirst)));
+    return GuardedAction.withGuards(action, guards);
+  }
+
+  private boolean reserve(ActorAttempt attempt, boolean goesFirst) {
+    Map<ActorHost, Long> arriving = new TreeMap<>();
+    attempt.targets().values().stream().filter(this::covers).forEach(node -> arriving
+        .merge(new ActorHost(node, attempt.registry().existingRecord(node).incarnation()), 1L, Long::sum));
+    if (arriving.size() > 1) {
+      attempt.registry()
+          .readAhead(arriving.keySet().stream().map(attempt.context().keys().actors()::host).toArray(Bytes[]::new));
+    }
+    return arriving.entrySet().stream().allMatch(to -> attempt.placements()
+        .reserve(to.getKey(), to.getValue(), Objects.requireNonNull(most.get(to.getKey().node())), goesFirst));
+  }
+}

@@ -1,0 +1,151 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.schema.Hosting;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Transaction;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the hosts that come and go, to say how long rebalancing waits for them. Each change begins a pause, but the
+ * pauses in a row have a limit. The limit begins again when a host goes, but only for those that were members when
+ * the first one went. So a rolling restart is waited for, however long it takes, and a host that flaps counts once. Not
+ * thread-safe.
+ */
+final class HostChurn {
+  /** The limit is so many leases and a pause. */
+  private static final int MOST_LEASES = 7;
+  /** A wait is over if no host came or went for so many leases. */
+  private static final int CALM_LEASES = 10;
+  /** A node that has joined is given no actors for so many leases, because it may be about to go again. */
+  private static final int NEW_LEASES = 2;
+  /** The most records that are read for one view. Members whose records were not read count as hosts. */
+  private static final int MOST_RECORDS = 64;
+
+  private final MemberContext member;
+  private final Duration lease;
+  private final Deadline limit;
+  /** Ahead during a wait, which lasts until the actors are balanced. */
+  private final Deadline waiting;
+  /** Whether each member is a host, as far as its record was read. */
+  private final Map<NodeId, Boolean> hosts = new HashMap<>();
+  /** When the new members were first seen. */
+  private final Map<NodeId, Long> joinedNanos = new HashMap<>();
+
+  private MembershipView view = MembershipView.NONE;
+  /** The view before the first host went during this wait; without members until then. */
+  private MembershipView first = MembershipView.NONE;
+
+  HostChurn(MemberContext member) {
+    this.member = member;
+    this.lease = member.config.leaseDuration();
+    this.limit = member.clock.deadline();
+    this.waiting = member.clock.deadline();
+  }
+
+  boolean knows(MembershipView next) {
+    return next.number() == view.number();
+  }
+
+  /** Takes a view without looking at what has changed, which reads nothing. */
+  void skipTo(MembershipView next) {
+    view = next;
+    hosts.clear();
+    joinedNanos.clear();
+    waiting.off();
+  }
+
+  /**
+   * Takes the next view.
+   *
+   * @param pauses returns the pause after one change
+   * @return how long to wait from now on; empty if the change does not delay rebalancing
+   */
+  Optional<Duration> follow(MembershipView next, Supplier<Duration> pauses) {
+    Set<NodeId> restarted = next.restartedSince(view);
+    List<NodeId> gone = Stream.concat(view.membersWithout(next).stream(), restarted.stream()).toList();
+    List<NodeId> come = Stream.concat(next.membersWithout(view).stream(), restarted.stream()).toList();
+    // First, so that nothing is changed if the store is unavailable.
+    Map<NodeId, Boolean> read = read(next.size() > MOST_RECORDS ? come.stream()
+        : next.members().stream().filter(node -> come.contains(node) || !hosts.containsKey(node)));
+    List<NodeId> goneHosts = gone.stream().filter(this::isHost).toList();
+    MembershipView before = view;
+    gone.forEach(hosts::remove);
+    hosts.putAll(read);
+    joinedNanos.values().removeIf(this::isLongAgo);
+    come.forEach(node -> joinedNanos.put(node, member.clock.now()));
+    view = next;
+    return goneHosts.isEmpty() && come.stream().noneMatch(this::isHost) ? Optional.empty()
+        : delay(pauses.get(), before, goneHosts);
+  }
+
+  private Optional<Duration> delay(Duration pause, MembershipView before, List<NodeId> goneHosts) {
+    boolean begins = !waiting.isAhead();
+    if (begins || first.size() == 0) {
+      first = goneHosts.isEmpty() ? MembershipView.NONE : before;
+    }
+    if (begins || goneHosts.stream()
+        .anyMatch(node -> first.contains(node) && first.incarnation(node) == before.incarnation(node))) {
+      limit.in(lease.multipliedBy(MOST_LEASES).plus(pause));
+    }
+    waiting.in(lease.multipliedBy(CALM_LEASES));
+    return limit.isDue() ? Optional.empty() : Optional.of(Duration.ofNanos(Math.min(pause.toNanos(), limit.left())));
+  }
+
+  /** Ends the wait, because no actor needs to move. */
+  void balanced() {
+    waiting.off();
+  }
+
+  /** Returns whether the node has joined so recently that it shall not be given actors yet. */
+  boolean isNew(NodeId node) {
+    Long since = joinedNanos.get(node);
+    return since != null && !isLongAgo(since);
+  }
+
+  private boolean isLongAgo(long nanos) {
+    return member.clock.since(nanos).compareTo(lease.multipliedBy(NEW_LEASES)) >= 0;
+  }
+
+  private boolean isHost(NodeId node) {
+    return hosts.getOrDefault(node, true);
+  }
+
+  /**
+   * Returns whether these nodes are hosts, without those whose records are damaged. One that is gone already is none.
+   */
+  private Map<NodeId, Boolean> read(Stream<NodeId> unknown) {
+    List<NodeId> nodes = unknown.limit(MOST_RECORDS).toList();
+    Map<NodeId, Boolean> read = new HashMap<>();
+    if (!nodes.isEmpty()) {
+      try (Transaction transaction = member.node.begin()) {
+        Keys keys = member.node.keys();
+        Registry registry = new Registry(transaction.snapshot(), keys, member.damage::found);
+        registry.readAhead(nodes.stream().map(keys::node).toArray(Bytes[]::new));
+        for (NodeId node : nodes) {
+          registry.readable(() -> Optional.of(isHost(registry.record(node))), Optional.<Boolean>empty())
+              .ifPresent(isHost -> read.put(node, isHost));
+        }
+      }
+    }
+    return read;
+  }
+
+  private static boolean isHost(@Nullable NodeRecord record) {
+    return record != null && record.hosting() == Hosting.ANY;
+  }
+}

@@ -1,0 +1,148 @@
+package dev.rollcall.migration;
+
+import static dev.rollcall.migration.ActorCluster.A;
+import static dev.rollcall.migration.ActorCluster.B;
+import static dev.rollcall.migration.ActorCluster.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.LeastLoaded;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeLoad;
+import dev.rollcall.Refusal;
+import dev.rollcall.Tags;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemoryStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The transaction that places actors keeps the limits of their targets. */
+class LimitsTest {
+  private static final ActorOutcome CONFLICT = new ActorOutcome.Refused(Refusal.CONFLICT);
+  private static final ActorOutcome FULL = new ActorOutcome.Refused(Refusal.TARGET_NOT_ACTIVE);
+
+  private final ActorCluster cluster = new ActorCluster();
+  private final Host n1 = cluster.member("n1");
+  private final Host n2 = cluster.member("n2");
+  private final Host target = cluster.member("target");
+
+  @AfterEach
+  void theStoreAgreesWithItself() {
+    cluster.isConsistent();
+  }
+
+  private Limits limit(long most) {
+    return new Limits(Map.of(target.id, most));
+  }
+
+  private ActorOutcome place(Host by, ActorId actor, long most) {
+    return limit(most).on(new PlaceActor()).perform(by.process.context, by.process.state, actor, target.id);
+  }
+
+  private ActorOutcome handOver(Host by, long most, ActorId... actors) {
+    return limit(most).on(new HandOverActors()).perform(by.process.context, by.process.state,
+        Host.moves(target, actors));
+  }
+
+  @Test
+  void when_a_target_has_no_room_for_all_of_a_batch_then_none_moves() {
+    n1.activates(A, B);
+    assertThat(place(n2, C, 2)).isInstanceOf(ActorOutcome.Performed.class);
+
+    assertThat(handOver(n1, 2, A, B)).isEqualTo(FULL);
+    assertThat(handOver(n1, 2, A)).isInstanceOf(ActorOutcome.Performed.class);
+    assertThat(place(n2, ActorId.of("d"), 2)).isEqualTo(FULL);
+    assertThat(cluster.placements().load(target.place())).isEqualTo(2);
+  }
+
+  @Test
+  void when_two_take_the_last_room_at_once_then_the_later_commit_conflicts() {
+    assertThat(place(n1.during(() -> place(n2, B, 1)), A, 1)).isEqualTo(CONFLICT);
+
+    n1.activates(A, C);
+    assertThat(handOver(n1.during(() -> place(n2, ActorId.of("d"), 3)), 3, A, C)).isEqualTo(CONFLICT);
+    assertThat(place(n2.during(() -> handOver(n1, 4, A, C)), ActorId.of("e"), 4)).isEqualTo(CONFLICT);
+    assertThat(cluster.placements().load(target.place())).isEqualTo(4);
+  }
+
+  @Test
+  void when_there_is_room_for_all_then_a_batch_commits_whatever_happens_at_its_target() {
+    n1.activates(A, B);
+
+    ActorOutcome outcome = handOver(n1.during(() -> {
+      assertThat(place(n2, C, 3)).isInstanceOf(ActorOutcome.Performed.class);
+      target.activates(ActorId.of("d"));
+      target.deactivates(ActorId.of("d"));
+    }), 3, A, B);
+
+    assertThat(outcome).isInstanceOf(ActorOutcome.Performed.class);
+  }
+
+  @Test
+  void when_a_target_has_no_limit_then_placements_there_do_not_conflict() {
+    PlaceActor plain = new PlaceActor();
+    assertThat(Limits.of(new LeastLoaded(), List.of(new NodeLoad(target.id, 0, Tags.NONE))).on(plain)).isSameAs(plain);
+
+    PlaceActor action = new Limits(Map.of(n2.id, 1L)).on(plain);
+    n1.during(() -> action.perform(n2.process.context, n2.process.state, B, target.id));
+    assertThat(action.perform(n1.process.context, n1.process.state, A, target.id))
+        .isInstanceOf(ActorOutcome.Performed.class);
+    assertThat(cluster.placements().load(target.place())).isEqualTo(2);
+  }
+
+  @Test
+  void when_a_strategy_chooses_beyond_its_limit_then_the_last_actors_are_left_out() {
+    List<MigrationCandidate> candidates =
+        Stream.of(A, B, C).map(actor -> new MigrationCandidate(actor, n1.place())).toList();
+    List<NodeLoad> nodes = List.of(new NodeLoad(target.id, 4, Tags.NONE), new NodeLoad(n2.id, 9, Tags.NONE));
+
+    assertThat(limit(5).fit(candidates, nodes, Map.of(A, target.id, B, target.id, C, n2.id)))
+        .isEqualTo(Map.of(A, target.id, C, n2.id));
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3})
+  void when_reservations_overlap_in_any_order_then_the_load_reaches_the_limit_and_never_exceeds_it(long seed) {
+    Random random = new Random(seed);
+    Store store = new MemoryStore();
+    Keys keys = cluster.keys();
+    ActorHost host = target.place();
+    Bytes counter = keys.actors().host(host);
+    List<Transaction> open = new ArrayList<>();
+    long most = 0;
+    for (int step = 0; step < 5_000; step++) {
+      if (open.size() > random.nextInt(6)) {
+        try (Transaction transaction = open.remove(random.nextInt(open.size()))) {
+          assertThat(transaction.tryCommit()).isNotInstanceOf(CommitOutcome.Unknown.class);
+        }
+      } else {
+        Transaction transaction = store.begin();
+        long more = 1 + random.nextInt(3);
+        boolean hasRoom = Placements.writable(transaction, keys).reserve(host, more, 8, random.nextBoolean());
+        transaction.add(counter, hasRoom ? more : 0);
+        open.add(transaction);
+      }
+      try (Transaction transaction = store.begin()) {
+        long load = new Placements(transaction.snapshot(), keys).load(host);
+        most = Math.max(most, load);
+        transaction.add(counter, random.nextInt(10) == 0 ? -random.nextLong(load + 1) : 0);
+        assertThat(transaction.tryCommit()).isInstanceOf(CommitOutcome.Committed.class);
+      }
+    }
+    open.forEach(Transaction::close);
+    assertThat(most).isEqualTo(8);
+  }
+}

@@ -1,0 +1,188 @@
+package dev.rollcall.runtime.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorRefusedException;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.Complaint;
+import dev.rollcall.LeastLoaded;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeLoad;
+import dev.rollcall.PlacementStrategy;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A strategy's limit holds on each path on which it chooses, although others fill the node while it does. */
+class PlacementLimitTest {
+  private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
+  private static final int LIMIT = 20;
+
+  private final MemoryStore store = new MemoryStore();
+  /** Each happens in one call of the strategy of n1, after the loads were read. */
+  private final Deque<Runnable> meanwhile = new ArrayDeque<>();
+  private final ManualMember n1 =
+      member("n1", "n2", () -> Optional.ofNullable(meanwhile.poll()).ifPresent(Runnable::run));
+  private final ManualMember n2 = member("n2", "n2", () -> {});
+  private final ManualMember n3 = member("n3", "n2", () -> {});
+  private int others;
+
+  /** Returns a member with a strategy of its own, which knows nothing of loads, and only states the limit. */
+  private ManualMember member(String id, String target, Runnable inCall) {
+    return new ManualMember(id, store, Runnable::run, Runnable::run, Runnable::run, new PlacementStrategy() {
+      @Override
+      public Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, SortedMap<NodeId, Long> loads) {
+        inCall.run();
+        return candidates.stream().collect(Collectors.toMap(MigrationCandidate::actor, any -> NodeId.of(target)));
+      }
+
+      @Override
+      public OptionalLong limit(NodeLoad node) {
+        return OptionalLong.of(LIMIT);
+      }
+    });
+  }
+
+  private void placeOthers(int count) {
+    for (int i = 0; i < count; i++) {
+      n2.driver().actors().place(ActorId.of("other-" + others++)).join();
+    }
+  }
+
+  private static void activate(ManualMember at, int count) {
+    IntStream.range(0, count).forEach(i -> at.driver().actors().activate(ActorId.of("a" + i)).join());
+  }
+
+  private static int count(ManualMember member) {
+    return member.driver().actors().count();
+  }
+
+  @Test
+  void when_a_node_fills_while_an_actor_is_placed_then_the_request_is_refused() {
+    ManualMember.join(n1, n2);
+    n1.triesAgain();
+    meanwhile.add(() -> placeOthers(LIMIT));
+
+    assertThatThrownBy(() -> n1.awaits(n1.driver().actors().place(ActorId.of("a"))))
+        .hasCauseInstanceOf(ActorRefusedException.class).hasMessageContaining("TARGET_NOT_ACTIVE");
+    ManualMember.pass(LEASE, n1, n2);
+    assertThat(count(n2)).isEqualTo(LIMIT);
+  }
+
+  @Test
+  void when_a_request_often_loses_the_race_for_room_then_it_is_placed_all_the_same() {
+    WayToStore way = new WayToStore(store);
+    ManualMember asks =
+        new ManualMember("n1", way, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded(LIMIT));
+    ManualMember.join(asks, n2);
+    activate(asks, LIMIT);
+    asks.triesAgain();
+    asks.draws(0.01);
+    way.onCall(call -> {
+      if (call.name().equals("addWriteConflict") && others < LIMIT - 1) {
+        placeOthers(1);
+      }
+    });
+
+    assertThat(asks.awaits(asks.driver().actors().place(ActorId.of("late"))).host().node().value()).isEqualTo("n2");
+    assertThat(others).isEqualTo(LIMIT - 1);
+  }
+
+  @Test
+  void when_a_node_fills_while_the_primary_chooses_then_the_rest_stay_due_until_there_is_room() {
+    ManualMember.join(n1, n2, n3);
+    activate(n3, 10);
+    meanwhile.add(() -> placeOthers(LIMIT - 4));
+
+    ManualMember.pass(LEASE.multipliedBy(10), n1, n2);
+    assertThat(count(n2)).isEqualTo(LIMIT);
+    assertThat(n1.migration().orElseThrow().left()).hasValue(6);
+    assertThat(n1.complainsOf(Complaint.Code.MIGRATION_STUCK)).isTrue();
+
+    IntStream.range(0, 6).forEach(i -> n2.driver().actors().deactivate(ActorId.of("other-" + i)).join());
+    ManualMember.pass(LEASE, n1, n2);
+    assertThat(n2.driver().actors().running().keySet()).filteredOn(actor -> actor.value().startsWith("a")).hasSize(10);
+  }
+
+  @Test
+  void when_a_node_fills_while_a_leaving_member_chooses_then_the_rest_are_left_to_the_primary() {
+    ManualMember.join(n2, n1);
+    activate(n1, 10);
+    meanwhile.add(() -> placeOthers(LIMIT - 4));
+
+    CompletableFuture<?> left = n1.driver().leave();
+    ManualMember.timeUntil(left::isDone, LEASE.dividedBy(10), n1, n2);
+
+    assertThat(left).isCompleted();
+    assertThat(count(n2)).isEqualTo(LIMIT);
+    assertThat(n2.migration().orElseThrow().left()).hasValue(6);
+  }
+
+  @Test
+  void when_a_node_fills_while_a_member_rebalances_then_the_primary_places_what_has_stopped() {
+    ManualMember primary = member("n0", "n1", () -> {});
+    ManualMember.join(primary, n1, n2);
+    IntStream.range(0, 10).forEach(i -> primary.driver().actors().place(ActorId.of("a" + i)).join());
+    meanwhile.add(() -> placeOthers(LIMIT));
+
+    ManualMember.pass(LEASE.multipliedBy(10), primary, n1, n2);
+
+    assertThat(n1.heard().events()).anyMatch(event -> event.startsWith("deactivated"));
+    assertThat(count(n2)).isEqualTo(LIMIT);
+    assertThat(count(n1)).isEqualTo(10);
+  }
+
+  @Test
+  void when_the_application_names_the_node_itself_then_the_limit_does_not_apply() {
+    ManualMember primary = member("n0", "n1", () -> {});
+    ManualMember.join(primary, n1, n2);
+    IntStream.range(0, LIMIT).forEach(i -> primary.driver().actors().place(ActorId.of("b" + i)).join());
+    ManualMember.timeUntil(() -> count(n2) == LIMIT, LEASE.dividedBy(10), primary, n1, n2);
+    activate(n1, 1);
+
+    n1.awaits(n1.driver().actors().move(ActorId.of("a0"), NodeId.of("n2")));
+    n2.driver().actors().activate(ActorId.of("c")).join();
+    ManualMember.pass(LEASE, primary, n1, n2);
+
+    assertThat(count(n2)).isEqualTo(LIMIT + 2);
+  }
+
+  @Test
+  void when_three_gateways_place_at_once_then_all_room_is_used_and_no_more() throws Exception {
+    List<ClusterMember> members = new ArrayList<>();
+    try {
+      for (int i = 0; i < 6; i++) {
+        members.add(ClusterMember.builder("test", NodeId.of("n" + i), store).hostsActors(i < 3)
+            .placement(new LeastLoaded(10)).start());
+        members.get(i).join().get(1, TimeUnit.MINUTES);
+      }
+      List<CompletableFuture<String>> answers = IntStream.range(0, 90)
+          .mapToObj(i -> members.get(3 + (i % 3)).actors().place(ActorId.of("a" + i))
+              .handle((placed, thrown) -> thrown == null ? placed.host().node().value()
+                  : ((ActorRefusedException) thrown).reason().name()))
+          .toList();
+
+      assertThat(answers.stream().collect(Collectors.groupingBy(CompletableFuture::join, Collectors.counting())))
+          .isEqualTo(Map.of("n0", 10L, "n1", 10L, "n2", 10L, "TARGET_NOT_ACTIVE", 60L));
+    } finally {
+      members.forEach(ClusterMember::close);
+    }
+  }
+}
