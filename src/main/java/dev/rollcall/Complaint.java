@@ -66,7 +66,11 @@ public record Complaint(Code code, String text) {
     /** Peers cannot be probed, or their hosts cannot be looked up. */
     PROBES_FAILING,
     /** The job of an {@link Election} threw, or its service could not be opened. The member lets others lead. */
-    JOB_FAILED
+    JOB_FAILED,
+    /** This node keeps failing to start actors that start elsewhere. It gets only trials until a start succeeds. */
+    HOST_FAILING,
+    /** This member is primary, actors have to move, and no node takes any. They wait for a host. */
+    NO_HOST
   }
 
   @Override

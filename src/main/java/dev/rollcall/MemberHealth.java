@@ -15,15 +15,23 @@ import java.util.Set;
  *     longer than a step may take
  * @param settled whether the outcome of every step is known
  * @param complaints the current problems, the worst first
+ * @param leaving whether it was asked to leave and has not left yet. Its node stays Active while it stops its actors
  */
 public record MemberHealth(
-    NodeState state, Duration leaseLeft, boolean storeReachable, boolean settled, List<Complaint> complaints) {
+    NodeState state, Duration leaseLeft, boolean storeReachable, boolean settled, List<Complaint> complaints,
+    boolean leaving) {
 
   private static final Set<Code> FOR_GOOD =
       Set.of(Code.THREAD_DEAD, Code.SUPERSEDED, Code.EVICTED, Code.REJOIN_OFF, Code.JOIN_FAILED);
 
   public MemberHealth {
     complaints = List.copyOf(complaints);
+  }
+
+  /** Creates the health of a member that was not asked to leave. */
+  public MemberHealth(
+      NodeState state, Duration leaseLeft, boolean storeReachable, boolean settled, List<Complaint> complaints) {
+    this(state, leaseLeft, storeReachable, settled, complaints, false);
   }
 
   /**
@@ -35,11 +43,11 @@ public record MemberHealth(
   }
 
   /**
-   * Returns whether the node is a member and may act, for a readiness probe: it is Active under a live lease. Other
-   * problems, such as a missing primary, do not matter here.
+   * Returns whether the node is a member and may act, for a readiness probe: it is Active under a valid lease, and was
+   * not asked to leave. Other problems, such as a missing primary, do not matter here.
    */
   public boolean isReady() {
-    return state == NodeState.ACTIVE && !leaseLeft.isZero();
+    return state == NodeState.ACTIVE && !leaseLeft.isZero() && !leaving;
   }
 
   /**

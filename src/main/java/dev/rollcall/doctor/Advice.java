@@ -66,7 +66,7 @@ final class Advice {
       case VACANCIES -> VACANCIES;
       case GROUP_VACANCIES -> "only changes of the value matter: write any number, and the sum of all to vacancies";
       case JOURNAL -> "readers stop here: continue after it with --after, until the event expires";
-      case SUSPICION, RECEIPT, FAILURES, EVICTION, CHANGE -> REMOVE;
+      case SUSPICION, RECEIPT, FAILURES, EVICTION, AVAILABILITY, CHANGE -> REMOVE;
     };
   }
 }

@@ -7,6 +7,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.doctor.Defect.Kind;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.schema.ActorKeys;
+import dev.rollcall.protocol.schema.Availability;
 import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Failures;
@@ -48,7 +49,8 @@ final class EntryCheck {
 
   /** Polls and steps read all keys of these kinds, and report a malformed one. So no release writes such a key. */
   private static final Set<StoredKey.Kind> REMOVABLE_IF_MALFORMED = EnumSet.of(StoredKey.Kind.HEARTBEAT,
-      StoredKey.Kind.SUSPICION, StoredKey.Kind.PLACED, StoredKey.Kind.HOST, StoredKey.Kind.ARRIVAL);
+      StoredKey.Kind.SUSPICION, StoredKey.Kind.PLACED, StoredKey.Kind.HOST, StoredKey.Kind.ARRIVAL,
+      StoredKey.Kind.AVAILABILITY);
 
   private final ReadView reads;
   private final Keys keys;
@@ -171,6 +173,7 @@ final class EntryCheck {
         case RECEIPT -> Receipt.decode(entry.key(), entry.value());
         case FAILURES -> Failures.decode(entry.key(), entry.value());
         case EVICTION -> registry.evicted(key.node());
+        case AVAILABILITY -> Availability.decode(entry.key(), entry.value());
         case VIEW_NUMBER -> view();
         case CHANGE -> change(ChangeLog.decode(keys, key.viewNumber(), entry));
         case PRIMARY -> registry.primary().holder().ifPresent(this::holder);
@@ -338,7 +341,7 @@ final class EntryCheck {
     private boolean isRemovableIfDamaged() {
       try {
         return switch (key.kind()) {
-          case SUSPICION, RECEIPT, FAILURES, EVICTION, CHANGE -> true;
+          case SUSPICION, RECEIPT, FAILURES, EVICTION, AVAILABILITY, CHANGE -> true;
           case HEARTBEAT -> !registry.state(key.node()).isAlive();
           case HOST -> isUnused();
           default -> false;

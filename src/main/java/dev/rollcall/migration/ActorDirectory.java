@@ -9,12 +9,14 @@ import dev.rollcall.Placement;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.Takers;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -45,39 +47,75 @@ public final class ActorDirectory {
     return read(placements -> placements.placement(actor).placement());
   }
 
+  /**
+   * Returns the placements of those of these actors that have one.
+   *
+   * @param damage called for each placement that is left out because it cannot be read
+   */
+  public Map<ActorId, Placement> locate(Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
+    return read(placements -> locate(placements, actors, damage));
+  }
+
+  /** As {@link #locate(Collection, Consumer)}, without actors that were released, or moved and not yet activated. */
+  public Map<ActorId, Placement> activated(Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
+    return read(placements -> {
+      Map<ActorId, Placement> found = locate(placements, actors, damage);
+      found.entrySet().removeIf(
+          at -> at.getValue().host().isReleased() || placements.isArriving(at.getValue().host(), at.getKey()));
+      return found;
+    });
+  }
+
+  private static Map<ActorId, Placement> locate(
+      Placements placements, Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
+    placements.read(actors);
+    Map<ActorId, Placement> found = new TreeMap<>();
+    for (ActorId actor : actors) {
+      try {
+        placements.placement(actor).placement().ifPresent(placement -> found.put(actor, placement));
+      } catch (DamagedValueException e) {
+        damage.accept(e);
+      }
+    }
+    return found;
+  }
+
   /** Returns how many actors are placed at a process. A leaving node has drained when this is 0. */
   public long load(ActorHost host) {
     return read(placements -> placements.load(host));
   }
 
   /**
-   * Returns all nodes that take actors.
+   * Returns all nodes to which a running actor may be moved.
    *
    * @param damage called for each key that is left out because it cannot be read
    */
   public SortedMap<NodeId, NodeLoad> loads(Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
-      return DueActors.loads(new Registry(transaction.snapshot(), keys, damage),
-          new Placements(transaction.snapshot(), keys, damage).loads());
+      Registry registry = new Registry(transaction.snapshot(), keys, damage);
+      Takers takers = Takers.of(registry);
+      return DueActors.loads(registry, new Placements(transaction.snapshot(), keys, damage).loads(), takers,
+          registry.active().stream().filter(takers::takesRunning).toList());
     }
   }
 
   /**
-   * Returns those of these nodes that take actors.
+   * Returns those of these nodes to which a running actor may be moved.
    *
    * @param damage called for each key that is left out because it cannot be read
    */
   public SortedMap<NodeId, NodeLoad> loads(Collection<NodeId> nodes, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
       Registry registry = new Registry(transaction.snapshot(), keys, damage);
-      registry.readAhead(nodes.stream().map(keys::node).toArray(Bytes[]::new));
-      List<ActorHost> hosts = nodes.stream().flatMap(node -> registry.taker(node).stream()).toList();
+      Takers takers = Takers.of(registry, nodes);
+      List<ActorHost> hosts = nodes.stream().filter(takers::takesRunning)
+          .map(node -> new ActorHost(node, registry.existingRecord(node).incarnation())).toList();
       registry.readAhead(hosts.stream().map(keys.actors()::host).toArray(Bytes[]::new));
       Placements placements = new Placements(transaction.snapshot(), keys, damage);
       SortedMap<NodeId, NodeLoad> loads = new TreeMap<>();
       hosts.forEach(host -> registry.readable(() -> {
-        loads.put(host.node(),
-            new NodeLoad(host.node(), placements.load(host), registry.existingRecord(host.node()).applicationTags()));
+        loads.put(host.node(), new NodeLoad(host.node(), placements.load(host),
+            registry.existingRecord(host.node()).applicationTags(), takers.isFailing(host.node())));
         return true;
       }, false));
       return loads;

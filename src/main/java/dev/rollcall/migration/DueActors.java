@@ -12,6 +12,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.Takers;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param damaged other actors of the batch, which cannot be moved until their keys are repaired
  * @param isLast whether this is the last batch in that order
  * @param count how many actors are due in total
- * @param loads the nodes that take actors, as far as it is known how many they have
+ * @param loads the nodes that take actors, as far as it is known how many they have; empty if no actor is due
  * @param emptied processes that are gone and have no actors left
  */
 public record DueActors(
@@ -58,14 +59,20 @@ public record DueActors(
     emptied = List.copyOf(emptied);
   }
 
-  /** Returns the nodes that take actors, with those of the process that owns the record. */
+  /** Returns the nodes that take actors that run nowhere, with the actors of the process that owns the record. */
   static SortedMap<NodeId, NodeLoad> loads(Registry registry, SortedMap<ActorHost, Long> perHost) {
+    Takers takers = Takers.of(registry);
+    return loads(registry, perHost, takers, takers.all());
+  }
+
+  static SortedMap<NodeId, NodeLoad> loads(
+      Registry registry, SortedMap<ActorHost, Long> perHost, Takers takers, List<NodeId> nodes) {
     SortedMap<NodeId, NodeLoad> loads = new TreeMap<>();
-    for (NodeId node : registry.takers()) {
+    for (NodeId node : nodes) {
       NodeRecord record = registry.existingRecord(node);
       long load = perHost.getOrDefault(new ActorHost(node, record.incarnation()), 0L);
       if (load != Placements.UNKNOWN) {
-        loads.put(node, new NodeLoad(node, load, record.applicationTags()));
+        loads.put(node, new NodeLoad(node, load, record.applicationTags(), takers.isFailing(node)));
       }
     }
     return loads;
@@ -111,8 +118,8 @@ public record DueActors(
     gone.keySet().removeAll(emptied);
     long count = gone.values().stream().mapToLong(n -> Math.max(0, n)).sum();
     return new DueActors(
-        candidates, damaged, read.size() == found.size(), Math.max(count, read.size()), loads(registry, perHost),
-        emptied);
+        candidates, damaged, read.size() == found.size(), Math.max(count, read.size()),
+        read.isEmpty() ? new TreeMap<>() : loads(registry, perHost), emptied);
   }
 
   /** Returns the moves that are possible, of those that a strategy has chosen: only nodes with a load take actors. */

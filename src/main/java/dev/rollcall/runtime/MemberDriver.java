@@ -19,9 +19,11 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.actors.ActivationTask;
 import dev.rollcall.runtime.actors.ActorPolicy;
+import dev.rollcall.runtime.actors.AvailabilityTask;
 import dev.rollcall.runtime.actors.BalanceTask;
 import dev.rollcall.runtime.actors.MemberActors;
 import dev.rollcall.runtime.actors.MigrationTask;
+import dev.rollcall.runtime.core.Goal;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberState;
 import dev.rollcall.runtime.core.MemberTask;
@@ -51,7 +53,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,6 +85,8 @@ public final class MemberDriver implements AutoCloseable {
   private final Deadline nextRun;
   private boolean isTerminal;
   private volatile boolean closed;
+  /** How many calls of {@link #leave} are on their way to the member's thread. */
+  private final AtomicInteger expectedLeaves = new AtomicInteger();
 
   /**
    * @param context the surroundings for its steps; its reachability is replaced by the probes of {@code environment}
@@ -143,6 +149,7 @@ public final class MemberDriver implements AutoCloseable {
         electionTask,
         new BalanceTask(member, actorPolicy, heartbeats::maybeDead, environment.balances()),
         new LeaveTask(member, viewSync, actorPolicy, elections, heartbeats::maybeDead, environment.drain()),
+        new AvailabilityTask(member, parts.actors),
         member.damage);
     this.nextRun = member.clock.deadline();
   }
@@ -157,6 +164,18 @@ public final class MemberDriver implements AutoCloseable {
   /** Lets campaigns wait again, because {@link #join} is about to be called. Thread-safe. */
   void expectJoin() {
     elections.setTerminal(null);
+  }
+
+  /** Makes the member not ready, and returns the call of {@link #leave} that has to follow. Thread-safe. */
+  Supplier<CompletableFuture<Void>> expectLeave() {
+    expectedLeaves.incrementAndGet();
+    return () -> {
+      try {
+        return leave();
+      } finally {
+        expectedLeaves.decrementAndGet();
+      }
+    };
   }
 
   /** Leaves from the next run on. The future completes as the future of {@link ClusterMember#leave} does. */
@@ -376,6 +395,8 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Returns the health of the member. Thread-safe. */
   public MemberHealth health() {
+    // Before the state, because a leave changes the goal before it is no longer expected.
+    boolean expectsLeave = expectedLeaves.get() > 0;
     MemberState now = member.state();
     NodeState state = now.lifecycle().nodeState();
     Duration left = Duration.ofNanos(process().lease().leftNanos(member.node.reading()));
@@ -395,6 +416,7 @@ public final class MemberDriver implements AutoCloseable {
         // Two watches of the store may fail for the same reason.
         .distinct().forEach(complaints::add);
     complaints.sort(Comparator.comparing(Complaint::code));
-    return new MemberHealth(state, left, trouble.isEmpty(), settled, complaints);
+    return new MemberHealth(state, left, trouble.isEmpty(), settled, complaints,
+        expectsLeave || now.goal() instanceof Goal.Leave);
   }
 }

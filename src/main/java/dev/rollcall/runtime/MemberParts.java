@@ -34,7 +34,7 @@ final class MemberParts {
     this.member =
         new MemberContext(basics, node.withReachability(reachability), protocol, dispatcher.events, this::widenWatch);
     this.heartbeats = new HeartbeatWatch(member);
-    this.actors = new ActorContext(node, dispatcher, actorActions, environment.placement(), environment.triesAgain());
+    this.actors = new ActorContext(member, dispatcher, actorActions, environment.placement(), environment.triesAgain());
   }
 
   // Steps depend on failure detection, which takes steps itself. These methods close that circle.

@@ -70,7 +70,7 @@ final class RunningMember implements ClusterMember {
   @Override
   public CompletableFuture<Void> leave() {
     // Leaving waits for the jobs of elections, too.
-    return ask(driver::leave, driver.futures().toldAfter(driver::isTelling));
+    return ask(driver.expectLeave(), driver.futures().toldAfter(driver::isTelling));
   }
 
   @Override

@@ -27,16 +27,29 @@ import java.util.TreeSet;
  * @param suspicions all suspicions in the store, by target and then by voter
  * @param hosts the processes where actors are placed, by node and then by incarnation
  * @param leaders the processes that lead elections, by node and then by incarnation
+ * @param takers the nodes that take actors now, other than as a trial, in the order of their ids
+ * @param failingHosts the Active nodes that keep failing to start actors, in the order of their ids
  */
 public record ClusterStatus(
     String cluster, long format, MembershipView view, long term, Optional<PrimaryInfo> primary, Electorate electorate,
-    List<NodeStatus> nodes, List<SuspicionStatus> suspicions, List<HostStatus> hosts, List<LeaderStatus> leaders) {
+    List<NodeStatus> nodes, List<SuspicionStatus> suspicions, List<HostStatus> hosts, List<LeaderStatus> leaders,
+    List<NodeId> takers, List<NodeId> failingHosts) {
 
   public ClusterStatus {
     nodes = List.copyOf(nodes);
     suspicions = List.copyOf(suspicions);
     hosts = List.copyOf(hosts);
     leaders = List.copyOf(leaders);
+    takers = List.copyOf(takers);
+    failingHosts = List.copyOf(failingHosts);
+  }
+
+  /** For a cluster whose Active nodes all take actors. */
+  public ClusterStatus(
+      String cluster, long format, MembershipView view, long term, Optional<PrimaryInfo> primary, Electorate electorate,
+      List<NodeStatus> nodes, List<SuspicionStatus> suspicions, List<HostStatus> hosts, List<LeaderStatus> leaders) {
+    this(cluster, format, view, term, primary, electorate, nodes, suspicions, hosts, leaders,
+        nodes.stream().filter(node -> node.state() == NodeState.ACTIVE).map(NodeStatus::node).toList(), List.of());
   }
 
   /** For a cluster without elections. */

@@ -5,6 +5,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.Electorate;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.ClusterNames;
 import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Heartbeat;
@@ -13,6 +14,7 @@ import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.SharedSettings;
+import dev.rollcall.protocol.schema.Takers;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
@@ -89,8 +91,12 @@ public final class StatusReader {
             status(suspicion.seen()), registry.counts(target, voter, suspicion)))));
     PrimaryRecord primary = registry.primary();
     Electorate electorate = registry.electorate(votes.orElseGet(() -> votes(registry)));
+    Takers takers = Takers.of(registry);
+    List<NodeId> all = takers.all();
+    List<NodeId> sound = all.stream().filter(node -> !takers.isFailing(node)).toList();
     return new ClusterStatus(keys.cluster(), format, registry.view(), primary.term(), primary.info(), electorate, nodes,
-        suspicions, hosts(registry, actors), leaders(registry, electorate, elections));
+        suspicions, hosts(registry, actors), leaders(registry, electorate, elections), sound.isEmpty() ? all : sound,
+        registry.active().stream().filter(takers::isFailing).toList());
   }
 
   private static int votes(Registry registry) {

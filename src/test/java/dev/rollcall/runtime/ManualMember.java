@@ -17,6 +17,7 @@ import dev.rollcall.migration.MigrationProgress;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
@@ -97,7 +98,20 @@ public final class ManualMember {
   private ManualMember(Keys keys, String id, Store store, Executor callbackExecutor, Executor workers, Executor spare,
       PlacementStrategy placement, MembershipConfig config, MemberSettings settings, PeerProbes probes,
       Supplier<CompletionStage<?>> drain) {
-    context = new NodeContext(NodeId.of(id), id + ":1", Tags.NONE, keys, store, () -> nowNanos,
+    this(keys, id, Hosting.ANY, store, callbackExecutor, workers, spare, placement, config, settings, probes, drain);
+  }
+
+  /** One that takes actors as {@code hosting} says. */
+  public ManualMember(String id, Store store, Hosting hosting, MemberSettings settings, PlacementStrategy placement,
+      Executor callbackExecutor) {
+    this(KEYS, id, hosting, store, callbackExecutor, Runnable::run, Runnable::run, placement, CONFIG, settings,
+        PeerProbes.NONE, () -> CompletableFuture.completedFuture(null));
+  }
+
+  private ManualMember(Keys keys, String id, Hosting hosting, Store store, Executor callbackExecutor, Executor workers,
+      Executor spare, PlacementStrategy placement, MembershipConfig config, MemberSettings settings, PeerProbes probes,
+      Supplier<CompletionStage<?>> drain) {
+    context = new NodeContext(NodeId.of(id), id + ":1", Tags.NONE, hosting, keys, store, () -> nowNanos,
         () -> Instant.EPOCH.plusNanos(nowNanos + suspendedNanos), peer -> true, config, UUID::randomUUID, Journal.OFF);
     environment =
         new MemberEnvironment(heard, heard, metrics, callbackExecutor, workers, spare,
@@ -176,6 +190,11 @@ public final class ManualMember {
   /** Does what closing a running member does first: it claims nothing, although its driver still runs. */
   public void claimsNothing() {
     driver.claimNothing();
+  }
+
+  /** Does what {@code leave()} of a running member does on the caller's thread, and returns the rest. */
+  public Supplier<CompletableFuture<Void>> expectsLeave() {
+    return driver.expectLeave();
   }
 
   /** Runs an action where its listener is called, after all events so far. */

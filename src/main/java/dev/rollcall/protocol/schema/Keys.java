@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * (cluster, {name}, receipts, {id})                the token of the node's last action that is not repeatable
  * (cluster, {name}, failures, {id})                how often the node failed in a row
  * (cluster, {name}, evictions, {id})               the incarnation that was asked to leave
+ * (cluster, {name}, availability, {id})            whether the node takes actors now
  * (cluster, {name}, view_number)                   number of the current view
  * (cluster, {name}, changes, {view number})        the node that came or went with this view
  * (cluster, {name}, primary)                       term, holder
@@ -164,6 +165,14 @@ public final class Keys {
 
   public KeyRange evictions() {
     return KeyRange.prefix(key("evictions"));
+  }
+
+  public Bytes availability(NodeId node) {
+    return key("availability", node.value());
+  }
+
+  public KeyRange availabilities() {
+    return KeyRange.prefix(key("availability"));
   }
 
   public Bytes viewNumber() {

@@ -14,8 +14,9 @@ import java.util.TreeMap;
 
 /**
  * The keys of a node that remain after its record is gone: the receipt that may settle its last step, the number of its
- * failures, the request to leave, and the counter of its arrivals. They may be removed when no process of the node can
- * still be settling a step. If a process does so anyway, it tries the step again, and the guards refuse it. Stateless.
+ * failures, the request to leave, its availability, and the counter of its arrivals. They may be removed when no process
+ * of the node can still be settling a step. If a process does so anyway, it tries the step again, and the guards refuse
+ * it. Stateless.
  */
 public final class Leftovers {
   private Leftovers() {}
@@ -27,7 +28,8 @@ public final class Leftovers {
    */
   public static Map<NodeId, Map<Bytes, Bytes>> read(ReadView reads, Keys keys, Set<NodeId> withRecord) {
     Map<NodeId, Map<Bytes, Bytes>> left = new TreeMap<>();
-    for (KeyRange range : List.of(keys.receipts(), keys.failures(), keys.evictions(), keys.actors().arrived())) {
+    for (KeyRange range : List.of(keys.receipts(), keys.failures(), keys.evictions(), keys.availabilities(),
+        keys.actors().arrived())) {
       for (KeyValue entry : reads.getRange(range)) {
         StoredKey.of(keys, entry.key()).ifPresent(
             key -> left.computeIfAbsent(key.node(), node -> new HashMap<>()).put(entry.key(), entry.value()));

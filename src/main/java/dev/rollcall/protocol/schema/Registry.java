@@ -15,6 +15,7 @@ import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -197,23 +198,6 @@ public class Registry {
         .findFirst();
   }
 
-  /** Returns the Active nodes that take actors now: those of last resort only if there are no others. */
-  public List<NodeId> takers() {
-    List<NodeId> usual = takers(Hosting.ANY);
-    return usual.isEmpty() ? takers(Hosting.LAST_RESORT) : usual;
-  }
-
-  /** Returns the process of this node if it is Active and takes any actors. */
-  public Optional<ActorHost> taker(NodeId node) {
-    return Optional.ofNullable(this.<@Nullable NodeRecord>readable(() -> record(node), null))
-        .filter(record -> record.state() == NodeState.ACTIVE && record.hosting() == Hosting.ANY)
-        .map(record -> new ActorHost(node, record.incarnation()));
-  }
-
-  private List<NodeId> takers(Hosting hosting) {
-    return active().stream().filter(node -> existingRecord(node).hosting() == hosting).toList();
-  }
-
   /** Returns whether any node is Active. If none is, no node can admit a joining node. */
   public boolean hasActive() {
     return records().values().stream().anyMatch(record -> record.state() == NodeState.ACTIVE);
@@ -386,6 +370,19 @@ public class Registry {
     KeyRange range = keys.failures();
     Damage.readEach(reads.getRange(range), entry -> read.put(
         keys.nodeIn(range, entry.key()), Failures.decode(entry.key(), entry.value())), damage);
+    return read;
+  }
+
+  public Optional<Availability> availability(NodeId node) {
+    Bytes key = keys.availability(node);
+    return Optional.ofNullable(reads.get(key)).map(value -> Availability.decode(key, value));
+  }
+
+  Map<NodeId, Availability> availabilities() {
+    Map<NodeId, Availability> read = new HashMap<>();
+    KeyRange range = keys.availabilities();
+    Damage.readEach(reads.getRange(range), entry -> read.put(
+        keys.nodeIn(range, entry.key()), Availability.decode(entry.key(), entry.value())), damage);
     return read;
   }
 

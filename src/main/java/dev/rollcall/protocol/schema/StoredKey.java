@@ -27,6 +27,7 @@ public final class StoredKey {
     RECEIPT("receipts", Part.NODE),
     FAILURES("failures", Part.NODE),
     EVICTION("evictions", Part.NODE),
+    AVAILABILITY("availability", Part.NODE),
     VIEW_NUMBER("view_number"),
     CHANGE("changes", Part.VIEW_NUMBER),
     PRIMARY("primary"),
@@ -123,6 +124,7 @@ public final class StoredKey {
       case RECEIPT -> registry.receipt(node());
       case FAILURES -> registry.failures(node());
       case EVICTION -> registry.evicted(node());
+      case AVAILABILITY -> registry.availability(node());
       case VIEW_NUMBER -> registry.viewNumber();
       case CHANGE -> ChangeLog.decode(keys, viewNumber(), new KeyValue(keys.change(viewNumber()), value));
       case PRIMARY -> registry.primary();

@@ -87,6 +87,19 @@ public final class WritableRegistry extends Registry {
     set(keys().eviction(node), StoredNumber.encode(incarnation));
   }
 
+  /** Returns false, and writes nothing, if the process no longer owns the node's record. */
+  public boolean putAvailability(NodeId node, Availability availability) {
+    NodeRecord record = record(node);
+    if (record == null || record.incarnation() != availability.incarnation()) {
+      return false;
+    }
+    // The read makes an earlier write with an unknown outcome conflict, if it arrives after this one.
+    Bytes key = keys().availability(node);
+    transaction.get(key);
+    set(key, availability.encode());
+    return true;
+  }
+
   /**
    * Counts a failure of the node. Once its record is gone, only this count shows that the node did not leave.
    *

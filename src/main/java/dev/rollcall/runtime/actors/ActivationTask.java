@@ -133,6 +133,7 @@ public final class ActivationTask extends MemberTask {
       backoff.reset();
       waiting.forget();
     } else {
+      actors.context().starts.arrived();
       List<CompletableFuture<Optional<Failure>>> tries = seen.actors().stream().map(this::activate).toList();
       batch = CompletableFuture.allOf(tries.toArray(CompletableFuture<?>[]::new))
           .thenApply(all -> tries.stream().flatMap(tried -> tried.join().stream()).toList());

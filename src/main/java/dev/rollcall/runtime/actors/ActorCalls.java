@@ -99,13 +99,17 @@ final class ActorCalls {
     if (!owner.decide(call::begin)) {
       return;
     }
+    long began = member.clock.now();
     ActorId actor = call.name();
     member.metrics.event(name(call));
     Throwable thrown = open.run(name(call), actor, call.isStart()
         ? () -> listener.activated(actor, call.epoch()) : () -> listener.deactivated(actor, call.epoch()));
     if (thrown != null && call.isStart()) {
+      context.starts.failed(actor, began);
       failedToStart(call, thrown);
       return;
+    } else if (call.isStart()) {
+      context.starts.started();
     }
     owner.change(() -> table.fire(actor, Transition.RETURN));
     if (thrown != null) {

@@ -8,8 +8,8 @@ import dev.rollcall.PlacementStrategy;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.ActorDirectory;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.dispatch.Dispatcher;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
@@ -19,12 +19,15 @@ public final class ActorContext {
   final Dispatcher dispatcher;
   final ActorActions actions;
   final ActorDirectory directory;
+  final StartLog starts;
   /** Whether a request waits for another try after so many have failed. */
   final IntPredicate triesAgain;
   private final PlacementStrategy strategy;
 
-  public ActorContext(NodeContext node, Dispatcher dispatcher, ActorActions actions, PlacementStrategy strategy,
+  public ActorContext(MemberContext member, Dispatcher dispatcher, ActorActions actions, PlacementStrategy strategy,
       IntPredicate triesAgain) {
+    NodeContext node = member.node;
+    this.starts = new StartLog(member);
     this.dispatcher = dispatcher;
     this.actions = actions;
     this.directory = new ActorDirectory(node.store(), node.keys(), node.config().stepTimeout());
@@ -34,7 +37,6 @@ public final class ActorContext {
 
   /** Calls the application's strategy, which need not be thread-safe. May block. */
   synchronized Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
-    // Copies the map, because its methods are also code of the application.
-    return new HashMap<>(strategy.chooseAmong(candidates, loads));
+    return SecondChoice.choose(strategy, candidates, loads);
   }
 }

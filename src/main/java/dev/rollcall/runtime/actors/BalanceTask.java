@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -168,10 +170,24 @@ public final class BalanceTask extends MemberTask {
     return some;
   }
 
+  /** Moves a single actor to a failing node whose trial is overdue, if the strategy has chosen one. */
+  private boolean beginsTrial(Question asked, Map<ActorId, NodeId> moves) {
+    Optional<Map.Entry<ActorId, NodeId>> trial = moves.entrySet().stream()
+        .filter(move -> Objects.requireNonNull(asked.loads.get(move.getValue())).onTrial()).findFirst();
+    trial.ifPresent(move -> {
+      deadline.in(pause());
+      actors.rebalance(Map.ofEntries(move));
+    });
+    return trial.isPresent();
+  }
+
   /** Moves actors if the strategy would place too many elsewhere. */
   private void answered(Question asked) {
     Map<ActorId, NodeId> moves = DueActors.moves(asked.actors, asked.loads, placement.answer().orElse(Map.of()));
     moves.values().removeIf(member.self::equals);
+    if (beginsTrial(asked, moves)) {
+      return;
+    }
     // A member of a large cluster seldom compares all nodes, so that the cluster as a whole does not read more.
     int parts = Math.max(1, member.process().view().size() / MOST_NODES);
     if (moves.isEmpty() || moves.size() * TOO_MANY < asked.actors.size()) {

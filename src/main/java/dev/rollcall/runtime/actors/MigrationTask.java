@@ -2,6 +2,7 @@ package dev.rollcall.runtime.actors;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
@@ -51,13 +52,14 @@ public final class MigrationTask extends MemberTask {
   private boolean isIdle;
   private String logged = "";
   private volatile Optional<MigrationProgress> progress = Optional.empty();
+  private volatile Optional<Complaint> noHost = Optional.empty();
 
   public MigrationTask(MemberContext member, ActorContext context) {
     super(member);
     this.context = context;
     this.placement = new PlacementCall(member, context);
     this.waiting = new WaitingActors(member, "moved");
-    this.restartDelay = new RestartDelay(member);
+    this.restartDelay = new RestartDelay(member, actors -> context.directory.locate(actors, member.damage::found));
     this.queue = newQueue();
   }
 
@@ -73,7 +75,8 @@ public final class MigrationTask extends MemberTask {
 
   @Override
   public Stream<Complaint> complaints() {
-    return Stream.of(placement.complaint(), waiting.complaint(), restartDelay.complaint()).flatMap(Optional::stream);
+    return Stream.of(placement.complaint(), waiting.complaint(), restartDelay.complaint(), noHost)
+        .flatMap(Optional::stream);
   }
 
   @Override
@@ -95,6 +98,7 @@ public final class MigrationTask extends MemberTask {
       term = 0;
       due = null;
       progress = Optional.empty();
+      noHost = Optional.empty();
       placement.forgetFailure();
       waiting.forget();
       restartDelay.forget();
@@ -127,6 +131,8 @@ public final class MigrationTask extends MemberTask {
     try {
       DueActors read = queue.read();
       isIdle = read.isNone();
+      noHost = read.candidates().isEmpty() || !read.loads().isEmpty() ? Optional.empty()
+          : Optional.of(new Complaint(Code.NO_HOST, "actors wait (" + read.count() + "), and no node takes actors"));
       if (isIdle) {
         placement.forgetFailure();
         waiting.forget();
@@ -174,8 +180,8 @@ public final class MigrationTask extends MemberTask {
     progress = Optional.of(batch);
     for (MigrationResult result : tried) {
       ActorId actor = result.candidate().actor();
-      if (result instanceof MigrationResult.Moved) {
-        restartDelay.moved(actor);
+      if (result instanceof MigrationResult.Moved moved) {
+        restartDelay.moved(actor, moved.to().epoch());
       } else {
         waiting.waits(actor, result instanceof MigrationResult.Failed failed ? failed.reason() : "no node can take it");
       }

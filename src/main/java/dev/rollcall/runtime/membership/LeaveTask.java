@@ -9,6 +9,7 @@ import dev.rollcall.protocol.NodeLeave;
 import dev.rollcall.protocol.NodeLeaveComplete;
 import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.Takers;
 import dev.rollcall.runtime.actors.ActorPolicy;
 import dev.rollcall.runtime.actors.Handover;
 import dev.rollcall.runtime.core.Goal;
@@ -179,7 +180,7 @@ public final class LeaveTask extends MemberTask {
         ActorHost host = new ActorHost(member.self, member.process().incarnation());
         // If no node takes the actors, they move when one joins that does.
         actorsMoved = holds(() -> actors.directory().load(host) == 0)
-            || holds(() -> member.read(Registry::takers).isEmpty());
+            || holds(() -> member.readLenient(registry -> Takers.of(registry).all()).isEmpty());
       }
       return actorsMoved && applicationDone.isDone() || isOverdue();
     }

@@ -42,7 +42,7 @@ class SchemaPageTest {
             Collectors.toMap(row -> SchemaPage.codes(row.get(0)).get(0), row -> SchemaPage.codes(row.get(1)).get(0)));
     Map<String, String> actual = Stream.of(keys.format(), keys.node(N1), keys.heartbeat(N1), keys.suspicion(N1, N2),
         keys.receipt(N1), keys.failures(N1), keys.eviction(N1), keys.viewNumber(), keys.change(5), keys.primary(),
-        keys.incarnation(),
+        keys.incarnation(), keys.availability(N1),
         keys.actors().placement(A1),
         keys.actors().placed(HOST, A1), keys.actors().host(HOST), keys.actors().arrival(HOST, A1),
         keys.actors().arrived(N1), keys.actors().vacated(1000, A1), keys.actors().epochFloor(),
@@ -64,6 +64,7 @@ class SchemaPageTest {
     actual.put("suspicion", hex(new Suspicion(8, new Heartbeat(7, 258)).encode()));
     actual.put("receipt", hex(new Receipt(new UUID(1, 2)).encode()));
     actual.put("failures", hex(new Failures(4, 1000).encode()));
+    actual.put("availability", hex(new Availability(7, Availability.State.FAILING, true).encode()));
     actual.put("change, joined", hex(ChangeLog.encode(
         new MembershipChange(5, N1, Kind.JOINED, 7, "h:1", Tags.of(Map.of("rack", "r7"))))));
     actual.put("change, other", hex(ChangeLog.encode(new MembershipChange(5, N1, Kind.FAILED, 7))));

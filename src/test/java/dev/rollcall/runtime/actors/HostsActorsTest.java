@@ -45,7 +45,7 @@ class HostsActorsTest {
   }
 
   @Test
-  void when_a_member_has_no_actor_listener_then_it_is_given_actors_only_if_no_other_takes_them() {
+  void when_a_member_has_no_actor_listener_then_it_is_given_no_actors_of_hosts_that_leave() {
     UnaryOperator<ClusterMember.Builder> listens = builder -> builder.actorListener(new ActorListener() {});
     TestMember first = joined("host1", listens);
     ACTORS.forEach(actor -> first.member().actors().activate(actor).join());
@@ -54,7 +54,8 @@ class HostsActorsTest {
     first.member().leave().join();
     awaitAllAt(second);
     second.member().leave().join();
-    awaitAllAt(gateway);
+    awaitAllAt(joined("host3", listens));
+    assertThat(gateway.member().actors().locate(ACTORS.get(0)).join().orElseThrow().epoch()).isEqualTo(3);
   }
 
   @Test

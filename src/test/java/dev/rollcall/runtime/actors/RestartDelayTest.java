@@ -8,6 +8,7 @@ import dev.rollcall.Complaint;
 import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
+import dev.rollcall.Placement;
 import dev.rollcall.Tags;
 import dev.rollcall.migration.DueActors;
 import dev.rollcall.runtime.ManualMember;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** How long an actor that nodes could not start waits for the next node. There are three nodes. */
@@ -28,7 +30,10 @@ class RestartDelayTest {
   private static final NodeId[] NODES = {NodeId.of("n1"), NodeId.of("n2"), NodeId.of("n3")};
 
   private final ManualMember primary = new ManualMember("n1", new MemoryStore());
-  private final RestartDelay delay = new RestartDelay(primary.core());
+  private final RestartDelay delay = new RestartDelay(primary.core(), actors -> actors.stream()
+      .collect(Collectors.toMap(actor -> actor, actor -> new Placement(new ActorHost(NODES[0], 2), this.epoch))));
+  /** The epoch in which actors are released; they are moved in epoch 1. */
+  private long epoch = 1;
   private int failures;
   /** The nodes that are known to have failed to start the actor that was moved last. */
   private Set<NodeId> failedAt;
@@ -56,7 +61,7 @@ class RestartDelayTest {
       ready = ready(node, actor);
     }
     failedAt = ready.get(0).failedAt();
-    delay.moved(actor);
+    delay.moved(actor, 1);
     return waited;
   }
 
@@ -79,6 +84,15 @@ class RestartDelayTest {
     assertThat(failsAgain(A)).isEqualTo(POLL.multipliedBy(2));
     primary.pauses(RestartDelay.LONGEST.multipliedBy(2).plusMillis(1));
     delay.passed();
+    assertThat(failsAgain(A)).isZero();
+  }
+
+  @Test
+  void when_it_has_run_since_its_latest_move_then_it_moves_at_once_again() {
+    failsAgain(A);
+    assertThat(failsAgain(A)).isEqualTo(POLL);
+    epoch++;
+
     assertThat(failsAgain(A)).isZero();
   }
 

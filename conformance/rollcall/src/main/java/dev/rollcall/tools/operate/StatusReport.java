@@ -105,17 +105,21 @@ public final class StatusReport {
   }
 
   private static List<String> actors(ClusterStatus status) {
-    if (status.hosts().isEmpty()) {
+    if (status.hosts().isEmpty() && status.failingHosts().isEmpty()) {
       return List.of();
     }
     List<String> lines = new ArrayList<>();
     lines.add("");
     lines.add("Actors   " + status.actorsPlaced() + " placed" + (status.actorsDue() == 0 ? ""
         : ", " + status.actorsDue() + " of them due to move"
-            + (status.primary().isPresent() ? "" : ", and there is no primary to move them")));
+            + (status.primary().isPresent() ? "" : ", and there is no primary to move them")
+            + (status.primary().isPresent() && status.takers().isEmpty() ? ", and no node takes actors" : "")));
     addHosts(lines, "  at     ", status, host -> !host.due());
     addHosts(lines, "  due    ", status, host -> host.due() && !host.released());
     addHosts(lines, "  released by ", status, HostStatus::released);
+    if (!status.failingHosts().isEmpty()) {
+      lines.add("  failing to start actors: " + String.join(" ", names(status.failingHosts())));
+    }
     return lines;
   }
 
@@ -177,7 +181,8 @@ public final class StatusReport {
         // Only a primary moves actors, and where no node is Active there is none.
         "actors", JsonLine.object("placed", status.actorsPlaced(), "due", status.actorsDue(),
             "released", status.actorsReleased(), "canBeMoved", status.primary().isPresent(),
-            "hosts", status.hosts().stream().map(StatusReport::host).toList()),
+            "hosts", status.hosts().stream().map(StatusReport::host).toList(),
+            "takers", names(status.takers()), "failingHosts", names(status.failingHosts())),
         "elections", JsonLine.object("led", status.electionsLed(), "lost", status.electionsLost(),
             "leaders", status.leaders().stream().map(StatusReport::leader).toList())));
   }

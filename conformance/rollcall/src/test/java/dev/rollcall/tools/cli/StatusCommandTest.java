@@ -224,7 +224,8 @@ class StatusCommandTest {
     assertThat(json.at("/nodes/0/heartbeat/beatWithinSeconds").asDouble()).isBetween(0.25, 3.25);
     assertThat(json.get("actors")).hasToString("{\"placed\":3,\"due\":2,\"released\":0,\"canBeMoved\":true,\"hosts\":["
         + "{\"node\":\"n2\",\"incarnation\":3,\"placed\":2,\"due\":true,\"released\":false},"
-        + "{\"node\":\"n4\",\"incarnation\":5,\"placed\":1,\"due\":false,\"released\":false}]}");
+        + "{\"node\":\"n4\",\"incarnation\":5,\"placed\":1,\"due\":false,\"released\":false}],"
+        + "\"takers\":[\"n1\",\"n3\",\"n4\"],\"failingHosts\":[]}");
     assertThat(json.at("/suspicions/0")).hasToString("{\"target\":\"n3\",\"voter\":\"n1\",\"voterIncarnation\":2,"
         + "\"seenIncarnation\":4,\"seenCounter\":2,\"counts\":true}");
   }

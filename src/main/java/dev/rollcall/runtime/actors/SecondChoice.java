@@ -1,0 +1,76 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.MigrationCandidate;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeLoad;
+import dev.rollcall.PlacementStrategy;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps any strategy from sending actors where they will probably not start. A node on trial gets one actor, and none
+ * that has failed before. No actor goes to a node that has just failed to start it, if the strategy accepts another. For
+ * such actors the strategy is asked again, without those nodes. Stateless.
+ */
+final class SecondChoice {
+  private SecondChoice() {}
+
+  static Map<ActorId, NodeId> choose(
+      PlacementStrategy strategy, List<MigrationCandidate> candidates, List<NodeLoad> loads) {
+    // Copies the map, because its methods are also code of the application.
+    Map<ActorId, NodeId> chosen = new HashMap<>(strategy.chooseAmong(candidates, loads));
+    Set<NodeId> onTrial = loads.stream().filter(NodeLoad::onTrial).map(NodeLoad::node).collect(Collectors.toSet());
+    if (onTrial.size() == loads.size()) {
+      return chosen;
+    }
+    Set<NodeId> tried = new HashSet<>();
+    Map<Set<NodeId>, List<MigrationCandidate>> byFailedAt = new LinkedHashMap<>();
+    for (MigrationCandidate candidate : candidates) {
+      NodeId node = chosen.get(candidate.actor());
+      boolean isRefused = onTrial.contains(node) && (!candidate.failedAt().isEmpty() || !tried.add(node));
+      if (isRefused) {
+        chosen.remove(candidate.actor());
+      }
+      if (isRefused || (node != null && candidate.failedAt().contains(node))) {
+        byFailedAt.computeIfAbsent(candidate.failedAt(), any -> new ArrayList<>()).add(candidate);
+      }
+    }
+    byFailedAt.forEach((failedAt, again) -> {
+      List<NodeLoad> sound = loads.stream().filter(load -> !load.onTrial()).toList();
+      List<NodeLoad> others = sound.stream().filter(load -> !failedAt.contains(load.node())).toList();
+      chooseAgain(strategy, again, others, chosen);
+      // The limits of the others may leave only nodes that have failed.
+      if (others.size() < sound.size()) {
+        chooseAgain(strategy, again.stream().filter(c -> !chosen.containsKey(c.actor())).toList(), sound, chosen);
+      }
+    });
+    return chosen;
+  }
+
+  private static void chooseAgain(
+      PlacementStrategy strategy, List<MigrationCandidate> again, List<NodeLoad> loads, Map<ActorId, NodeId> chosen) {
+    if (again.isEmpty() || loads.isEmpty()) {
+      return;
+    }
+    Map<NodeId, Long> added = new HashMap<>();
+    chosen.values().forEach(node -> added.merge(node, 1L, Long::sum));
+    List<NodeLoad> now = loads.stream()
+        .map(load -> new NodeLoad(load.node(), load.actors() + added.getOrDefault(load.node(), 0L), load.tags()))
+        .toList();
+    Set<NodeId> nodes = loads.stream().map(NodeLoad::node).collect(Collectors.toSet());
+    Map<ActorId, NodeId> answer = strategy.chooseAmong(again, now);
+    for (MigrationCandidate candidate : again) {
+      NodeId node = answer.get(candidate.actor());
+      if (node != null && nodes.contains(node)) {
+        chosen.put(candidate.actor(), node);
+      }
+    }
+  }
+}

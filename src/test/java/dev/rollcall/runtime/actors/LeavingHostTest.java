@@ -1,0 +1,138 @@
+package dev.rollcall.runtime.actors;
+
+import static dev.rollcall.runtime.actors.Hosts.LEASE;
+import static dev.rollcall.runtime.actors.Hosts.count;
+import static dev.rollcall.runtime.actors.Hosts.place;
+import static dev.rollcall.runtime.actors.Hosts.starts;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.Actors;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.NodeState;
+import dev.rollcall.protocol.schema.Hosting;
+import dev.rollcall.runtime.ManualMember;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A host that leaves takes no actors, and its actors wait for another host. */
+class LeavingHostTest {
+  private final Hosts cluster = new Hosts();
+  private final List<Runnable> heldCallbacks = new ArrayList<>();
+  private boolean holdsCallbacks;
+
+  /** Lets a host with ten actors begin to leave; they do not stop. */
+  private ManualMember draining(ManualMember asker) {
+    Executor callbacks = call -> {
+      if (holdsCallbacks) {
+        heldCallbacks.add(call);
+      } else {
+        call.run();
+      }
+    };
+    ManualMember leaver = cluster.join(
+        new ManualMember("leaver", cluster.store, Hosting.ANY, Hosts.SETTINGS, cluster.strategy, callbacks));
+    place(asker, "old", 20);
+    cluster.until(() -> cluster.running() == 20);
+    holdsCallbacks = true;
+    leaver.driver().leave();
+    leaver.pass(Duration.ofNanos(1));
+    assertThat(leaver.driver().state()).isEqualTo(NodeState.ACTIVE);
+    return leaver;
+  }
+
+  @Test
+  void when_leave_is_called_then_the_member_is_not_ready_before_its_thread_has_run_and_until_it_has_joined_again() {
+    ManualMember n1 = cluster.join("n1");
+    Supplier<CompletableFuture<Void>> onItsThread = n1.expectsLeave();
+    assertThat(n1.driver().health().isReady()).isFalse();
+    CompletableFuture<Void> left = onItsThread.get();
+    assertThat(n1.driver().health().isReady()).isFalse();
+
+    n1.awaits(left);
+    cluster.until(n1.driver().join()::isDone);
+    assertThat(n1.driver().health().isReady()).isTrue();
+  }
+
+  @Test
+  void when_a_host_stops_its_actors_then_no_actor_is_placed_at_it_moved_to_it_or_handed_to_it() {
+    ManualMember n1 = cluster.join("n1");
+    ManualMember leaver = draining(n1);
+    Actors actors = n1.driver().actors();
+
+    assertThat(leaver.driver().health().isReady()).isFalse();
+    assertThat(place(n1, "new", 20)).containsOnly("n1");
+    assertThatThrownBy(() -> actors.move(actors.running().firstKey(), leaver.context().self()).join())
+        .hasMessageContaining("TARGET_NOT_ACTIVE");
+    ManualMember n2 = cluster.join("n2");
+    cluster.leave(n1);
+    cluster.until(() -> count(n2) == 30);
+  }
+
+  @Test
+  void when_a_host_has_left_and_joins_again_then_it_takes_actors() {
+    ManualMember n1 = cluster.join("n1");
+    ManualMember leaver = draining(n1);
+    holdsCallbacks = false;
+    heldCallbacks.forEach(Runnable::run);
+    cluster.leave(leaver);
+    cluster.join("leaver");
+
+    assertThat(place(n1, "new", 5)).containsOnly("leaver");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+  void when_the_only_worker_restarts_then_its_actors_visibly_wait_for_it(boolean crashes, boolean isCustom) {
+    cluster.strategy = isCustom ? Hosts.HIGHEST : cluster.strategy;
+    ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
+    ManualMember worker = cluster.join("worker");
+    place(voter, "shard", 32);
+    cluster.until(() -> count(worker) == 32);
+    if (crashes) {
+      cluster.crash(worker);
+    } else {
+      cluster.leave(worker);
+    }
+    cluster.until(() -> voter.complainsOf(Code.NO_HOST));
+    cluster.pass(LEASE.multipliedBy(10));
+
+    assertThat(cluster.status().actorsDue()).isEqualTo(32);
+    assertThat(cluster.status().takers()).isEmpty();
+    assertThatThrownBy(() -> place(voter, "new", 1)).hasMessageContaining("TARGET_NOT_ACTIVE");
+    ManualMember restarted = cluster.join("worker");
+    cluster.until(() -> count(restarted) == 32 && voter.driver().health().isHealthy());
+    assertThat(starts(voter)).isZero();
+  }
+
+  @Test
+  void when_no_member_has_a_listener_then_they_all_take_actors() {
+    ManualMember n1 = cluster.join("n1", Hosting.LAST_RESORT);
+    ManualMember n2 = cluster.join("n2", Hosting.LAST_RESORT);
+    assertThat(place(n1, "shard", 10)).contains("n1", "n2");
+    cluster.until(() -> cluster.running() == 10);
+    cluster.leave(n2);
+
+    cluster.until(() -> count(n1) == 10);
+  }
+
+  @Test
+  void when_the_last_host_has_been_forgotten_then_members_without_a_listener_take_its_actors() {
+    Duration forgetAfter = Hosts.SETTINGS.forgetAfter();
+    ManualMember voter = cluster.join("voter", Hosting.LAST_RESORT);
+    ManualMember worker = cluster.join("worker");
+    place(voter, "shard", 3);
+    cluster.until(() -> count(worker) == 3);
+    cluster.leave(worker);
+    voter.pass(forgetAfter.multipliedBy(5).dividedBy(4));
+
+    assertThat(count(voter)).isEqualTo(3);
+  }
+}
