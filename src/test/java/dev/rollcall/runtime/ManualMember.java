@@ -98,18 +98,19 @@ public final class ManualMember {
   private ManualMember(Keys keys, String id, Store store, Executor callbackExecutor, Executor workers, Executor spare,
       PlacementStrategy placement, MembershipConfig config, MemberSettings settings, PeerProbes probes,
       Supplier<CompletionStage<?>> drain) {
-    this(keys, id, store, callbackExecutor, workers, spare, placement, config, settings, probes, drain, Hosting.ANY);
+    this(keys, id, Hosting.ANY, store, callbackExecutor, workers, spare, placement, config, settings, probes, drain);
   }
 
-  /** One that takes these actors. */
-  public ManualMember(String id, Store store, Hosting hosting) {
-    this(KEYS, id, store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded(), CONFIG, SETTINGS,
-        PeerProbes.NONE, () -> CompletableFuture.completedFuture(null), hosting);
+  /** One that takes actors as {@code hosting} says. */
+  public ManualMember(String id, Store store, Hosting hosting, MemberSettings settings, PlacementStrategy placement,
+      Executor callbackExecutor) {
+    this(KEYS, id, hosting, store, callbackExecutor, Runnable::run, Runnable::run, placement, CONFIG, settings,
+        PeerProbes.NONE, () -> CompletableFuture.completedFuture(null));
   }
 
-  private ManualMember(Keys keys, String id, Store store, Executor callbackExecutor, Executor workers, Executor spare,
-      PlacementStrategy placement, MembershipConfig config, MemberSettings settings, PeerProbes probes,
-      Supplier<CompletionStage<?>> drain, Hosting hosting) {
+  private ManualMember(Keys keys, String id, Hosting hosting, Store store, Executor callbackExecutor, Executor workers,
+      Executor spare, PlacementStrategy placement, MembershipConfig config, MemberSettings settings, PeerProbes probes,
+      Supplier<CompletionStage<?>> drain) {
     context = new NodeContext(NodeId.of(id), id + ":1", Tags.NONE, hosting, keys, store, () -> nowNanos,
         () -> Instant.EPOCH.plusNanos(nowNanos + suspendedNanos), peer -> true, config, UUID::randomUUID, Journal.OFF);
     environment =
@@ -189,6 +190,11 @@ public final class ManualMember {
   /** Does what closing a running member does first: it claims nothing, although its driver still runs. */
   public void claimsNothing() {
     driver.claimNothing();
+  }
+
+  /** Does what {@code leave()} of a running member does on the caller's thread, and returns the rest. */
+  public Supplier<CompletableFuture<Void>> expectsLeave() {
+    return driver.expectLeave();
   }
 
   /** Runs an action where its listener is called, after all events so far. */

@@ -9,8 +9,8 @@ import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.ActorDirectory;
 import dev.rollcall.migration.Limits;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.dispatch.Dispatcher;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +22,15 @@ public final class ActorContext {
   final Dispatcher dispatcher;
   final ActorActions actions;
   final ActorDirectory directory;
+  final StartLog starts;
   /** Whether a request waits for another try after so many have failed. */
   final IntPredicate triesAgain;
   private final PlacementStrategy strategy;
 
-  public ActorContext(NodeContext node, Dispatcher dispatcher, ActorActions actions, PlacementStrategy strategy,
+  public ActorContext(MemberContext member, Dispatcher dispatcher, ActorActions actions, PlacementStrategy strategy,
       IntPredicate triesAgain) {
+    NodeContext node = member.node;
+    this.starts = new StartLog(member);
     this.dispatcher = dispatcher;
     this.actions = actions;
     this.directory = new ActorDirectory(node.store(), node.keys(), node.config().stepTimeout());
@@ -46,8 +49,7 @@ public final class ActorContext {
 
   /** Calls the application's strategy, which need not be thread-safe. May block. */
   synchronized Choice choose(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
-    // Copies the map, because its methods are also code of the application.
-    Map<ActorId, NodeId> chosen = new HashMap<>(strategy.chooseAmong(candidates, loads));
+    Map<ActorId, NodeId> chosen = SecondChoice.choose(strategy, candidates, loads);
     Set<NodeId> targets = new HashSet<>(chosen.values());
     Limits limits = Limits.of(strategy, loads.stream().filter(load -> targets.contains(load.node())).toList());
     return new Choice(limits.fit(candidates, loads, chosen), limits);

@@ -3,6 +3,7 @@ package dev.rollcall.runtime.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.LeastLoaded;
 import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.store.memory.MemoryStore;
@@ -23,7 +24,7 @@ class HostChurnTest {
   private final List<ManualMember> members = new ArrayList<>();
 
   private ManualMember join(String id, Hosting hosting) {
-    ManualMember member = new ManualMember(id, store, hosting);
+    ManualMember member = new ManualMember(id, store, hosting, ManualMember.SETTINGS, new LeastLoaded(), Runnable::run);
     members.add(member);
     member.driver().join();
     pass(ManualMember.SETTINGS.pollInterval());
