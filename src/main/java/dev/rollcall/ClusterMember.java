@@ -150,6 +150,17 @@ public interface ClusterMember extends AutoCloseable {
     throw new UnsupportedOperationException("this member cannot stand for elections");
   }
 
+  /**
+   * Returns a lock that is exclusive among the threads of all members, see {@link ClusterLock}. All objects for one
+   * name are the same lock.
+   *
+   * @param name 1 to 123 letters, digits, {@code . _ : -}
+   * @throws IllegalArgumentException if the name does not have that form
+   */
+  default ClusterLock lock(String name) {
+    throw new UnsupportedOperationException("this member has no locks");
+  }
+
   /** Returns the health of this member, for a health endpoint. */
   MemberHealth health();
 

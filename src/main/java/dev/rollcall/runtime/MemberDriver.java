@@ -33,6 +33,7 @@ import dev.rollcall.runtime.dispatch.Dispatcher;
 import dev.rollcall.runtime.dispatch.OpenFutures;
 import dev.rollcall.runtime.election.ElectionPolicy;
 import dev.rollcall.runtime.election.ElectionTask;
+import dev.rollcall.runtime.election.MemberLock;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.membership.HeartbeatTask;
 import dev.rollcall.runtime.membership.JoinTask;
@@ -372,6 +373,11 @@ public final class MemberDriver implements AutoCloseable {
   /** Returns the election with this name. Thread-safe. */
   public Election election(String name) {
     return elections.election(name);
+  }
+
+  /** Returns the lock with this name. Thread-safe. */
+  public MemberLock lock(String name) {
+    return elections.lock(name);
   }
 
   /** Returns the health of the member. Thread-safe. */

@@ -1,6 +1,7 @@
 package dev.rollcall.runtime;
 
 import dev.rollcall.Actors;
+import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
 import dev.rollcall.Election;
@@ -183,6 +184,11 @@ final class RunningMember implements ClusterMember {
   @Override
   public Election election(String name) {
     return driver.election(Objects.requireNonNull(name, "name"));
+  }
+
+  @Override
+  public ClusterLock lock(String name) {
+    return driver.lock(Objects.requireNonNull(name, "name"));
   }
 
   @Override

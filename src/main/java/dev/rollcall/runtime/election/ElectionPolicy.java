@@ -1,6 +1,7 @@
 package dev.rollcall.runtime.election;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ClusterLock;
 import dev.rollcall.Complaint;
 import dev.rollcall.Election;
 import dev.rollcall.Fence;
@@ -19,6 +20,7 @@ import dev.rollcall.runtime.ownership.Entry.Wish;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.Policy;
+import dev.rollcall.runtime.ownership.Situation;
 import dev.rollcall.runtime.ownership.Table;
 import dev.rollcall.runtime.ownership.Transition;
 import dev.rollcall.runtime.view.Locations;
@@ -35,7 +37,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +61,7 @@ public final class ElectionPolicy implements Policy {
   private final Table table;
   private final Transactions transactions;
   private final BiConsumer<ActorId, Next> candidacyChanged;
+  private final ObjLongConsumer<ActorId> termEnded;
   private final OpenCalls calls;
   private final OpenCalls jobs;
 
@@ -66,15 +71,20 @@ public final class ElectionPolicy implements Policy {
   /** The elections that have listeners or reasons to campaign, although the application may not refer to them. */
   private final Set<MemberElection> inUse = new LinkedHashSet<>();
   private final Map<ActorId, List<CompletableFuture<Void>>> resignations = new HashMap<>();
+  /** The locks that have waiters or a holder, by their elections. Readers use it without the owner. */
+  private final Map<ActorId, LockQueue> locks = new ConcurrentHashMap<>();
   /** The elections whose job has thrown, until they are given up. */
   private final Set<ActorId> failed = new HashSet<>();
   private @Nullable ThrownFor latestFailure;
   /** Why the member will lead nothing until it is asked to join again; null if it may. */
   private @Nullable Complaint terminal;
 
-  /** @param candidacyChanged called when the member may try to lead an election, or is no longer a candidate */
-  ElectionPolicy(MemberContext member, BiConsumer<ActorId, Next> candidacyChanged, Dispatcher dispatcher,
-      Table.Timing timing) {
+  /**
+   * @param candidacyChanged called when the member may try to lead an election, or is no longer a candidate
+   * @param termEnded called before that, when the member no longer has this term
+   */
+  ElectionPolicy(MemberContext member, BiConsumer<ActorId, Next> candidacyChanged, ObjLongConsumer<ActorId> termEnded,
+      Dispatcher dispatcher, Table.Timing timing) {
     this.member = member;
     this.dispatcher = dispatcher;
     this.owner = dispatcher.owner;
@@ -82,6 +92,7 @@ public final class ElectionPolicy implements Policy {
     this.table = new Table(owner, true, this, timing);
     this.transactions = new Transactions(member, node, ActorActions.OF_ELECTIONS);
     this.candidacyChanged = candidacyChanged;
+    this.termEnded = termEnded;
     this.calls = new OpenCalls(member, owner);
     this.jobs = new OpenCalls(member, owner);
   }
@@ -101,6 +112,42 @@ public final class ElectionPolicy implements Policy {
       elections.put(id, new WeakReference<>(election));
     }
     return election;
+  }
+
+  public MemberLock lock(String name) {
+    return new MemberLock(this, name);
+  }
+
+  /** @param thread the thread that will wait for the future; null if none will */
+  CompletableFuture<ClusterLock.Held> requestLock(ActorId election, @Nullable Thread thread) {
+    return owner
+        .decide(() -> locks.computeIfAbsent(election, id -> new LockQueue(this, id, dispatcher)).request(thread));
+  }
+
+  boolean isLock(ActorId election) {
+    return locks.containsKey(election);
+  }
+
+  /** In a change: returns why waiting for a lock is in vain; empty if it is not. */
+  Optional<String> whyNoLock() {
+    return table.situation().phase() == Situation.Phase.CLOSED ? Optional.of(member.self + " was closed")
+        : terminal().map(why -> member.self + " must join again: " + why.text());
+  }
+
+  /** In a change: drops a lock that has neither waiters nor a holder, and its candidacy. */
+  void forgetLock(ActorId election) {
+    locks.remove(election);
+    if (isCandidate(election) && !election(election).hasReasonToCampaign()) {
+      resign(election, new CompletableFuture<>());
+    }
+  }
+
+  /** In a change: reports the end of a callback. That of a lock's term ends only when its holder has closed it. */
+  void returned(Table.Call call) {
+    LockQueue lock = locks.get(call.name());
+    if (call.isStart() || lock == null || !lock.awaitsHolder()) {
+      table.fire(call.name(), Transition.RETURN);
+    }
   }
 
   public Table table() {
@@ -195,6 +242,7 @@ public final class ElectionPolicy implements Policy {
   public void setTerminal(@Nullable Complaint why) {
     owner.change(() -> {
       terminal = why;
+      List.copyOf(locks.values()).forEach(LockQueue::advance);
       List.copyOf(inUse).forEach(MemberElection::answerCampaigns);
     });
   }
@@ -276,10 +324,17 @@ public final class ElectionPolicy implements Policy {
     if (after.told() > 0) {
       election(election).changed(before, after);
     }
+    if (before.held() > 0 && after.held() == 0) {
+      owner.first(() -> termEnded.accept(election, before.held()));
+    }
     boolean hasFailed = after.isIdle() && failed.remove(election);
     if (before.wish() != after.wish() || (mayTry(after) && !mayTry(before))) {
       Next next = hasFailed ? Next.AFTER_REST : before.claim() == Claim.ACQUIRING ? afterTry(cause) : Next.NOW;
       owner.later(() -> candidacyChanged.accept(election, next));
+    }
+    LockQueue lock = locks.get(election);
+    if (lock != null) {
+      lock.advance();
     }
   }
 

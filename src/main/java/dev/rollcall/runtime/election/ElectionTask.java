@@ -9,6 +9,7 @@ import dev.rollcall.protocol.ChangeWatch;
 import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.schema.ActorKeys;
+import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.MemberContext;
@@ -51,6 +52,7 @@ public final class ElectionTask extends MemberTask {
   private final ElectionPolicy policy;
   private final WatchSignal signal;
   private final ElectionTurns turns;
+  private final LockTurns lockTurns;
   /** What other threads have to tell the driver. */
   private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
   private final OtherLeaders leaders;
@@ -71,18 +73,21 @@ public final class ElectionTask extends MemberTask {
    * @param free those that this member may lead
    * @param led the others, each with its leader
    * @param damaged those whose records cannot be read
+   * @param locks the records of those that are locks; the vacant ones are not among the free
    * @param viewNumber the number of the view at that time
    */
-  private record Seen(List<ActorId> free, Map<ActorId, ActorHost> led, List<ActorId> damaged, long viewNumber) {}
+  private record Seen(List<ActorId> free, Map<ActorId, ActorHost> led, List<ActorId> damaged,
+      Map<ActorId, PlacementRecord> locks, long viewNumber) {}
 
   public ElectionTask(MemberContext member, Dispatcher dispatcher, Table.Timing timing, HeartbeatWatch heartbeats) {
     super(member);
     this.dispatcher = dispatcher;
     this.node = member.node.forElections();
-    this.policy =
-        new ElectionPolicy(member, (election, next) -> tell(() -> changed(election, next)), dispatcher, timing);
+    this.policy = new ElectionPolicy(member, (election, next) -> tell(() -> changed(election, next)),
+        (election, term) -> news.add(() -> termEnded(election, term)), dispatcher, timing);
     this.signal = new WatchSignal(member);
-    this.turns = new ElectionTurns(member);
+    this.turns = new ElectionTurns(member, policy::isLock);
+    this.lockTurns = new LockTurns(member, turns);
     this.leaders = new OtherLeaders(member, node, turns, this::tell, heartbeats, dispatcher.electionTransactions);
     this.conflicts = clock.backoff(settings.electionSlot());
   }
@@ -109,6 +114,7 @@ public final class ElectionTask extends MemberTask {
       lease = current;
       stopWatching();
     }
+    turns.forgetOldTerms();
     for (Runnable next = news.poll(); next != null; next = news.poll()) {
       next.run();
     }
@@ -146,10 +152,16 @@ public final class ElectionTask extends MemberTask {
     }
   }
 
+  private void termEnded(ActorId election, long term) {
+    turns.termEnded(election, term);
+    lockTurns.remove(election);
+  }
+
   private void changed(ActorId election, ElectionPolicy.Next next) {
     if (!policy.isCandidate(election)) {
       candidacies.remove(election);
       turns.remove(election);
+      lockTurns.remove(election);
       leaders.forget(election);
       return;
     }
@@ -159,9 +171,10 @@ public final class ElectionTask extends MemberTask {
     }
     if (watches && policy.mayTry(election)) {
       switch (next) {
-        // Others may begin to stand at the same time.
-        case NOW -> turns.addInOrder(election, member.self);
-        case SOON -> turns.add(election, clock.upTo(settings.electionSlot()));
+        case NOW -> turns.addFirst(election);
+        // The holder of a lock may be done at once.
+        case SOON -> turns.add(election,
+            clock.upTo(policy.isLock(election) ? turns.step().dividedBy(8) : settings.electionSlot()));
         case AFTER_CONFLICT -> turns.add(election, conflicts.next());
         case AFTER_FAILURE -> turns.add(election, clock.about(settings.electionSlot()));
         case AFTER_REST -> turns.add(election, member.config.leaseDuration());
@@ -225,6 +238,7 @@ public final class ElectionTask extends MemberTask {
         backoff.reset();
         seen.damaged.forEach(election -> turns.add(election, settings.pollInterval()));
         seen.led.forEach((election, host) -> follow(election, host, seen.viewNumber, before));
+        seen.locks.forEach(this::sawLock);
         leaders.watchHeartbeats();
       });
       seen.free.forEach(policy::tryToLead);
@@ -245,10 +259,18 @@ public final class ElectionTask extends MemberTask {
       Registry registry = new Registry(transaction.snapshot(), node.keys(), member.damage::found);
       Placements placements = new Placements(transaction.snapshot(), node.keys(), member.damage::found);
       placements.read(due);
-      Seen seen = new Seen(new ArrayList<>(), new HashMap<>(), new ArrayList<>(), registry.viewNumber());
+      Seen seen =
+          new Seen(new ArrayList<>(), new HashMap<>(), new ArrayList<>(), new HashMap<>(), registry.viewNumber());
       for (ActorId election : due) {
         try {
-          placements.placement(election).host()
+          PlacementRecord placement = placements.placement(election);
+          if (policy.isLock(election)) {
+            seen.locks.put(election, placement);
+            if (placement.isVacant()) {
+              continue;
+            }
+          }
+          placement.host()
               .filter(host -> !host.node().equals(member.self) && !TakeDueActor.isFree(node, registry, host))
               .ifPresentOrElse(host -> seen.led.put(election, host), () -> seen.free.add(election));
         } catch (DamagedValueException e) {
@@ -257,6 +279,22 @@ public final class ElectionTask extends MemberTask {
         }
       }
       return seen;
+    }
+  }
+
+  private void sawLock(ActorId lock, PlacementRecord placement) {
+    if (!watches || !policy.mayTry(lock)) {
+      return;
+    }
+    if (!placement.isVacant()) {
+      lockTurns.held(lock, placement.epoch());
+      return;
+    }
+    Duration wait = lockTurns.vacant(lock, placement.epoch());
+    if (wait.isZero()) {
+      policy.tryToLead(lock);
+    } else {
+      turns.add(lock, wait);
     }
   }
 

@@ -113,10 +113,15 @@ final class MemberElection implements Election {
   private void ended(CompletableFuture<Long> campaign, boolean isWon) {
     if (campaigns.remove(campaign)) {
       hasWon |= isWon;
-      if (!hasWon && campaigns.isEmpty() && services.isEmpty()) {
+      if (!hasReasonToCampaign()) {
         withdraw(new CompletableFuture<>());
       }
     }
+  }
+
+  /** In a change. */
+  boolean hasReasonToCampaign() {
+    return hasWon || !campaigns.isEmpty() || !services.isEmpty();
   }
 
   private void withdraw(CompletableFuture<Void> answer) {
@@ -208,7 +213,7 @@ final class MemberElection implements Election {
             lost(call.epoch());
           }
         } finally {
-          owner.change(() -> policy.table().fire(id, Transition.RETURN));
+          owner.change(() -> policy.returned(call));
         }
       }
     });
@@ -281,7 +286,7 @@ final class MemberElection implements Election {
     if (term == 0) {
       owner.change(() -> {
         listeners.removeIf(listener -> listener instanceof Service service && !services.contains(service));
-        policy.setInUse(this, !listeners.isEmpty() || !campaigns.isEmpty() || !services.isEmpty() || hasWon);
+        policy.setInUse(this, !listeners.isEmpty() || hasReasonToCampaign());
       });
     }
   }
