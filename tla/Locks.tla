@@ -55,8 +55,8 @@ Grant ==
   /\ holder = Nobody
   /\ queue # <<>>
   /\ holder' = Head(queue)
-  /\ queue' = Tail(queue)
-  /\ fences' = fences \cup {Head(queue)}
+  /\ queue' = Without(holder')
+  /\ fences' = fences \cup {holder'}
   /\ UNCHANGED <<pc, told, candidate, claim, stopped>>
 
 (* The grant reaches the thread outside the owner's lock, so GiveUp may come between. *)

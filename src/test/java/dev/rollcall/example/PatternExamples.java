@@ -2,14 +2,17 @@ package dev.rollcall.example;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
+import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
 import dev.rollcall.Fence;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -52,13 +55,10 @@ final class PatternExamples {
     return member;
   }
 
-  static void withLock(ClusterMember member, String name, Consumer<Fence> work) {
-    Election lock = member.election("lock-" + name);
-    try {
-      lock.campaign().join(); // Waits while another member has it.
-      work.accept(lock.fence().orElseThrow());
-    } finally {
-      lock.resign().join();
+  static void withLock(ClusterMember member, String name, Consumer<Fence> work)
+      throws InterruptedException, TimeoutException {
+    try (ClusterLock.Held held = member.lock(name).acquire(Duration.ofSeconds(30))) {
+      work.accept(held.fence());
     }
   }
 

@@ -10,10 +10,10 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -63,13 +63,12 @@ class PatternExamplesTest {
   void when_a_member_has_a_lock_then_others_wait_for_it() throws Exception {
     List<String> done = new CopyOnWriteArrayList<>();
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
-      CompletableFuture<Void> other = new CompletableFuture<>();
+      FutureTask<Boolean> other = new FutureTask<>(() -> {
+        PatternExamples.withLock(n2, "invoices", next -> done.add("n2 with " + next.token()));
+        return true;
+      });
       PatternExamples.withLock(n1, "invoices", fence -> {
-        Thread waiting = new Thread(() -> {
-          PatternExamples.withLock(n2, "invoices", next -> done.add("n2 with " + next.token()));
-          other.complete(null);
-        });
-        waiting.start();
+        new Thread(other).start();
         assertThatThrownBy(() -> other.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         done.add("n1 with " + fence.token());
       });

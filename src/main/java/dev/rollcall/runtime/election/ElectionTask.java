@@ -38,7 +38,8 @@ import java.util.stream.Stream;
 /**
  * Finds elections that this member stands for and nobody leads, and has {@link ElectionPolicy} take them. It reads an
  * election when this member begins to stand, and then only when something may have changed: a leader resigned, which a
- * watch reports; the leader's node is silent; or a member is gone. Then the candidates take turns.
+ * watch reports; the leader's node is silent; or a member is gone. Then the candidates take turns: in the
+ * order of {@link ElectionTurns}, or for a lock in that of {@link LockTurns}.
  *
  * <p>Each election that this member stands for has a turn, is being read or tried, follows its leader, or is led by
  * this member. Whatever ends one of these begins another.
@@ -194,6 +195,7 @@ public final class ElectionTask extends MemberTask {
       vacancies = read;
     }
     leaders.readAgain(election -> isVacant(election, before));
+    lockTurns.readAgain(lock -> isVacant(lock, before));
     signal.polled(!vacancies.equals(before), ChangeWatch.firstOf(List.of(watch)));
     deadline.in(clock.refresh(settings.refreshInterval()));
     isRefresh = true;
@@ -238,7 +240,7 @@ public final class ElectionTask extends MemberTask {
         backoff.reset();
         seen.damaged.forEach(election -> turns.add(election, settings.pollInterval()));
         seen.led.forEach((election, host) -> follow(election, host, seen.viewNumber, before));
-        seen.locks.forEach(this::sawLock);
+        seen.locks.forEach((lock, placement) -> sawLock(lock, placement, before));
         leaders.watchHeartbeats();
       });
       seen.free.forEach(policy::tryToLead);
@@ -282,7 +284,7 @@ public final class ElectionTask extends MemberTask {
     }
   }
 
-  private void sawLock(ActorId lock, PlacementRecord placement) {
+  private void sawLock(ActorId lock, PlacementRecord placement, List<Long> before) {
     if (!watches || !policy.mayTry(lock)) {
       return;
     }
@@ -294,7 +296,7 @@ public final class ElectionTask extends MemberTask {
     if (wait.isZero()) {
       policy.tryToLead(lock);
     } else {
-      turns.add(lock, wait);
+      turns.add(lock, isVacant(lock, before) ? Duration.ZERO : wait);
     }
   }
 

@@ -1,0 +1,164 @@
+package dev.rollcall.runtime.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.Election;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Members that ask again as soon as they are done, in virtual time. */
+@Timeout(120)
+class FairTurnsTest {
+  private static final Duration TICK = Duration.ofMillis(1);
+  private static final int TURNS = 100;
+
+  private final MemoryStore store = new MemoryStore();
+  private final AtomicInteger transactions = new AtomicInteger();
+  private final List<Contender> contenders = new ArrayList<>();
+  private ManualMember[] members = {};
+
+  private static final class Contender {
+    private final Supplier<CompletableFuture<Runnable>> ask;
+    /** Completes with what releases. */
+    private CompletableFuture<Runnable> request;
+    private int heldFor;
+    private int turns;
+
+    Contender(Supplier<CompletableFuture<Runnable>> ask) {
+      this.ask = ask;
+      this.request = ask.get();
+    }
+
+    void tick(int holdTicks) {
+      if (request.isDone() && heldFor++ == holdTicks) {
+        request.join().run();
+        turns++;
+        heldFor = 0;
+        request = ask.get();
+      }
+    }
+  }
+
+  private void join(int count) {
+    WayToStore way = new WayToStore(store);
+    way.onCall(call -> transactions.addAndGet(call.name().equals("begin") ? 1 : 0));
+    members =
+        IntStream.rangeClosed(1, count).mapToObj(i -> new ManualMember("n" + i, way)).toArray(ManualMember[]::new);
+    ManualMember.join(members);
+  }
+
+  private void lock(int member, String name) {
+    contenders.add(new Contender(() -> members[member].driver().lock(name).request().thenApply(held -> held::close)));
+  }
+
+  private void campaign(int member, String name) {
+    Election election = members[member].driver().election(name);
+    contenders.add(new Contender(() -> election.campaign().thenApply(term -> election::resign)));
+  }
+
+  /**
+   * @param lag the first member runs only once in so many ticks, and never in the tick after a release
+   * @return the mean number of ticks from one turn to the next
+   */
+  private double run(int turns, int holdTicks, int lag) {
+    int ticks = 0;
+    int done = 0;
+    int behind = 0;
+    while (done < turns) {
+      assertThat(ticks++).as("ticks").isLessThan(turns * (holdTicks + 500));
+      if (++behind >= lag) {
+        members[0].pauses(TICK.multipliedBy(behind - 1));
+        members[0].pass(TICK);
+        behind = 0;
+      }
+      Arrays.stream(members).skip(1).forEach(member -> member.pass(TICK));
+      contenders.forEach(contender -> contender.tick(holdTicks));
+      done = contenders.stream().mapToInt(contender -> contender.turns).sum();
+    }
+    return (double) ticks / turns;
+  }
+
+  private List<Integer> shares() {
+    return contenders.stream().map(contender -> contender.turns).toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 0", "4, 40", "10, 0", "10, 40"})
+  void when_four_members_contend_for_a_lock_then_each_gets_its_share_within_milliseconds(int size, int holdTicks) {
+    join(size);
+    IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
+    assertThat(run(TURNS, holdTicks, 1) - holdTicks).as("ms for a hand-over").isLessThan(size == 4 ? 5 : 15);
+    assertThat(shares()).allMatch(turns -> turns >= 20);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, 0", "4, 40", "10, 0", "10, 40"})
+  void when_four_members_campaign_again_at_once_then_each_gets_half_its_share(int size, int holdTicks) {
+    join(size);
+    IntStream.range(0, 4).forEach(i -> campaign(i, "stock"));
+    run(TURNS, holdTicks, 1);
+    assertThat(shares()).allMatch(turns -> turns >= 13);
+  }
+
+  @Test
+  void when_a_member_is_slower_than_the_others_then_it_gets_half_its_share() {
+    join(4);
+    IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
+    run(TURNS, 3, 20);
+    assertThat(shares()).allMatch(turns -> turns >= 13);
+  }
+
+  @Test
+  void when_one_member_has_many_waiters_then_another_member_still_gets_every_other_turn() {
+    join(4);
+    lock(0, "stock");
+    IntStream.range(0, 8).forEach(i -> lock(1, "stock"));
+    run(TURNS, 3, 1);
+    assertThat(shares().get(0)).isGreaterThan(45);
+  }
+
+  @Test
+  void when_only_one_member_uses_a_lock_then_it_rarely_waits_and_a_newcomer_is_served() {
+    join(10);
+    lock(1, "stock");
+    assertThat(run(TURNS, 0, 1)).isLessThan(5);
+    lock(0, "stock");
+    run(3 * TURNS, 0, 5);
+    assertThat(shares().get(1)).isGreaterThan(TURNS / 2);
+  }
+
+  @Test
+  void when_a_member_campaigns_for_the_election_of_a_busy_lock_then_it_does_not_starve() {
+    join(4);
+    IntStream.range(0, 3).forEach(i -> lock(i, "stock"));
+    run(10, 40, 1);
+    campaign(3, "lock-stock");
+    run(3 * TURNS, 40, 1);
+    assertThat(shares().get(3)).isPositive();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 10, 100})
+  void when_ten_members_contend_for_more_locks_then_a_turn_takes_no_more_transactions(int locks) {
+    join(10);
+    IntStream.range(0, 10 * locks).forEach(i -> lock(i % 10, "stock-" + i / 10));
+    transactions.set(0);
+    run(30 * locks, 5, 1);
+    assertThat(transactions.get() / (30 * locks)).isLessThan(locks == 1 ? 35 : 10);
+    assertThat(shares()).allMatch(turns -> turns > 0);
+  }
+}

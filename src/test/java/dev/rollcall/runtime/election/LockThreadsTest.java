@@ -1,0 +1,145 @@
+package dev.rollcall.runtime.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ClusterLock;
+import dev.rollcall.ClusterLock.Held;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.TestCluster;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Locks on real threads. The lease is long, so that no lock is lost on a slow machine. */
+@Timeout(120)
+class LockThreadsTest {
+  private final TestCluster cluster = new TestCluster(new MemoryStore(), MembershipConfig.DEFAULT);
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final ClusterMember n1 = joined("n1");
+  private final ClusterMember n2 = joined("n2");
+
+  private ClusterMember joined(String id) {
+    ClusterMember member = cluster.start(id).member();
+    member.join().join();
+    return member;
+  }
+
+  @AfterEach
+  void close() {
+    threads.shutdownNow();
+    cluster.close();
+  }
+
+  /** Returns a thread that waits for the lock, and completes the future with what that throws. */
+  private static Thread waiting(ClusterMember member, CompletableFuture<Exception> thrown) {
+    Thread thread = new Thread(() -> {
+      try {
+        member.lock("stock").acquire().close();
+      } catch (InterruptedException | RuntimeException e) {
+        thrown.complete(e);
+      }
+    });
+    thread.start();
+    Await.until("it waits", () -> thread.getState() == Thread.State.WAITING);
+    return thread;
+  }
+
+  @Test
+  void when_threads_of_two_members_contend_and_some_time_out_then_one_holds_at_a_time_and_none_is_left()
+      throws Exception {
+    AtomicInteger inside = new AtomicInteger();
+    AtomicLong latest = new AtomicLong();
+    List<Callable<Boolean>> users = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      ClusterLock lock = (i % 2 == 0 ? n1 : n2).lock("stock");
+      boolean isPatient = i < 4;
+      users.add(() -> {
+        for (int turn = 0; turn < 50; turn++) {
+          try (Held held = lock.acquire(isPatient ? Duration.ofMinutes(1) : Duration.ofNanos(turn * 300_000L))) {
+            assertThat(inside.incrementAndGet()).isEqualTo(1);
+            assertThat(latest.getAndSet(held.term())).isLessThan(held.term());
+            try (Transaction transaction = cluster.store().begin()) {
+              held.fence().check(transaction);
+            }
+            inside.decrementAndGet();
+          } catch (TimeoutException e) {
+            assertThat(isPatient).isFalse();
+          }
+        }
+        return true;
+      });
+    }
+    for (Future<Boolean> user : threads.invokeAll(users)) {
+      user.get();
+    }
+    Await.until("the lock is free", () -> n1.election("lock-stock").leader().join().isEmpty());
+  }
+
+  @Test
+  void when_a_wait_times_out_or_is_interrupted_then_the_member_does_not_take_the_lock_later() throws Exception {
+    Held held = n1.lock("stock").acquire();
+    assertThatThrownBy(() -> n2.lock("stock").acquire(Duration.ofMillis(20))).isInstanceOf(TimeoutException.class)
+        .hasMessage("the lock stock was not acquired within PT0.02S");
+    CompletableFuture<Exception> thrown = new CompletableFuture<>();
+    waiting(n2, thrown).interrupt();
+    assertThat(thrown.get()).isInstanceOf(InterruptedException.class);
+    held.close();
+    try (Held next = n2.lock("stock").acquire(ChronoUnit.FOREVER.getDuration())) {
+      assertThat(next.term()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void when_the_holder_acquires_again_then_it_is_refused_until_any_thread_has_closed_the_lock() throws Exception {
+    Held held = n1.lock("stock").acquire();
+    assertThatThrownBy(() -> n1.lock("stock").acquire(Duration.ofSeconds(5)))
+        .isInstanceOf(IllegalStateException.class).hasMessageContaining("not reentrant");
+    assertThat(held.isHeld()).isTrue();
+    threads.submit(held::close).get();
+    n1.lock("stock").acquire().close();
+  }
+
+  @Test
+  void when_the_member_is_closed_then_its_waiters_fail_and_the_lock_passes_once_the_holder_has_closed_it()
+      throws Exception {
+    Held held = n1.lock("stock").acquire();
+    CompletableFuture<Void> closed = held.lost().thenRun(held::close).toCompletableFuture();
+    CompletableFuture<Exception> thrown = new CompletableFuture<>();
+    waiting(n1, thrown);
+    n1.close();
+    closed.get();
+    assertThat(thrown.get()).isInstanceOf(IllegalStateException.class)
+        .hasMessage("the lock stock cannot be acquired: n1 was closed");
+    n2.lock("stock").acquire().close();
+  }
+
+  @Test
+  void when_the_holder_closes_its_member_then_it_is_told_and_can_still_close_the_lock() throws Exception {
+    // With a short lease, because closing waits for the holder for a part of it.
+    try (TestCluster hurried = new TestCluster()) {
+      ClusterMember member = hurried.joined(1).get(0).member();
+      try (Held held = member.lock("stock").acquire()) {
+        member.close();
+        assertThat(held.isHeld()).isFalse();
+        held.lost().toCompletableFuture().get();
+      }
+    }
+  }
+}

@@ -1,0 +1,263 @@
+package dev.rollcall.runtime.election;
+
+import static dev.rollcall.runtime.election.ElectionsTest.LEASE;
+import static dev.rollcall.runtime.election.ElectionsTest.SOON;
+import static dev.rollcall.runtime.election.ElectionsTest.STEP;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ClusterLock.Held;
+import dev.rollcall.Fence;
+import dev.rollcall.LeaderInfo;
+import dev.rollcall.StaleFenceException;
+import dev.rollcall.migration.ActorFence;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemoryStore;
+import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Locks in virtual time. */
+@Timeout(60)
+class LocksTest {
+  private static final Duration DRAIN = ManualMember.SETTINGS.drainTimeout();
+
+  private final MemoryStore store = new MemoryStore();
+  private final WayToStore way = new WayToStore(store);
+  private final ManualMember n1 = new ManualMember("n1", way);
+  private final ManualMember n2 = new ManualMember("n2", store);
+
+  LocksTest() {
+    ManualMember.join(n1, n2);
+  }
+
+  private CompletableFuture<Held> request(ManualMember member) {
+    CompletableFuture<Held> request = member.driver().lock("stock").request();
+    settle();
+    return request;
+  }
+
+  private static Held granted(CompletableFuture<Held> request) {
+    assertThat(request).isCompleted();
+    return request.join();
+  }
+
+  private void settle() {
+    ManualMember.passInSteps(STEP, SOON, n1, n2);
+  }
+
+  private void check(Fence fence) {
+    try (Transaction transaction = store.begin()) {
+      fence.check(transaction);
+    }
+  }
+
+  private Optional<LeaderInfo> holder() {
+    return n2.driver().election("lock-stock").leader().join();
+  }
+
+  @Test
+  void when_threads_of_one_member_wait_then_each_holds_alone_in_their_order_with_a_fence_of_its_own() {
+    List<CompletableFuture<Held>> requests = List.of(request(n1), request(n1), request(n1));
+    for (int i = 0; i < requests.size(); i++) {
+      Held held = granted(requests.get(i));
+      assertThat(requests.subList(i + 1, requests.size())).noneMatch(CompletableFuture::isDone);
+      assertThat(held.term()).isEqualTo(i + 1);
+      assertThat(held.isHeld()).isTrue();
+      check(held.fence());
+      if (i > 0) {
+        Held former = granted(requests.get(i - 1));
+        assertThat(former.isHeld()).isFalse();
+        assertThatThrownBy(() -> check(former.fence())).isInstanceOf(StaleFenceException.class);
+      }
+      held.close();
+      assertThat(held.isHeld()).isFalse();
+      settle();
+      assertThat(held.lost().toCompletableFuture()).isNotDone();
+    }
+    assertThat(holder()).isEmpty();
+  }
+
+  @Test
+  void when_a_lock_is_closed_twice_then_the_next_holder_keeps_it() {
+    Held first = granted(request(n1));
+    first.close();
+    Held second = granted(request(n1));
+    first.close();
+    assertThat(request(n2)).isNotDone();
+    assertThat(second.isHeld()).isTrue();
+  }
+
+  @Test
+  void when_the_only_waiter_gives_up_then_its_member_does_not_take_the_lock_later() {
+    Held held = granted(request(n1));
+    request(n2).cancel(false);
+    held.close();
+    settle();
+    assertThat(holder()).isEmpty();
+    assertThat(granted(request(n1)).term()).isEqualTo(2);
+  }
+
+  @Test
+  void when_a_waiter_gives_up_while_the_lock_is_taken_in_the_store_then_it_is_released() {
+    CompletableFuture<Held> request = n1.driver().lock("stock").request();
+    AtomicInteger commits = new AtomicInteger();
+    // The first commit sets the watch.
+    way.onCall(call -> {
+      if (call.name().equals("tryCommit") && commits.incrementAndGet() == 2) {
+        request.cancel(false);
+      }
+    });
+    settle();
+    assertThat(request).isCancelled();
+    assertThat(granted(request(n2)).term()).isEqualTo(2);
+  }
+
+  @Test
+  void when_one_of_two_waiters_gives_up_then_the_other_is_served() {
+    Held held = granted(request(n1));
+    CompletableFuture<Held> first = request(n2);
+    CompletableFuture<Held> second = request(n2);
+    first.cancel(false);
+    held.close();
+    settle();
+    assertThat(granted(second).isHeld()).isTrue();
+  }
+
+  @Test
+  void when_the_lease_expires_then_the_holder_is_told_and_its_member_waits_for_it_but_no_other() {
+    Held held = granted(request(n1));
+    CompletableFuture<Held> neighbour = request(n1);
+    CompletableFuture<Held> other = request(n2);
+    Duration took = ManualMember.timeUntil(other::isDone, STEP, n2);
+    assertThat(took).isLessThan(ManualMember.SETTINGS.failoverBound(ManualMember.CONFIG));
+    n1.pauses(took);
+    assertThat(held.isHeld()).isFalse();
+    assertThatThrownBy(() -> check(held.fence())).isInstanceOf(StaleFenceException.class);
+    granted(other).close();
+    ManualMember.pass(DRAIN.plus(LEASE), n1, n2);
+    assertThat(held.lost().toCompletableFuture()).isCompleted();
+    assertThat(neighbour).isNotDone();
+    assertThat(holder()).isEmpty();
+    held.close();
+    settle();
+    assertThat(granted(neighbour).term()).isEqualTo(3);
+  }
+
+  @Test
+  void when_a_member_leaves_then_it_tells_the_holder_and_waits_until_that_closes() {
+    Held held = granted(request(n1));
+    CompletableFuture<Held> other = request(n2);
+    CompletableFuture<Void> left = n1.driver().leave();
+    ManualMember.pass(DRAIN.dividedBy(2), n1, n2);
+    assertThat(held.lost().toCompletableFuture()).isCompleted();
+    assertThat(List.of(left, other)).noneMatch(CompletableFuture::isDone);
+    check(held.fence());
+    held.close();
+    settle();
+    assertThat(List.of(left, other)).allMatch(CompletableFuture::isDone);
+  }
+
+  @Test
+  void when_the_holder_never_closes_then_its_member_leaves_after_the_drain_timeout() {
+    Held held = granted(request(n1));
+    CompletableFuture<Held> other = request(n2);
+    CompletableFuture<Void> left = n1.driver().leave();
+    ManualMember.pass(DRAIN.plus(LEASE), n1, n2);
+    assertThat(left).isCompleted();
+    assertThat(granted(other).term()).isGreaterThan(held.term());
+  }
+
+  @Test
+  void when_the_member_is_closed_then_waiters_fail_and_the_holder_is_told() {
+    Held held = granted(request(n1));
+    CompletableFuture<Held> waiter = request(n1);
+    n1.driver().close();
+    assertThat(List.of(waiter, request(n1))).allMatch(CompletableFuture::isCompletedExceptionally);
+    assertThat(held.lost().toCompletableFuture()).isCompleted();
+    held.close();
+  }
+
+  @Test
+  void when_the_member_is_evicted_then_its_waiters_fail() {
+    granted(request(n2));
+    CompletableFuture<Held> waiter = request(n1);
+    StoreFixture.commit(store, transaction -> Registry.writable(transaction, n1.context().keys())
+        .putEviction(n1.context().self(), n1.driver().process().incarnation()));
+    ManualMember.pass(LEASE.multipliedBy(4), n1, n2);
+    assertThat(waiter).isCompletedExceptionally();
+    assertThatThrownBy(waiter::join).hasMessageContaining("n1 must join again");
+  }
+
+  @Test
+  void when_elections_have_similar_names_then_only_the_one_with_the_prefix_is_the_lock() {
+    n2.driver().election("stock").campaign();
+    n2.driver().election("lock-stock").campaign();
+    settle();
+    CompletableFuture<Held> waiter = request(n1);
+    assertThat(waiter).isNotDone();
+    n2.driver().election("lock-stock").resign();
+    settle();
+    assertThat(granted(waiter).isHeld()).isTrue();
+    assertThat(n2.driver().election("stock").isLeader()).isTrue();
+  }
+
+  @Test
+  void when_the_election_of_a_lock_is_resigned_then_the_holder_loses_it_and_waiters_go_on() {
+    Held held = granted(request(n1));
+    CompletableFuture<Held> waiter = request(n1);
+    n1.driver().election("lock-stock").resign();
+    assertThat(held.lost().toCompletableFuture()).isCompleted();
+    held.close();
+    settle();
+    assertThat(granted(waiter).isHeld()).isTrue();
+  }
+
+  @Test
+  void when_locks_are_no_longer_used_then_the_member_keeps_nothing_of_them() {
+    List<WeakReference<String>> names = new ArrayList<>();
+    for (int i = 0; i < 20; i++) {
+      names.add(useOnce("order-" + i, i % 2 == 0));
+    }
+    ManualMember.pass(LEASE, n1, n2);
+    Await.until("the names are collected", () -> {
+      System.gc();
+      return names.stream().allMatch(name -> name.get() == null);
+    });
+  }
+
+  /** Returns the name that the member uses. */
+  private WeakReference<String> useOnce(String name, boolean givesUp) {
+    Held other = n2.awaits(n2.driver().lock(name).request());
+    CompletableFuture<Held> request = n1.driver().lock(name).request();
+    settle();
+    if (givesUp) {
+      request.cancel(false);
+    }
+    other.close();
+    settle();
+    Held last = givesUp ? other : granted(request);
+    last.close();
+    return new WeakReference<>(((ActorFence) last.fence()).actor().value());
+  }
+
+  @Test
+  void when_a_name_is_not_allowed_then_the_error_says_what_is() {
+    assertThat(n1.driver().lock("x".repeat(123)).name()).hasSize(123);
+    for (String name : List.of("", "a b", "x".repeat(124))) {
+      assertThatThrownBy(() -> n1.driver().lock(name)).isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("1 to 123");
+    }
+  }
+}
