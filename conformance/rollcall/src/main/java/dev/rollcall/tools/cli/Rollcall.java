@@ -70,6 +70,7 @@ import picocli.CommandLine.ParseResult;
         PreflightCommand.class,
         BenchmarkCommand.class,
         LoadCommand.class, ScaleCommand.class, ActorsCommand.class, FailoverCommand.class, RecoverCommand.class,
+        GrowthCommand.class,
         SimulateCommand.class, InterleaveCommand.class, WorkerCommand.class,
         ExportCommand.class, ReplayCommand.class, MutantsCommand.class, NodeCommand.class, StatusCommand.class,
         EvictCommand.class, ForgetCommand.class, DoctorCommand.class, JournalCommand.class, ValidateCommand.class,
