@@ -20,10 +20,12 @@ import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.actors.ActivationTask;
 import dev.rollcall.runtime.actors.ActorPolicy;
+import dev.rollcall.runtime.actors.AvailabilityTask;
 import dev.rollcall.runtime.actors.BalanceTask;
 import dev.rollcall.runtime.actors.MemberActors;
 import dev.rollcall.runtime.actors.MigrationTask;
 import dev.rollcall.runtime.core.ActorStepMetrics;
+import dev.rollcall.runtime.core.Goal;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberState;
 import dev.rollcall.runtime.core.MemberTask;
@@ -35,6 +37,7 @@ import dev.rollcall.runtime.dispatch.Dispatcher;
 import dev.rollcall.runtime.dispatch.OpenFutures;
 import dev.rollcall.runtime.election.ElectionPolicy;
 import dev.rollcall.runtime.election.ElectionTask;
+import dev.rollcall.runtime.election.MemberLock;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.membership.HeartbeatTask;
 import dev.rollcall.runtime.membership.JoinTask;
@@ -53,7 +56,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,6 +89,8 @@ public final class MemberDriver implements AutoCloseable {
   private final Deadline nextRun;
   private boolean isTerminal;
   private volatile boolean closed;
+  /** How many calls of {@link #leave} are on their way to the member's thread. */
+  private final AtomicInteger expectedLeaves = new AtomicInteger();
 
   /**
    * @param context the surroundings for its steps; its reachability is replaced by the probes of {@code environment}
@@ -147,6 +154,7 @@ public final class MemberDriver implements AutoCloseable {
         electionTask,
         new BalanceTask(member, actorPolicy, heartbeats::maybeDead, environment.balances()),
         new LeaveTask(member, viewSync, actorPolicy, elections, heartbeats::maybeDead, environment.drain()),
+        new AvailabilityTask(member, parts.actors),
         member.damage);
     this.nextRun = member.clock.deadline();
   }
@@ -161,6 +169,18 @@ public final class MemberDriver implements AutoCloseable {
   /** Lets campaigns wait again, because {@link #join} is about to be called. Thread-safe. */
   void expectJoin() {
     elections.setTerminal(null);
+  }
+
+  /** Makes the member not ready, and returns the call of {@link #leave} that has to follow. Thread-safe. */
+  Supplier<CompletableFuture<Void>> expectLeave() {
+    expectedLeaves.incrementAndGet();
+    return () -> {
+      try {
+        return leave();
+      } finally {
+        expectedLeaves.decrementAndGet();
+      }
+    };
   }
 
   /** Leaves from the next run on. The future completes as the future of {@link ClusterMember#leave} does. */
@@ -392,8 +412,15 @@ public final class MemberDriver implements AutoCloseable {
     return elections.table().running().keySet().stream().map(ActorId::value).toList();
   }
 
+  /** Returns the lock with this name. Thread-safe. */
+  public MemberLock lock(String name) {
+    return elections.lock(name);
+  }
+
   /** Returns the health of the member. Thread-safe. */
   public MemberHealth health() {
+    // Before the state, because a leave changes the goal before it is no longer expected.
+    boolean expectsLeave = expectedLeaves.get() > 0;
     MemberState now = member.state();
     NodeState state = now.lifecycle().nodeState();
     Duration left = Duration.ofNanos(process().lease().leftNanos(member.node.reading()));
@@ -413,6 +440,7 @@ public final class MemberDriver implements AutoCloseable {
         // Two watches of the store may fail for the same reason.
         .distinct().forEach(complaints::add);
     complaints.sort(Comparator.comparing(Complaint::code));
-    return new MemberHealth(state, left, trouble.isEmpty(), settled, complaints);
+    return new MemberHealth(state, left, trouble.isEmpty(), settled, complaints,
+        expectsLeave || now.goal() instanceof Goal.Leave);
   }
 }

@@ -1,6 +1,7 @@
 package dev.rollcall.runtime;
 
 import dev.rollcall.Actors;
+import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
 import dev.rollcall.Election;
@@ -70,7 +71,7 @@ public final class RunningMember implements ClusterMember {
   @Override
   public CompletableFuture<Void> leave() {
     // Leaving waits for the jobs of elections, too.
-    return ask(driver::leave, driver.futures().toldAfter(driver::isTelling));
+    return ask(driver.expectLeave(), driver.futures().toldAfter(driver::isTelling));
   }
 
   @Override
@@ -188,6 +189,11 @@ public final class RunningMember implements ClusterMember {
   @Override
   public List<String> ledElections() {
     return driver.ledElections();
+  }
+
+  @Override
+  public ClusterLock lock(String name) {
+    return driver.lock(Objects.requireNonNull(name, "name"));
   }
 
   @Override

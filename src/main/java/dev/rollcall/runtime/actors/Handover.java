@@ -122,8 +122,8 @@ public final class Handover {
   }
 
   private ActorOutcome handOver(Map<ActorId, NodeId> moves) {
-    ActorOutcome outcome =
-        actors.context().actions.action(HandOverActors.class).perform(member.node, member.process(), moves);
+    ActorOutcome outcome = placement.limits().on(actors.context().actions.action(HandOverActors.class))
+        .perform(member.node, member.process(), moves);
     boolean performed = outcome instanceof ActorOutcome.Performed;
     if (performed) {
       limit.in(member.settings.pollInterval());
