@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockTurns {
   /** Before each such term a member waits a step longer, for members with a slower link to the store. */
-  private static final int OPEN_TERM = 8;
+  private static final int OPEN_TERM = 6;
   /** Before each such term it waits for a whole round of {@link ElectionTurns}, which earlier releases follow. */
   private static final int WIDE_OPEN_TERM = 128;
   /** After so many terms in a row, a member leaves the lock to others only once in a slot. */

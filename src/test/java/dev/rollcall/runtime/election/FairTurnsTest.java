@@ -3,13 +3,17 @@ package dev.rollcall.runtime.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.Election;
+import dev.rollcall.LeastLoaded;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.WayToStore;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -29,7 +33,12 @@ class FairTurnsTest {
   private final MemoryStore store = new MemoryStore();
   private final AtomicInteger transactions = new AtomicInteger();
   private final List<Contender> contenders = new ArrayList<>();
+  /** The transactions of the first member that have not begun, each with its tick. */
+  private final Queue<Map.Entry<Integer, Runnable>> delayed = new ArrayDeque<>();
   private ManualMember[] members = {};
+  /** How many ticks each transaction of the first member's elections takes. */
+  private int lag;
+  private int now;
 
   private static final class Contender {
     private final Supplier<CompletableFuture<Runnable>> ask;
@@ -56,9 +65,17 @@ class FairTurnsTest {
   private void join(int count) {
     WayToStore way = new WayToStore(store);
     way.onCall(call -> transactions.addAndGet(call.name().equals("begin") ? 1 : 0));
-    members =
-        IntStream.rangeClosed(1, count).mapToObj(i -> new ManualMember("n" + i, way)).toArray(ManualMember[]::new);
+    members = IntStream.rangeClosed(1, count).mapToObj(i -> new ManualMember("n" + i, way, Runnable::run,
+        i == 1 ? this::delay : Runnable::run, Runnable::run, new LeastLoaded())).toArray(ManualMember[]::new);
     ManualMember.join(members);
+  }
+
+  private void delay(Runnable task) {
+    if (lag == 0) {
+      task.run();
+    } else {
+      delayed.add(Map.entry(now + lag, task));
+    }
   }
 
   private void lock(int member, String name) {
@@ -70,22 +87,16 @@ class FairTurnsTest {
     contenders.add(new Contender(() -> election.campaign().thenApply(term -> election::resign)));
   }
 
-  /**
-   * @param lag the first member runs only once in so many ticks, and never in the tick after a release
-   * @return the mean number of ticks from one turn to the next
-   */
-  private double run(int turns, int holdTicks, int lag) {
+  /** Returns the mean number of ticks from one turn to the next. */
+  private double run(int turns, int holdTicks) {
     int ticks = 0;
     int done = 0;
-    int behind = 0;
-    while (done < turns) {
+    for (; done < turns; now++) {
       assertThat(ticks++).as("ticks").isLessThan(turns * (holdTicks + 500));
-      if (++behind >= lag) {
-        members[0].pauses(TICK.multipliedBy(behind - 1));
-        members[0].pass(TICK);
-        behind = 0;
+      while (!delayed.isEmpty() && delayed.element().getKey() <= now) {
+        delayed.remove().getValue().run();
       }
-      Arrays.stream(members).skip(1).forEach(member -> member.pass(TICK));
+      Arrays.stream(members).forEach(member -> member.pass(TICK));
       contenders.forEach(contender -> contender.tick(holdTicks));
       done = contenders.stream().mapToInt(contender -> contender.turns).sum();
     }
@@ -101,7 +112,7 @@ class FairTurnsTest {
   void when_four_members_contend_for_a_lock_then_each_gets_its_share_within_milliseconds(int size, int holdTicks) {
     join(size);
     IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
-    assertThat(run(TURNS, holdTicks, 1) - holdTicks).as("ms for a hand-over").isLessThan(size == 4 ? 5 : 15);
+    assertThat(run(TURNS, holdTicks) - holdTicks).as("ms for a hand-over").isLessThan(size == 4 ? 5 : 15);
     assertThat(shares()).allMatch(turns -> turns >= 20);
   }
 
@@ -110,7 +121,7 @@ class FairTurnsTest {
   void when_four_members_campaign_again_at_once_then_each_gets_half_its_share(int size, int holdTicks) {
     join(size);
     IntStream.range(0, 4).forEach(i -> campaign(i, "stock"));
-    run(TURNS, holdTicks, 1);
+    run(TURNS, holdTicks);
     assertThat(shares()).allMatch(turns -> turns >= 13);
   }
 
@@ -118,7 +129,8 @@ class FairTurnsTest {
   void when_a_member_is_slower_than_the_others_then_it_gets_half_its_share() {
     join(4);
     IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
-    run(TURNS, 3, 20);
+    lag = 8;
+    run(TURNS, 40);
     assertThat(shares()).allMatch(turns -> turns >= 13);
   }
 
@@ -127,7 +139,7 @@ class FairTurnsTest {
     join(4);
     lock(0, "stock");
     IntStream.range(0, 8).forEach(i -> lock(1, "stock"));
-    run(TURNS, 3, 1);
+    run(TURNS, 3);
     assertThat(shares().get(0)).isGreaterThan(45);
   }
 
@@ -135,20 +147,20 @@ class FairTurnsTest {
   void when_only_one_member_uses_a_lock_then_it_rarely_waits_and_a_newcomer_is_served() {
     join(10);
     lock(1, "stock");
-    assertThat(run(TURNS, 0, 1)).isLessThan(5);
+    assertThat(run(TURNS, 0)).isLessThan(5);
     lock(0, "stock");
-    run(3 * TURNS, 0, 5);
+    lag = 2;
+    run(3 * TURNS, 0);
     assertThat(shares().get(1)).isGreaterThan(TURNS / 2);
   }
 
   @Test
-  void when_a_member_campaigns_for_the_election_of_a_busy_lock_then_it_does_not_starve() {
+  void when_a_member_is_slower_by_most_of_a_slot_then_it_does_not_starve() {
     join(4);
-    IntStream.range(0, 3).forEach(i -> lock(i, "stock"));
-    run(10, 40, 1);
-    campaign(3, "lock-stock");
-    run(3 * TURNS, 40, 1);
-    assertThat(shares().get(3)).isPositive();
+    IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
+    lag = 35;
+    run(140, 150);
+    assertThat(shares().get(0)).isPositive();
   }
 
   @ParameterizedTest
@@ -157,7 +169,7 @@ class FairTurnsTest {
     join(10);
     IntStream.range(0, 10 * locks).forEach(i -> lock(i % 10, "stock-" + i / 10));
     transactions.set(0);
-    run(30 * locks, 5, 1);
+    run(30 * locks, 5);
     assertThat(transactions.get() / (30 * locks)).isLessThan(locks == 1 ? 35 : 10);
     assertThat(shares()).allMatch(turns -> turns > 0);
   }
