@@ -15,9 +15,11 @@
 (***************************************************************************)
 EXTENDS Naturals
 
-CONSTANT IsElection   \* An election ends with the lease; an actor outlasts it.
+(* Three policies.  When the lease expires, an election loses its work and its claim, an *)
+(* actor keeps both, and an actor of a factory keeps its claim but stops its work.       *)
+CONSTANTS IsElection, HasFactory
 
-ASSUME IsElection \in BOOLEAN
+ASSUME IsElection \in BOOLEAN /\ HasFactory \in BOOLEAN /\ ~(IsElection /\ HasFactory)
 
 VARIABLES
   (* Of the member, the same for all names. *)
@@ -202,9 +204,10 @@ Begin ==
   /\ work' = "starting" /\ told' = held
   /\ UNCHANGED <<situation, claiming, asking>>
 
+(* A start cannot be cut short.  If the lease has expired meanwhile, a factory's work stops now. *)
 Return ==
   /\ work \in {"starting", "stopping"}
-  /\ work' = IF work = "starting" THEN "running" ELSE "idle"
+  /\ work' = IF work = "stopping" THEN "idle" ELSE IF HasFactory /\ ~lease THEN "stopping" ELSE "running"
   /\ told' = IF work = "starting" THEN told ELSE 0
   /\ UNCHANGED <<situation, claiming, asking>>
 
@@ -290,12 +293,14 @@ DrainTimeout ==
 -----------------------------------------------------------------------------
 (* The member's lease and lifecycle. *)
 
-(* Another member may have taken the election meanwhile.  So this term is over. *)
+(* Another member may have taken the election meanwhile.  So this term is over.  A factory's *)
+(* work stops in this very step, so no renewal can come between; Schedule starts it again.   *)
 Lapse ==
   /\ lease
   /\ lease' = FALSE
   /\ IF IsElection THEN Ends("vacate") ELSE UNCHANGED ending
-  /\ UNCHANGED <<phase, claim, txn, doubt, held, asking, working>>
+  /\ work' = IF HasFactory /\ work = "running" THEN "stopping" ELSE work
+  /\ UNCHANGED <<phase, claim, txn, doubt, held, asking, told>>
 
 Renew ==
   /\ ~lease

@@ -24,13 +24,22 @@ StartsOnlyUnderLease == [][Starts => lease /\ Placed(told')]_vars
 (* One callback at a time.  Each start that returns is followed by one stop, for the same epoch. *)
 CallbacksAlternate ==
   [][/\ Starts => ~Works
-     /\ work = "starting" => work' \in {"starting", "running", "idle"}
+     /\ work = "starting" => work' \in {"starting", "running", "idle"} \/ (HasFactory /\ ~lease /\ work' = "stopping")
      /\ work = "running" => work' \in {"running", "stopping"}
      /\ work = "stopping" => work' \in {"stopping", "idle"}
      /\ ~Works /\ Works' => Starts
      /\ Works /\ Works' => told' = told]_vars
 
-EpochsRise == [][Starts => told' > started]_vars
+(* Only a factory's work starts again in its epoch, and StopsOnlyForCause says when. *)
+EpochsRise == [][Starts => told' > started \/ (HasFactory /\ told' = started)]_vars
+
+(* Once the expiry is noticed, a factory's work is stopping or idle, unless its start has yet to return. *)
+StopsWithLease == HasFactory /\ work = "running" => lease
+
+(* While its claim lasts, a factory's work ends for no other reason than an expiry. *)
+StopsOnlyForCause ==
+  [][HasFactory /\ MayWork' /\ work \in {"starting", "running"} /\ work' \in {"stopping", "idle"}
+       => work' = "stopping" /\ ~lease']_vars
 
 Decides(answer) == IsOpen /\ request' = answer
 
@@ -90,13 +99,13 @@ ClaimIsConsistent ==
   /\ IsElection => /\ ending \in {"none", "vacate"} /\ txn \notin {"abandon", "move"}
                    /\ wish \in {"none", "acquire"} /\ request # "sent"
 
-(* Work that has ended never begins again under the same claim. *)
+(* Work that has ended never begins again under the same claim, unless it is a factory's. *)
 WorkFollowsClaim ==
   /\ told = (IF Works THEN started ELSE 0)
   /\ Works /\ ~excused => lease /\ (claim = "held" \/ (IsActor /\ phase = "closed"))
-  /\ work = "stopping" => ~MayWork
+  /\ work = "stopping" => ~MayWork \/ HasFactory
   /\ HasEpoch => started <= held /\ held <= epoch
-  /\ claim = "held" /\ ~Works /\ started = held => ending # "none" /\ work = "idle"
+  /\ claim = "held" /\ ~Works /\ started = held => (ending # "none" /\ work = "idle") \/ HasFactory
 
 (* The name may have passed to another member. *)
 MayBeLost == failed \/ (IsElection /\ ending # "none")
