@@ -219,8 +219,21 @@ public interface ClusterMember extends AutoCloseable {
     Builder actorListener(ActorListener listener);
 
     /**
-     * Sets whether this member takes actors; by default, whether it has an {@link #actorListener}. A member that takes
-     * none cannot activate any either.
+     * Sets what opens a worker for each actor, which is then open while the actor runs here under a valid lease. Up to
+     * 16 threads of the member open workers, and up to 64 others close them, unless there is an {@link #actorExecutor}.
+     * A factory takes the place of an {@link #actorListener}: with both, {@link #start} throws {@link
+     * IllegalStateException}.
+     *
+     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
+     *     cannot
+     */
+    default Builder actorFactory(ActorFactory factory) {
+      throw new UnsupportedOperationException(getClass().getName() + " cannot open workers for actors");
+    }
+
+    /**
+     * Sets whether this member takes actors; by default, whether it has an {@link #actorListener} or an {@link
+     * #actorFactory}. A member that takes none cannot activate any either.
      *
      * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
      *     cannot
@@ -271,7 +284,8 @@ public interface ClusterMember extends AutoCloseable {
     /**
      * Sets the executor that calls the {@link #actorListener}, for different actors at the same time and for each actor
      * in order. By default these calls come one at a time, in order with those of the other listener, so slow ones
-     * delay all that follow. The rules of {@link #executor} apply, but the calls may block.
+     * delay all that follow. The rules of {@link #executor} apply, but the calls may block. With an {@link
+     * #actorFactory}, it opens and closes the workers, so opens that occupy all its threads delay the closes.
      *
      * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
      *     cannot

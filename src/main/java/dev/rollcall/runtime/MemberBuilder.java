@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.LeastLoaded;
@@ -47,6 +48,9 @@ import org.slf4j.LoggerFactory;
 public final class MemberBuilder implements ClusterMember.Builder {
   private static final long IDLE_SECONDS = 10;
   private static final int WORKERS = 4;
+  private static final int OPENING_THREADS = 16;
+  /** More than open, because all workers close at once when the lease expires, and no other member waits for them. */
+  private static final int CLOSING_THREADS = 64;
   /** How often a request is tried before its future fails. */
   private static final int MOST_TRIES = 10;
 
@@ -60,6 +64,7 @@ public final class MemberBuilder implements ClusterMember.Builder {
   private MembershipListener listener = MembershipListener.SILENT;
   private MemberMetrics metrics = MemberMetrics.NONE;
   private ActorListener actorListener = ActorListener.SILENT;
+  private @Nullable ActorFactory actorFactory;
   private Optional<Boolean> hostsActors = Optional.empty();
   private PlacementStrategy placement = new LeastLoaded();
   private Optional<Boolean> rebalance = Optional.empty();
@@ -118,13 +123,19 @@ public final class MemberBuilder implements ClusterMember.Builder {
   }
 
   @Override
+  public MemberBuilder actorFactory(ActorFactory factory) {
+    this.actorFactory = Objects.requireNonNull(factory, "factory");
+    return this;
+  }
+
+  @Override
   public MemberBuilder hostsActors(boolean hosts) {
     this.hostsActors = Optional.of(hosts);
     return this;
   }
 
   private Hosting hosting() {
-    Hosting usual = actorListener == ActorListener.SILENT ? Hosting.LAST_RESORT : Hosting.ANY;
+    Hosting usual = actorListener == ActorListener.SILENT && actorFactory == null ? Hosting.LAST_RESORT : Hosting.ANY;
     return hostsActors.map(hosts -> hosts ? Hosting.ANY : Hosting.NONE).orElse(usual);
   }
 
@@ -212,12 +223,18 @@ public final class MemberBuilder implements ClusterMember.Builder {
 
   @Override
   public ClusterMember start() {
+    if (actorFactory != null && actorListener != ActorListener.SILENT) {
+      throw new IllegalStateException(node + " has both an actorFactory and an actorListener, but only one of them can "
+          + "start and stop its actors. Move the listener's code into the factory and its workers' close()");
+    }
     NodeContext context = new NodeContext(
         node, address, tags, hosting(), keys, store, clock, wallClock, peer -> true, config, UUID::randomUUID, journal);
     ThreadPoolExecutor ownTellers = threads("listener", 1);
     ThreadPoolExecutor ownWorkers = threads("actors", WORKERS);
     ThreadPoolExecutor forActors = threads("moves", WORKERS);
     ThreadPoolExecutor forElections = threads("campaigns", WORKERS);
+    ThreadPoolExecutor opening = threads("open", OPENING_THREADS);
+    ThreadPoolExecutor closing = threads("close", CLOSING_THREADS);
     // Their listeners may block for long, so none may wait for another.
     ThreadPoolExecutor ownServices = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
         new SynchronousQueue<>(), work -> daemons(threadName() + "-elections").newThread(work));
@@ -230,6 +247,9 @@ public final class MemberBuilder implements ClusterMember.Builder {
         probes, placement,
         rebalance.orElse(placement instanceof LeastLoaded), drain, () -> ThreadLocalRandom.current().nextDouble(),
         thread::wake, timer::wake);
+    if (actorFactory != null) {
+      environment = environment.withFactory(actorFactory, actorExecutor.orElse(opening), actorExecutor.orElse(closing));
+    }
     MemberDriver driver = new MemberDriver(
         context, Protocol.standard(), settings != null ? settings : MemberSettings.of(config), environment);
     ClusterMember member = new RunningMember(
@@ -246,6 +266,7 @@ public final class MemberBuilder implements ClusterMember.Builder {
       } finally {
         // Pending calls to the listener run before the thread ends.
         timer.end();
+        List.of(opening, closing).forEach(ThreadPoolExecutor::shutdown);
         List.of(ownTellers, ownWorkers, forActors, forElections, ownServices).forEach(ThreadPoolExecutor::shutdown);
       }
     });

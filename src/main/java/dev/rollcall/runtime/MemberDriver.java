@@ -122,7 +122,8 @@ public final class MemberDriver implements AutoCloseable {
     this.electionTask = new ElectionTask(member, dispatcher, timing, heartbeats);
     this.elections = electionTask.policy();
     this.actorPolicy = new ActorPolicy(
-        member, parts.actors, timing, environment.actorListener(), environment.actorExecutor().isPresent());
+        member, parts.actors, timing, environment.actorListener(), environment.actorFactory(),
+        environment.actorExecutor().isPresent());
     this.activationTask = new ActivationTask(member, actorPolicy);
     this.actors = new MemberActors(member, actorPolicy, this::process, () -> closed);
     this.requests = new PendingRequests(member);

@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorListener;
 import dev.rollcall.MemberMetrics;
 import dev.rollcall.MembershipListener;
@@ -36,13 +37,27 @@ import java.util.function.Supplier;
  * @param random returns numbers from 0 (inclusive) to 1 (exclusive), to keep members out of step; thread-safe
  * @param wake requests a call of {@link MemberDriver#run} soon; any thread may call it, often without a need
  * @param wakeTimer the same for {@link MemberDriver#runTimers}
+ * @param actorFactory takes the place of {@code actorListener}; called on {@code actorExecutor}
+ * @param closingExecutor closes the workers of {@code actorFactory}, several at once
  */
 public record MemberEnvironment(
     MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
     Optional<Executor> actorExecutor, Executor electionExecutor, Executor workers, Executor actorTransactions,
     Executor electionTransactions, Executor spare, IntPredicate triesAgain, PeerProbes probes,
     PlacementStrategy placement, boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random,
-    Runnable wake, Runnable wakeTimer) {
+    Runnable wake, Runnable wakeTimer, Optional<ActorFactory> actorFactory, Executor closingExecutor) {
+
+  /** For a member without an actor factory. */
+  public MemberEnvironment(
+      MembershipListener listener, ActorListener actorListener, MemberMetrics metrics, Executor callbackExecutor,
+      Optional<Executor> actorExecutor, Executor electionExecutor, Executor workers, Executor actorTransactions,
+      Executor electionTransactions, Executor spare, IntPredicate triesAgain, PeerProbes probes,
+      PlacementStrategy placement, boolean balances, Supplier<CompletionStage<?>> drain, DoubleSupplier random,
+      Runnable wake, Runnable wakeTimer) {
+    this(listener, actorListener, metrics, callbackExecutor, actorExecutor, electionExecutor, workers,
+        actorTransactions, electionTransactions, spare, triesAgain, probes, placement, balances, drain, random, wake,
+        wakeTimer, Optional.empty(), workers);
+  }
 
   /** For a member without threads: {@code workers} runs all but the listeners, and the driver runs the timers. */
   public MemberEnvironment(
@@ -52,5 +67,12 @@ public record MemberEnvironment(
     this(listener, actorListener, metrics, callbackExecutor, Optional.empty(), workers, workers, workers, workers,
         spare,
         triesAgain, probes, placement, balances, drain, random, wake, wake);
+  }
+
+  /** Returns this environment with an actor factory, and the executors that open and close its workers. */
+  public MemberEnvironment withFactory(ActorFactory factory, Executor opening, Executor closing) {
+    return new MemberEnvironment(listener, actorListener, metrics, callbackExecutor, Optional.of(opening),
+        electionExecutor, workers, actorTransactions, electionTransactions, spare, triesAgain, probes, placement,
+        balances, drain, random, wake, wakeTimer, Optional.of(factory), closing);
   }
 }

@@ -29,7 +29,8 @@ final class MemberParts {
     MemberBasics basics =
         new MemberBasics(node, settings, environment.metrics(), environment.random(), environment.wake(), log);
     Dispatcher.Threads threads = new Dispatcher.Threads(environment.callbackExecutor(), environment.actorExecutor(),
-        environment.electionExecutor(), environment.workers(), environment.actorTransactions(),
+        environment.closingExecutor(), environment.electionExecutor(), environment.workers(),
+        environment.actorTransactions(),
         environment.electionTransactions(), environment.spare());
     this.dispatcher = new Dispatcher(basics, environment.listener(), threads, node::reading, environment.wakeTimer());
     this.reachability = new ProbedReachability(node.self(), environment.probes(), this::silent, this::isProbing);

@@ -2,6 +2,7 @@ package dev.rollcall.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.MemberMetrics;
@@ -39,7 +40,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
 
 /** One member without a thread, in a time that a test moves; its executors are the test's. */
@@ -98,25 +101,34 @@ public final class ManualMember {
   private ManualMember(Keys keys, String id, Store store, Executor callbackExecutor, Executor workers, Executor spare,
       PlacementStrategy placement, MembershipConfig config, MemberSettings settings, PeerProbes probes,
       Supplier<CompletionStage<?>> drain) {
-    this(keys, id, Hosting.ANY, store, callbackExecutor, workers, spare, placement, config, settings, probes, drain);
+    this(keys, id, Hosting.ANY, store, callbackExecutor, workers, spare, placement, config, settings, probes, drain,
+        LoggerFactory.getLogger(ClusterMember.class), UnaryOperator.identity());
+  }
+
+  /** One with this log, and a change of the usual environment. */
+  public ManualMember(String id, Store store, Logger log, UnaryOperator<MemberEnvironment> change) {
+    this(KEYS, id, Hosting.ANY, store, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded(), CONFIG, SETTINGS,
+        PeerProbes.NONE, () -> CompletableFuture.completedFuture(null), log, change);
   }
 
   /** One that takes actors as {@code hosting} says. */
   public ManualMember(String id, Store store, Hosting hosting, MemberSettings settings, PlacementStrategy placement,
       Executor callbackExecutor) {
     this(KEYS, id, hosting, store, callbackExecutor, Runnable::run, Runnable::run, placement, CONFIG, settings,
-        PeerProbes.NONE, () -> CompletableFuture.completedFuture(null));
+        PeerProbes.NONE, () -> CompletableFuture.completedFuture(null), LoggerFactory.getLogger(ClusterMember.class),
+        UnaryOperator.identity());
   }
 
   private ManualMember(Keys keys, String id, Hosting hosting, Store store, Executor callbackExecutor, Executor workers,
       Executor spare, PlacementStrategy placement, MembershipConfig config, MemberSettings settings, PeerProbes probes,
-      Supplier<CompletionStage<?>> drain) {
+      Supplier<CompletionStage<?>> drain, Logger log, UnaryOperator<MemberEnvironment> change) {
     context = new NodeContext(NodeId.of(id), id + ":1", Tags.NONE, hosting, keys, store, () -> nowNanos,
         () -> Instant.EPOCH.plusNanos(nowNanos + suspendedNanos), peer -> true, config, UUID::randomUUID, Journal.OFF);
     environment =
         new MemberEnvironment(heard, heard, metrics, callbackExecutor, workers, spare,
             tries -> triesAgain && tries < 10, probes, placement, true, drain, () -> random, () -> woken = true);
-    driver = new MemberDriver(context, Protocol.standard(), settings, environment);
+    driver =
+        new MemberDriver(context, Protocol.standard(), ActorActions.STANDARD, settings, change.apply(environment), log);
   }
 
   /** One whose executors do at once what they are given. */

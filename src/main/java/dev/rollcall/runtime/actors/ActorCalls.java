@@ -6,6 +6,7 @@ import dev.rollcall.Complaint;
 import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.dispatch.OpenCalls;
+import dev.rollcall.runtime.dispatch.ReliableExecutor;
 import dev.rollcall.runtime.dispatch.ThrownFor;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.ownership.Entry;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Invokes the callbacks of actors: in order with all other events, or in parallel on the application's executor for
+ * Invokes the callbacks of actors: in order with all other events, or in parallel on the executors for
  * actors. Thread-safe, except for the methods that are called in a change of the owner.
  */
 final class ActorCalls {
@@ -34,6 +35,8 @@ final class ActorCalls {
   private final Owner owner;
   private final Table table;
   private final ActorListener listener;
+  /** Takes the place of the listener, if the member has a factory and hosts actors. */
+  private final Optional<OpenWorkers> workers;
   private final boolean areParallel;
   private final OpenCalls open;
 
@@ -42,11 +45,12 @@ final class ActorCalls {
   private final List<Thread> waiting = new ArrayList<>();
   /** The actors that could not be started, until they are released. */
   private final Set<ActorId> notStarted = new HashSet<>();
-  /** The actors whose start has had to wait for the lease, until it begins. */
+  /** The actors whose {@code activated} has had to wait for the lease, until it begins. */
   private final Set<ActorId> postponed = new HashSet<>();
   private @Nullable ThrownFor latestFailure;
 
-  ActorCalls(MemberContext member, Table table, ActorContext context, ActorListener listener, boolean areParallel) {
+  ActorCalls(MemberContext member, Table table, ActorContext context, ActorListener listener,
+      Optional<OpenWorkers> workers, boolean areParallel) {
     this.member = member;
     this.context = context;
     this.owner = context.dispatcher.owner;
@@ -58,13 +62,16 @@ final class ActorCalls {
         throw new IllegalStateException(member.self + " hosts no actors");
       }
     };
+    this.workers = member.node.hosting() != Hosting.NONE ? workers : Optional.empty();
     this.areParallel = areParallel;
     this.open = new OpenCalls(member, owner);
   }
 
   /** In a change. */
   void submit(Table.Call call) {
-    owner.later(areParallel ? () -> context.dispatcher.actorThreads.add(() -> invoke(call))
+    ReliableExecutor threads =
+        workers.isPresent() && !call.isStart() ? context.dispatcher.closingThreads : context.dispatcher.actorThreads;
+    owner.later(areParallel ? () -> threads.add(() -> invoke(call))
         : member.events.enqueueForActor(name(call), () -> invoke(call)));
   }
 
@@ -74,7 +81,7 @@ final class ActorCalls {
     if (entry.claim() == Entry.Claim.FREE) {
       notStarted.remove(actor);
     }
-    if (entry.mayWork() && entry.work() == Entry.Work.IDLE) {
+    if (workers.isEmpty() && entry.mayWork() && entry.work() == Entry.Work.IDLE) {
       postponed.add(actor);
     } else if (entry.work() != Entry.Work.SCHEDULED) {
       postponed.remove(actor);
@@ -102,8 +109,7 @@ final class ActorCalls {
     long began = member.clock.now();
     ActorId actor = call.name();
     member.metrics.event(name(call));
-    Throwable thrown = open.run(name(call), actor, call.isStart()
-        ? () -> listener.activated(actor, call.epoch()) : () -> listener.deactivated(actor, call.epoch()));
+    Throwable thrown = open.run(name(call), actor, () -> callApplication(call));
     if (thrown != null && call.isStart()) {
       context.starts.failed(actor, began);
       failedToStart(call, thrown);
@@ -112,8 +118,20 @@ final class ActorCalls {
       context.starts.started();
     }
     owner.change(() -> table.fire(actor, Transition.RETURN));
-    if (thrown != null) {
+    if (thrown != null && workers.isPresent()) {
+      member.failures.warn("worker failed to close", " actor=" + actor + " epoch=" + call.epoch(), thrown);
+    } else if (thrown != null) {
       member.failures.warn("listener failed", " event=deactivated actor=" + actor, thrown);
+    }
+  }
+
+  private void callApplication(Table.Call call) throws Exception {
+    if (workers.isPresent()) {
+      workers.get().invoke(call);
+    } else if (call.isStart()) {
+      listener.activated(call.name(), call.epoch());
+    } else {
+      listener.deactivated(call.name(), call.epoch());
     }
   }
 
@@ -188,10 +206,12 @@ final class ActorCalls {
 
   /** Returns the complaints about callbacks that block, and about those that threw. */
   Stream<Complaint> complaints() {
-    Optional<Complaint> blocked = areParallel ? open.complaint(actor -> "") : Optional.empty();
+    Optional<Complaint> blocked = areParallel
+        ? open.complaint(actor -> workers.isPresent() ? ", which opens or closes its worker" : "") : Optional.empty();
+    String start = workers.isPresent() ? "the actor factory" : "the listener's activated";
     Optional<Complaint> failed = owner.read(() -> Optional.ofNullable(latestFailure)
         .filter(failure -> !notStarted.isEmpty() || failure.isRecent(member)))
-        .map(failure -> new Complaint(Complaint.Code.ACTOR_START_FAILED, "the listener's activated threw for "
+        .map(failure -> new Complaint(Complaint.Code.ACTOR_START_FAILED, start + " threw for "
             + failure.subject() + ", which will run elsewhere: " + failure.thrown()));
     return Stream.concat(blocked.stream(), failed.stream());
   }

@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.actors;
 
+import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
 import dev.rollcall.Fence;
@@ -20,6 +21,7 @@ import dev.rollcall.runtime.ownership.Entry.Wish;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Owner;
 import dev.rollcall.runtime.ownership.Policy;
+import dev.rollcall.runtime.ownership.Situation;
 import dev.rollcall.runtime.ownership.Table;
 import dev.rollcall.runtime.ownership.Transition;
 import java.util.ArrayList;
@@ -63,15 +65,20 @@ public final class ActorPolicy implements Policy {
   /** The actors of a leaving member that have stopped, and were not handed over yet. */
   private final NavigableSet<ActorId> stopped = new TreeSet<>();
 
-  /** @param areParallel whether the callbacks run on the executor for actors, and not in order with all events */
+  /**
+   * @param factory if present, it takes the place of the listener
+   * @param areParallel whether the callbacks run on the executors for actors, and not in order with all events
+   */
   public ActorPolicy(MemberContext member, ActorContext context, Table.Timing timing, ActorListener listener,
-      boolean areParallel) {
+      Optional<ActorFactory> factory, boolean areParallel) {
     this.member = member;
     this.context = context;
     this.owner = context.dispatcher.owner;
-    this.table = new Table(owner, false, this, timing);
+    this.table =
+        new Table(owner, factory.isPresent() ? Situation.Kind.FACTORY_ACTOR : Situation.Kind.ACTOR, this, timing);
     this.transactions = new Transactions(member, member.node, context.actions);
-    this.calls = new ActorCalls(member, table, context, listener, areParallel);
+    this.calls = new ActorCalls(member, table, context, listener,
+        factory.map(given -> new OpenWorkers(given, transactions)), areParallel);
     this.requests = new ActorRequests(member, table, context);
   }
 

@@ -100,7 +100,11 @@ public final class Transactions {
 
   /** Returns the fence of a name that runs here now. Reads nothing from the store. */
   public Optional<Fence> fence(Table table, ActorId name) {
-    return table.held(name).map(
-        held -> new ActorFence(node.keys(), name, new ActorHost(member.self, held.incarnation()), held.epoch()));
+    return table.held(name).map(held -> fence(name, held));
+  }
+
+  /** Returns the fence of a claim. Reads nothing from the store. */
+  public Fence fence(ActorId name, Table.Held held) {
+    return new ActorFence(node.keys(), name, new ActorHost(member.self, held.incarnation()), held.epoch());
   }
 }

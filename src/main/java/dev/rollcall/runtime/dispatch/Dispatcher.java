@@ -23,6 +23,8 @@ public final class Dispatcher {
   public final ReliableExecutor electionTransactions;
   /** Runs the callbacks of actors, if the application wants them in parallel. */
   public final ReliableExecutor actorThreads;
+  /** Closes the workers of an actor factory, so that no close is queued behind opens. */
+  public final ReliableExecutor closingThreads;
   /** Runs code of the application that may block for long, such as the callbacks of elections. */
   public final ReliableExecutor electionThreads;
   public final Events events;
@@ -32,7 +34,8 @@ public final class Dispatcher {
   private final List<ReliableExecutor> executors;
 
   /** The executors of {@code MemberEnvironment}, which describes them. */
-  public record Threads(Executor callbackExecutor, Optional<Executor> actorExecutor, Executor electionExecutor,
+  public record Threads(Executor callbackExecutor, Optional<Executor> actorExecutor, Executor closingExecutor,
+      Executor electionExecutor,
       Executor workers, Executor actorTransactions, Executor electionTransactions, Executor spare) {}
 
   /** @param wakeTimer requests a call of {@link Owner#runTimers} soon */
@@ -47,9 +50,12 @@ public final class Dispatcher {
         new ReliableExecutor(member, "elections' threads", threads.electionTransactions(), spare);
     this.actorThreads =
         new ReliableExecutor(member, "actors' executor", threads.actorExecutor().orElse(threads.workers()), spare);
+    this.closingThreads =
+        new ReliableExecutor(member, "executor that closes workers", threads.closingExecutor(), spare);
     this.electionThreads = new ReliableExecutor(member, "elections' threads", threads.electionExecutor(), spare);
     this.executors =
-        List.of(workers, actorTransactions, electionTransactions, actorThreads, electionThreads, callbacks);
+        List.of(workers, actorTransactions, electionTransactions, actorThreads, closingThreads, electionThreads,
+            callbacks);
     this.owner =
         new Owner(clock, wakeTimer, new LeaseEvents(), thrown -> member.failures.error("task failed", "", thrown));
     this.events = new Events(member, listener, callbacks, owner::nanos);

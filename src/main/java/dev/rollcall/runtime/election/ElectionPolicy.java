@@ -89,7 +89,7 @@ public final class ElectionPolicy implements Policy {
     this.dispatcher = dispatcher;
     this.owner = dispatcher.owner;
     this.node = member.node.forElections();
-    this.table = new Table(owner, true, this, timing);
+    this.table = new Table(owner, Situation.Kind.ELECTION, this, timing);
     this.transactions = new Transactions(member, node, ActorActions.OF_ELECTIONS);
     this.candidacyChanged = candidacyChanged;
     this.termEnded = termEnded;

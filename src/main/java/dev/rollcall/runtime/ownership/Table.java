@@ -78,11 +78,11 @@ public final class Table {
     private int failedTries;
   }
 
-  public Table(Owner owner, boolean ofElections, Policy policy, Timing timing) {
+  public Table(Owner owner, Situation.Kind kind, Policy policy, Timing timing) {
     this.owner = owner;
     this.policy = policy;
     this.timing = timing;
-    this.situation = Situation.initial(ofElections);
+    this.situation = Situation.initial(kind);
     owner.add(this);
   }
 
@@ -177,7 +177,8 @@ public final class Table {
     Situation before = situation;
     Machine.step(before, Entry.NONE, event, 0).ifPresent(step -> {
       situation = step.situation();
-      boolean sparesRunning = !before.isElection() && (event == Transition.LAPSE || event == Transition.RENEW);
+      boolean sparesRunning =
+          event == Transition.RENEW || (event == Transition.LAPSE && before.kind() == Situation.Kind.ACTOR);
       // Looking at many running actors would delay the interrupts of jobs.
       List<ActorId> names = names(entry -> !(sparesRunning && entry.mayWork() && entry.work() == Work.RUNNING));
       names.stream().sorted().forEach(name -> step(before, name, event, 0, null));
@@ -331,6 +332,7 @@ public final class Table {
     private final ActorId name;
     private final boolean isStart;
     private final long epoch;
+    private final long host = incarnation;
 
     private Call(ActorId name, boolean isStart, long epoch) {
       this.name = name;
@@ -348,6 +350,11 @@ public final class Table {
 
     public long epoch() {
       return epoch;
+    }
+
+    /** Returns the claim under which a start callback runs, even if that is to end. */
+    public Held claim() {
+      return new Held(host, epoch);
     }
 
     /**

@@ -42,6 +42,7 @@ import dev.rollcall.runtime.ownership.Entry.Request;
 import dev.rollcall.runtime.ownership.Entry.Txn;
 import dev.rollcall.runtime.ownership.Entry.Wish;
 import dev.rollcall.runtime.ownership.Entry.Work;
+import dev.rollcall.runtime.ownership.Situation.Kind;
 import dev.rollcall.runtime.ownership.Situation.Phase;
 import java.util.List;
 
@@ -140,10 +141,7 @@ public enum Transition {
         v.work = Work.STARTING;
         v.told = v.held;
       }
-      case RETURN -> {
-        v.told = v.work == Work.STARTING ? v.told : 0;
-        v.work = v.work == Work.STARTING ? Work.RUNNING : Work.IDLE;
-      }
+      case RETURN -> returned(v);
       case THROW -> {
         v.work = Work.IDLE;
         v.told = 0;
@@ -171,6 +169,15 @@ public enum Transition {
         v.drops();
       }
       case CLOSE -> close(v);
+    }
+  }
+
+  private static void returned(Variables v) {
+    if (v.work == Work.STARTING) {
+      v.work = v.kind == Kind.FACTORY_ACTOR && !v.lease ? Work.STOPPING : Work.RUNNING;
+    } else {
+      v.work = Work.IDLE;
+      v.told = 0;
     }
   }
 
@@ -228,6 +235,8 @@ public enum Transition {
     v.lease = false;
     if (v.isElection) {
       v.ends(Ending.VACATE);
+    } else if (v.kind == Kind.FACTORY_ACTOR && v.work == Work.RUNNING) {
+      v.work = Work.STOPPING;
     }
   }
 

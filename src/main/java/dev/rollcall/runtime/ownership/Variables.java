@@ -6,6 +6,7 @@ import dev.rollcall.runtime.ownership.Entry.Request;
 import dev.rollcall.runtime.ownership.Entry.Txn;
 import dev.rollcall.runtime.ownership.Entry.Wish;
 import dev.rollcall.runtime.ownership.Entry.Work;
+import dev.rollcall.runtime.ownership.Situation.Kind;
 import dev.rollcall.runtime.ownership.Situation.Phase;
 
 /**
@@ -13,6 +14,7 @@ import dev.rollcall.runtime.ownership.Situation.Phase;
  * thread-safe; lives as long as the step.
  */
 public final class Variables {
+  final Kind kind;
   final boolean isElection;
   /** The parameter of {@link Transition#ACQUIRED}. */
   final long epoch;
@@ -29,7 +31,8 @@ public final class Variables {
   long told;
 
   Variables(Situation situation, Entry entry, long epoch) {
-    this.isElection = situation.isElection();
+    this.kind = situation.kind();
+    this.isElection = kind == Kind.ELECTION;
     this.epoch = epoch;
     this.phase = situation.phase();
     this.lease = situation.lease();
@@ -45,7 +48,7 @@ public final class Variables {
   }
 
   Situation situation() {
-    return new Situation(isElection, phase, lease);
+    return new Situation(kind, phase, lease);
   }
 
   Entry entry() {

@@ -59,7 +59,8 @@ class DamagedKeysTest {
     }
   };
   private final Dispatcher.Threads threads = new Dispatcher.Threads(
-      toTell::add, Optional.empty(), Runnable::run, Runnable::run, Runnable::run, Runnable::run, Runnable::run);
+      toTell::add, Optional.empty(), Runnable::run, Runnable::run, Runnable::run, Runnable::run, Runnable::run,
+      Runnable::run);
   private final MemberContext context = new MemberContext(basics, node, Protocol.standard(),
       new Dispatcher(basics, listener, threads, node::reading, () -> {}).events, () -> {});
   private final DamagedKeys damaged = context.damage;

@@ -44,7 +44,8 @@ final class SimulatedHosts {
 
   SimulatedHosts(SimulatedCluster cluster, boolean ofElections) {
     this.cluster = cluster;
-    this.member = new Situation(ofElections, Situation.Phase.ACTIVE, true);
+    this.member =
+        new Situation(ofElections ? Situation.Kind.ELECTION : Situation.Kind.ACTOR, Situation.Phase.ACTIVE, true);
     this.claims = cluster.processNames().stream().map(process -> Claims.NONE).toList();
   }
 
@@ -74,7 +75,8 @@ final class SimulatedHosts {
 
   /** The store has confirmed that the actor is placed at the process in this epoch. */
   void acquired(int process, ActorId actor, long epoch) {
-    Entry asked = after(Entry.NONE, member.isElection() ? Transition.CAMPAIGN : Transition.ACTIVATE, Transition.ARRIVE);
+    Entry asked = after(Entry.NONE,
+        member.kind() == Situation.Kind.ELECTION ? Transition.CAMPAIGN : Transition.ACTIVATE, Transition.ARRIVE);
     Entry held = Machine.step(member, asked, Transition.ACQUIRED, epoch).orElseThrow().entry();
     put(process, actor, held);
   }
@@ -92,7 +94,7 @@ final class SimulatedHosts {
       return held;
     }
     Transition request = txn == Txn.MOVE ? Transition.MOVE
-        : member.isElection() ? Transition.RESIGN : Transition.DEACTIVATE;
+        : member.kind() == Situation.Kind.ELECTION ? Transition.RESIGN : Transition.DEACTIVATE;
     Entry stopped = txn == Txn.ABANDON ? after(held, Transition.BEGIN, Transition.THROW)
         : after(held, Transition.BEGIN, Transition.RETURN, request, Transition.RETURN);
     if (stopped.txn() != txn || stopped.mayWork() || stopped.work() != Entry.Work.IDLE) {

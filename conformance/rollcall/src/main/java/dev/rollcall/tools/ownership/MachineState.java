@@ -53,8 +53,8 @@ record MachineState(Situation situation, Entry entry) {
     }
   }
 
-  static MachineState initial(boolean isElection) {
-    return new MachineState(Situation.initial(isElection), Entry.NONE);
+  static MachineState initial(Situation.Kind kind) {
+    return new MachineState(Situation.initial(kind), Entry.NONE);
   }
 
   static MachineState after(Machine.Step step) {
@@ -74,7 +74,7 @@ record MachineState(Situation situation, Entry entry) {
   MachineState with(Variable variable, MachineState other) {
     Function<Variable, MachineState> from = wanted -> wanted == variable ? other : this;
     return new MachineState(
-        new Situation(situation.isElection(), from.apply(Variable.PHASE).situation.phase(),
+        new Situation(situation.kind(), from.apply(Variable.PHASE).situation.phase(),
             from.apply(Variable.LEASE).situation.lease()),
         new Entry(from.apply(Variable.CLAIM).entry.claim(), from.apply(Variable.TXN).entry.txn(),
             from.apply(Variable.DOUBT).entry.doubt(), from.apply(Variable.HELD).entry.held(),

@@ -9,6 +9,7 @@ import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import dev.rollcall.runtime.ownership.Condition;
 import dev.rollcall.runtime.ownership.Machine;
+import dev.rollcall.runtime.ownership.Situation;
 import dev.rollcall.runtime.ownership.Transition;
 import dev.rollcall.tools.ownership.MachineState.Variable;
 import java.util.ArrayList;
@@ -57,9 +58,9 @@ final class OwnershipAdapter implements ClosedSystem {
    * @param epochs the highest one that the member alone is given; 0 in OwnershipSystem
    * @param first the initial state, for {@link #OTHER_VARIABLES}
    */
-  OwnershipAdapter(MachineRules rules, boolean isElection, int epochs, Map<String, Value> first) {
+  OwnershipAdapter(MachineRules rules, Situation.Kind kind, int epochs, Map<String, Value> first) {
     this.rules = rules;
-    this.now = new Snapshot(MachineState.initial(isElection), others(first));
+    this.now = new Snapshot(MachineState.initial(kind), others(first));
     for (Transition transition : ALL) {
       if (transition == Transition.ACQUIRED) {
         IntStream.rangeClosed(1, epochs)

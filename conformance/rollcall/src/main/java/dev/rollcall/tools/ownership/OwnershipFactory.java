@@ -6,6 +6,7 @@ import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.runtime.ownership.Condition;
+import dev.rollcall.runtime.ownership.Situation;
 import dev.rollcall.runtime.ownership.Transition;
 import dev.rollcall.tools.membership.TraceConstants;
 import java.util.Map;
@@ -33,13 +34,27 @@ public final class OwnershipFactory implements ExplorableSystem.Factory {
 
   @Override
   public ExplorableSystem start(TraceHeader header, TraceState first) {
-    Value kind = header.constants().get("IsElection");
-    if (!(kind instanceof Value.Bool isElection)) {
-      throw new BadTraceConstantException("IsElection", "expected TRUE or FALSE, found " + kind);
-    }
+    Situation.Kind kind = kind(header.constants());
     int epochs =
         header.constants().containsKey("MaxEpoch") ? new TraceConstants(header.constants()).positive("MaxEpoch") : 0;
-    return new OwnershipAdapter(rules, isElection.value(), epochs, first.vars());
+    return new OwnershipAdapter(rules, kind, epochs, first.vars());
+  }
+
+  /** Traces of earlier specifications have no HasFactory. */
+  private static Situation.Kind kind(Map<String, Value> constants) {
+    boolean isElection = flag("IsElection", constants.get("IsElection"));
+    boolean hasFactory = flag("HasFactory", constants.getOrDefault("HasFactory", Value.of(false)));
+    if (isElection && hasFactory) {
+      throw new BadTraceConstantException("HasFactory", "expected FALSE, because an election has no factory");
+    }
+    return isElection ? Situation.Kind.ELECTION : hasFactory ? Situation.Kind.FACTORY_ACTOR : Situation.Kind.ACTOR;
+  }
+
+  private static boolean flag(String constant, Value given) {
+    if (given instanceof Value.Bool flag) {
+      return flag.value();
+    }
+    throw new BadTraceConstantException(constant, "expected TRUE or FALSE, found " + given);
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.runtime.ownership.Condition;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Machine.Effect;
+import dev.rollcall.runtime.ownership.Situation;
 import dev.rollcall.runtime.ownership.Transition;
 import dev.rollcall.tools.ownership.MachineState.Variable;
 import java.util.ArrayDeque;
@@ -49,7 +50,7 @@ public final class OwnershipMutants {
   private static Map<Transition, Set<Variable>> writes() {
     Map<Transition, Set<Variable>> writes = new EnumMap<>(Transition.class);
     Stream.of(Transition.values()).forEach(transition -> writes.put(transition, EnumSet.noneOf(Variable.class)));
-    Deque<MachineState> open = new ArrayDeque<>(List.of(MachineState.initial(false), MachineState.initial(true)));
+    Deque<MachineState> open = new ArrayDeque<>(Stream.of(Situation.Kind.values()).map(MachineState::initial).toList());
     Set<MachineState> seen = new HashSet<>(open);
     while (!open.isEmpty()) {
       MachineState state = open.remove();

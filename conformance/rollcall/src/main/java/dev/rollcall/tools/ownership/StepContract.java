@@ -19,6 +19,7 @@ import static dev.rollcall.runtime.ownership.Transition.UNKNOWN;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Machine.Effect;
+import dev.rollcall.runtime.ownership.Situation;
 import dev.rollcall.runtime.ownership.Situation.Phase;
 import dev.rollcall.runtime.ownership.Transition;
 import java.util.ArrayList;
@@ -101,7 +102,10 @@ final class StepContract {
     if (before.mayWork() && state.take(DRAIN_TIMEOUT, 0).isPresent()) {
       effects.add(Effect.DRAIN);
     }
-    if (transition == SCHEDULE || transition == STOP) {
+    boolean stopsWithLease = state.situation().kind() == Situation.Kind.FACTORY_ACTOR && !state.situation().lease()
+        && ((transition == Transition.LAPSE && before.work() == Entry.Work.RUNNING)
+            || (transition == Transition.RETURN && before.work() == Entry.Work.STARTING));
+    if (transition == SCHEDULE || transition == STOP || stopsWithLease) {
       effects.add(transition == SCHEDULE ? Effect.START : Effect.STOP);
     }
     if (state.situation().phase() == Phase.LEAVING && before.ending() == Entry.Ending.LEAVE

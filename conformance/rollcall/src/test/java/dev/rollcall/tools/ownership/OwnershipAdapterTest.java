@@ -78,7 +78,8 @@ class OwnershipAdapterTest {
     Stream<String> broken = MANIFEST.mutants().stream().filter(mutant -> mutant.module().contains("Ownership"))
         .map(Manifest.Mutant::violates);
 
-    assertThat(broken).containsAll(MANIFEST.model("OwnershipFullActor").orElseThrow().config(SPECS).properties());
+    assertThat(broken).containsAll(MANIFEST.model("OwnershipFullActor").orElseThrow().config(SPECS).properties())
+        .containsAll(MANIFEST.model("OwnershipLiveFactory").orElseThrow().config(SPECS).properties());
   }
 
   @Test
@@ -102,6 +103,8 @@ class OwnershipAdapterTest {
   void when_a_trace_does_not_fit_then_the_error_says_where() throws IOException {
     assertThatThrownBy(() -> start(Map.of())).isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("IsElection");
+    assertThatThrownBy(() -> start(Map.of("IsElection", Value.of(true), "HasFactory", Value.of(true))))
+        .isInstanceOf(BadTraceConstantException.class).hasMessageContaining("HasFactory");
     try (ExplorableSystem actor = start(Map.of("IsElection", Value.of(false)))) {
       assertThatThrownBy(() -> actor.perform("ACTIVATE", Map.of())).isInstanceOf(UnknownActionException.class);
       assertThatThrownBy(() -> actor.perform("Acquired", Map.of("e", Value.of(0))))

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Machine.Effect;
+import dev.rollcall.runtime.ownership.Situation;
 import dev.rollcall.runtime.ownership.Transition;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,7 @@ class StepContractTest {
   private final MachineState acquiring = after(Transition.JOIN, Transition.RENEW, Transition.ACTIVATE);
 
   private static MachineState after(Transition... events) {
-    MachineState state = MachineState.initial(false);
+    MachineState state = MachineState.initial(Situation.Kind.ACTOR);
     for (Transition event : events) {
       state = MachineState.after(STEP.on(state, event, 1).orElseThrow());
     }

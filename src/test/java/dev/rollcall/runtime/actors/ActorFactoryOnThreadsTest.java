@@ -1,0 +1,177 @@
+package dev.rollcall.runtime.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.Fence;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.runtime.Await;
+import dev.rollcall.runtime.TestCluster;
+import dev.rollcall.runtime.TestMember;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Members with a factory, as the builder makes them. */
+class ActorFactoryOnThreadsTest {
+  private static final int OPENING_THREADS = 16;
+  private static final int CLOSING_THREADS = 64;
+
+  /** A busy machine does not expire this lease. */
+  private final TestCluster cluster =
+      new TestCluster(new MemoryStore(), MembershipConfig.builder().leaseDuration(Duration.ofSeconds(3)).build());
+  private final Set<ActorId> open = ConcurrentHashMap.newKeySet();
+  private final CountDownLatch end = new CountDownLatch(1);
+
+  @AfterEach
+  void close() {
+    end.countDown();
+    cluster.close();
+  }
+
+  private AutoCloseable open(ActorId actor, Fence fence) {
+    open.add(actor);
+    return () -> open.remove(actor);
+  }
+
+  private TestMember joined(String id, UnaryOperator<ClusterMember.Builder> more) throws Exception {
+    TestMember member = cluster.start(id, more);
+    Await.result(member.member().join());
+    return member;
+  }
+
+  private static void activate(TestMember member, String prefix, int count) throws Exception {
+    Await.result(CompletableFuture.allOf(IntStream.range(0, count)
+        .mapToObj(i -> member.member().actors().activate(ActorId.of(prefix + i))).toArray(CompletableFuture[]::new)));
+  }
+
+  @Test
+  void when_a_host_is_cut_off_from_the_store_then_none_of_its_32_shards_is_open_at_two_hosts() throws Exception {
+    Set<ActorId> moved = ConcurrentHashMap.newKeySet();
+    Set<ActorId> openTwice = ConcurrentHashMap.newKeySet();
+    joined("n2", builder -> builder.actorFactory((shard, fence) -> {
+      if (open.contains(shard)) {
+        openTwice.add(shard);
+      }
+      moved.add(shard);
+      return () -> {};
+    }));
+    TestMember n1 = joined("n1", builder -> builder.actorFactory(this::open));
+    activate(n1, "shard-", 32);
+    Await.until("all are open at n1", () -> open.size() == 32);
+
+    n1.way().cut();
+
+    Await.until("all are open at n2", () -> moved.size() == 32);
+    assertThat(openTwice).isEmpty();
+  }
+
+  @Test
+  void when_the_store_the_listener_and_all_opens_block_then_the_workers_still_close_with_the_lease() throws Exception {
+    CountDownLatch blocked = new CountDownLatch(OPENING_THREADS);
+    TestMember n1 = joined("n1", builder -> builder.listener(new MembershipListener() {
+      @Override
+      public void leaseLost() {
+        Await.opened(end);
+      }
+    }).actorFactory((actor, fence) -> {
+      if (actor.value().startsWith("slow-")) {
+        blocked.countDown();
+        end.await();
+      }
+      return open(actor, fence);
+    }));
+    activate(n1, "shard-", 32);
+    Await.until("all are open", () -> open.size() == 32);
+    activate(n1, "slow-", 100);
+    Await.opened(blocked);
+
+    n1.way().pause();
+    try {
+      Await.until(() -> "these are closed: " + open, open::isEmpty);
+    } finally {
+      n1.way().resume();
+    }
+
+    end.countDown();
+    Await.until("all are open again", () -> open.size() == 132);
+  }
+
+  @Test
+  void when_many_workers_are_slow_to_close_then_they_close_in_parallel_on_a_bounded_number_of_threads()
+      throws Exception {
+    Set<Thread> threads = ConcurrentHashMap.newKeySet();
+    CountDownLatch closing = new CountDownLatch(CLOSING_THREADS);
+    TestMember n1 = joined("n1", builder -> builder.actorFactory((actor, fence) -> {
+      open.add(actor);
+      return () -> {
+        threads.add(Thread.currentThread());
+        closing.countDown();
+        end.await();
+        open.remove(actor);
+      };
+    }));
+    activate(n1, "shard-", 1_000);
+    Await.until("all are open", () -> open.size() == 1_000);
+    assertThat(n1.threads()).filteredOn(name -> name.contains("-open-")).hasSizeBetween(1, OPENING_THREADS);
+
+    n1.way().cut();
+    Await.opened(closing);
+    end.countDown();
+
+    Await.until("all are closed", open::isEmpty);
+    assertThat(threads).hasSize(CLOSING_THREADS);
+    n1.member().close();
+    Await.until(() -> "these threads end: " + n1.threads(), () -> n1.threads().isEmpty());
+  }
+
+  @Test
+  void when_there_is_an_executor_for_actors_then_it_opens_and_closes_the_workers() throws Exception {
+    ExecutorService own = Executors.newSingleThreadExecutor(task -> new Thread(task, "own"));
+    Queue<String> threads = new ConcurrentLinkedQueue<>();
+    TestMember n1 = joined("n1", builder -> builder.actorExecutor(own).actorFactory((actor, fence) -> {
+      threads.add("open on " + Thread.currentThread().getName());
+      return () -> threads.add("close on " + Thread.currentThread().getName());
+    }));
+    activate(n1, "shard-", 1);
+    Await.until("it is open", () -> !threads.isEmpty());
+
+    n1.member().close();
+    own.shutdown();
+
+    assertThat(threads).containsOnly("open on own", "close on own");
+  }
+
+  @Test
+  void when_only_one_member_has_a_factory_then_all_actors_are_placed_there() throws Exception {
+    TestMember n1 = joined("n1", builder -> builder);
+    TestMember n2 = joined("n2", builder -> builder.actorFactory(this::open));
+    n1.awaitIn(2);
+
+    for (int i = 0; i < 4; i++) {
+      assertThat(Await.result(n1.member().actors().place(ActorId.of("shard-" + i))).host().node()).isEqualTo(n2.id());
+    }
+  }
+
+  @Test
+  void when_a_member_has_a_factory_and_a_listener_then_it_does_not_start() {
+    assertThatThrownBy(
+        () -> cluster.start("n1", builder -> builder.actorListener(new ActorListener() {}).actorFactory(this::open)))
+        .isInstanceOf(IllegalStateException.class).hasMessageContaining("both an actorFactory and an actorListener");
+  }
+}

@@ -1,0 +1,216 @@
+package dev.rollcall.runtime.actors;
+
+import static dev.rollcall.runtime.ManualMember.CONFIG;
+import static dev.rollcall.runtime.ManualMember.SETTINGS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.ActorFactory;
+import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
+import dev.rollcall.Fence;
+import dev.rollcall.StaleFenceException;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.store.memory.MemoryStore;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.Logger;
+
+/** When the workers of a factory open and close, in virtual time. */
+class ActorFactoryTest {
+  private static final ActorId CART = ActorId.of("cart");
+  private static final Duration STEP = Duration.ofMillis(100);
+
+  private final MemoryStore store = new MemoryStore();
+  private final WayToStore way = new WayToStore(store);
+  private final List<String> calls = new ArrayList<>();
+  private final List<Fence> fences = new ArrayList<>();
+  private final List<String> logged = new ArrayList<>();
+  private final Logger log = (Logger) Proxy.newProxyInstance(Logger.class.getClassLoader(),
+      new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
+        logged.add(Arrays.deepToString(arguments));
+        return method.getReturnType() == boolean.class ? false : null;
+      });
+  private final Queue<Runnable> dueCloses = new ArrayDeque<>();
+  private boolean areClosesHeld;
+  private ActorFactory factory = this::open;
+  private final ManualMember n1 = new ManualMember("n1", way, log, all -> all.withFactory(
+      (actor, fence) -> factory.open(actor, fence), Runnable::run, this::close));
+  private final Actors actors = n1.driver().actors();
+
+  private AutoCloseable open(ActorId actor, Fence fence) {
+    calls.add("open " + fence.token());
+    fences.add(fence);
+    return () -> calls.add("close " + fence.token());
+  }
+
+  private void close(Runnable task) {
+    if (areClosesHeld) {
+      dueCloses.add(task);
+    } else {
+      task.run();
+    }
+  }
+
+  @BeforeEach
+  void join() {
+    ManualMember.join(n1);
+  }
+
+  /** Only the timer runs: the member's thread may be waiting for the store. */
+  private void expireLease() {
+    n1.pauses(CONFIG.leaseDuration());
+    n1.driver().runTimers();
+  }
+
+  private void regainLease() {
+    ManualMember.timeUntil(() -> actors.runs(CART), STEP, n1);
+  }
+
+  private String complaints() {
+    return n1.driver().health().complaints().toString();
+  }
+
+  @Test
+  void when_an_actor_is_activated_and_deactivated_then_its_worker_is_open_in_between_with_its_fence() {
+    n1.awaits(actors.activate(CART));
+    assertThat(calls).containsExactly("open 1");
+    store.run(fences.get(0)::check);
+
+    n1.awaits(actors.deactivate(CART));
+
+    assertThat(calls).containsExactly("open 1", "close 1");
+    assertThatThrownBy(() -> store.run(fences.get(0)::check)).isInstanceOf(StaleFenceException.class);
+  }
+
+  @Test
+  void when_the_lease_expires_and_is_regained_then_the_timer_closes_the_worker_and_it_reopens_in_its_epoch() {
+    n1.awaits(actors.activate(CART));
+
+    expireLease();
+    assertThat(calls).containsExactly("open 1", "close 1");
+
+    regainLease();
+    assertThat(calls).containsExactly("open 1", "close 1", "open 1");
+    store.run(fences.get(1)::check);
+  }
+
+  @Test
+  void when_the_lease_is_regained_before_the_close_has_run_then_the_next_open_waits_for_it() {
+    n1.awaits(actors.activate(CART));
+    areClosesHeld = true;
+    expireLease();
+    regainLease();
+    assertThat(calls).containsExactly("open 1");
+    assertThat(actors.running()).containsOnlyKeys(CART);
+
+    dueCloses.remove().run();
+
+    assertThat(calls).containsExactly("open 1", "close 1", "open 1");
+  }
+
+  @Test
+  void when_the_lease_expires_during_an_open_then_the_worker_is_closed_as_soon_as_it_is_returned() {
+    factory = (actor, fence) -> {
+      expireLease();
+      return open(actor, fence);
+    };
+
+    actors.activate(CART);
+
+    assertThat(calls).containsExactly("open 1", "close 1");
+  }
+
+  @Test
+  void when_an_actor_is_deactivated_while_the_lease_is_expired_then_it_is_neither_closed_twice_nor_reopened() {
+    n1.awaits(actors.activate(CART));
+    expireLease();
+
+    actors.deactivate(CART);
+    n1.pass(CONFIG.leaseDuration());
+
+    assertThat(calls).containsExactly("open 1", "close 1");
+    assertThat(n1.awaits(actors.locate(CART))).isEmpty();
+  }
+
+  @Test
+  void when_the_actor_has_moved_during_an_outage_then_its_worker_is_not_reopened() {
+    ManualMember n2 = new ManualMember("n2", store);
+    ManualMember.join(n1, n2);
+    n1.awaits(actors.activate(CART));
+
+    way.cut();
+    ManualMember.timeUntil(() -> n2.driver().actors().runs(CART), STEP, n1, n2);
+    assertThat(calls).containsExactly("open 1", "close 1");
+
+    way.heal();
+    ManualMember.timeUntil(() -> n1.driver().health().isReady(), STEP, n1, n2);
+    assertThat(calls).containsExactly("open 1", "close 1");
+  }
+
+  @Test
+  void when_an_open_throws_then_the_start_has_failed_and_is_tried_again_in_a_later_epoch() {
+    factory = (actor, fence) -> {
+      throw new IOException("no disk");
+    };
+    n1.awaits(actors.activate(CART));
+    assertThat(actors.runs(CART)).isFalse();
+    assertThat(complaints()).contains("ACTOR_START_FAILED", "the actor factory threw for cart", "no disk");
+
+    factory = this::open;
+    ManualMember.timeUntil(() -> !calls.isEmpty(), STEP, n1);
+
+    assertThat(calls).containsExactly("open 2");
+  }
+
+  @Test
+  void when_an_open_returns_null_then_the_start_has_failed_and_the_error_says_what_to_return() {
+    factory = (actor, fence) -> null;
+
+    n1.awaits(actors.activate(CART));
+
+    assertThat(actors.runs(CART)).isFalse();
+    assertThat(complaints()).contains("the actor factory returned null for cart; return () -> {}");
+  }
+
+  @Test
+  void when_a_close_throws_then_it_is_logged_and_the_worker_counts_as_closed() {
+    factory = (actor, fence) -> {
+      calls.add("open " + fence.token());
+      return () -> {
+        throw new IOException("cannot flush");
+      };
+    };
+    n1.awaits(actors.activate(CART));
+
+    expireLease();
+    regainLease();
+
+    assertThat(logged).anyMatch(line -> line.contains("worker failed to close") && line.contains("actor=cart"));
+    assertThat(calls).containsExactly("open 1", "open 1");
+  }
+
+  @Test
+  void when_the_member_leaves_then_it_waits_for_the_close() {
+    n1.awaits(actors.activate(CART));
+    areClosesHeld = true;
+
+    CompletableFuture<Void> left = n1.driver().leave();
+    n1.pass(SETTINGS.drainTimeout().dividedBy(2));
+    assertThat(left).isNotDone();
+
+    dueCloses.remove().run();
+    n1.awaits(left);
+    assertThat(calls).containsExactly("open 1", "close 1");
+  }
+}
