@@ -4,6 +4,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
 import dev.rollcall.ActorRefusedException;
 import dev.rollcall.ElectionListener;
+import dev.rollcall.Fence;
 import dev.rollcall.LeaderInfo;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
@@ -31,12 +32,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
  * An application of one member that records its calls and callbacks in a {@link History}. Give it to the member as both
- * listeners, then {@link #attach} it. Thread-safe.
+ * listeners, or with {@link #openWorker} as the factory, then {@link #attach} it. Thread-safe.
  */
 public final class Application implements ActorListener, MembershipListener {
   private final History history;
@@ -46,6 +48,7 @@ public final class Application implements ActorListener, MembershipListener {
   private final Object calling = new Object();
   private final ThreadLocal<Deque<Event.Callback>> openCallbacks = ThreadLocal.withInitial(ArrayDeque::new);
   private volatile boolean hostsActors = true;
+  private final AtomicBoolean hasFactory = new AtomicBoolean();
   private volatile Host host;
   private volatile Sampler sampler;
 
@@ -268,6 +271,15 @@ public final class Application implements ActorListener, MembershipListener {
   @Override
   public void deactivated(ActorId actor, long epoch) {
     callback(new Name(false, actor), 0, epoch, Stage.STOPS, Stage.STOPPED, Stage.STOPPED);
+  }
+
+  /** As an {@link dev.rollcall.ActorFactory}. */
+  public AutoCloseable openWorker(ActorId actor, Fence fence) {
+    if (!hasFactory.getAndSet(true)) {
+      happened(Fact.HAS_FACTORY);
+    }
+    activated(actor, fence.token());
+    return () -> deactivated(actor, fence.token());
   }
 
   private void callback(Name name, int worker, long epoch, Stage begin, Stage returned, Stage thrown) {

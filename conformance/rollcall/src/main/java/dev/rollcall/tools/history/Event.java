@@ -117,6 +117,8 @@ public sealed interface Event {
   enum Fact {
     /** It was built to host no actors. */
     HOSTS_NO_ACTORS,
+    /** The callbacks of its actors are those of a factory. */
+    HAS_FACTORY,
     LEASE_VALID,
     /** Its time has run out. */
     LEASE_EXPIRED,

@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -26,7 +27,9 @@ public final class HistoryChecker {
   private final Map<Source, Member> members = new LinkedHashMap<>();
   private final Map<Name, PlacementRecord> stored = new LinkedHashMap<>();
   private final Map<Worker, Work> works = new LinkedHashMap<>();
-  private final Map<Worker, Long> latestEpochs = new HashMap<>();
+  private final Map<Worker, Work> latestStarts = new HashMap<>();
+  /** The workers of factories that were open when the lease expired, until they begin to close. */
+  private final Set<Worker> expired = new LinkedHashSet<>();
   private final Map<Term, Source> starters = new HashMap<>();
   private final Set<Drained> drained = new HashSet<>();
   private final RequestChecker requests = new RequestChecker(this);
@@ -48,6 +51,7 @@ public final class HistoryChecker {
   static final class Member {
     final Map<Name, Long> runs = new HashMap<>();
     boolean hostsActors = true;
+    boolean hasFactory;
     boolean hasLease;
     /** The latest position at which it may have had no lease, unless it has none now. */
     int leaselessAt;
@@ -92,6 +96,7 @@ public final class HistoryChecker {
   private void happened(Member member, Happened event) {
     switch (event.fact()) {
       case HOSTS_NO_ACTORS -> member.hostsActors = false;
+      case HAS_FACTORY -> member.hasFactory = true;
       case LEASE_VALID -> {
         member.hasLease = true;
         member.leaselessAt = position;
@@ -122,6 +127,18 @@ public final class HistoryChecker {
       }
       case CLOSED -> member.isClosed = true;
     }
+    // A lease that is only broken may not have expired. The callback settles that.
+    if (event.fact() == Fact.LEASE_EXPIRED || (event.fact() == Fact.LEASE_LOST && !member.hasLease)) {
+      works.forEach((worker, work) -> {
+        if (worker.source.equals(event.source()) && isOfFactory(worker) && work.stage == Stage.STARTED) {
+          expired.add(worker);
+        }
+      });
+    }
+  }
+
+  private boolean isOfFactory(Worker worker) {
+    return member(worker.source).hasFactory && !worker.name.isElection();
   }
 
   private void seen(Member member, Seen seen) {
@@ -172,6 +189,7 @@ public final class HistoryChecker {
         () -> event + (work == null ? " without a start" : " after " + work.stage + " in epoch " + work.epoch));
     Work next = new Work(event.epoch(), work == null ? position : work.since, event.stage());
     works.put(worker, next);
+    expired.remove(worker);
     if (event.stage() == Stage.STARTS) {
       starts(member, worker, event);
     }
@@ -190,9 +208,12 @@ public final class HistoryChecker {
         () -> event + (member.hasLease ? ", but it is " + Event.describe(event.stored()) : " without a lease"));
     findings.require(!member.isToldLost || !source.isSerial() || event.name().isElection() || member.waits > 0,
         Property.STARTS_ONLY_UNDER_LEASE, () -> event + " after leaseLost");
-    Long before = latestEpochs.put(worker, event.epoch());
-    findings.require(before == null || before < event.epoch(), Property.EPOCHS_RISE,
-        () -> event + " after epoch " + before);
+    Work before = latestStarts.put(worker, new Work(event.epoch(), position, Stage.STARTS));
+    if (before != null) {
+      boolean reopens = isOfFactory(worker) && before.epoch == event.epoch() && !member.hasLeaseSince(before.since);
+      findings.require(before.epoch < event.epoch() || reopens, Property.EPOCHS_RISE,
+          () -> event + " after epoch " + before.epoch);
+    }
     Source other = starters.put(new Term(event.name(), event.epoch()), source);
     findings.require(other == null || other.equals(source), Property.EPOCHS_RISE, () -> event + ", as did " + other);
   }
@@ -215,6 +236,8 @@ public final class HistoryChecker {
         work.stage == Stage.STARTED && runs(worker.source, worker.name) == work.epoch, Property.CALLBACKS_ALTERNATE,
         () -> worker.source + " has lost " + worker.name + " in epoch " + work.epoch
             + ", but has not stopped it"));
+    expired.forEach(worker -> atRest.require(false, Property.STOPS_WITH_LEASE,
+        () -> "the lease of " + worker.source + " expired, but its worker of " + worker.name + " stayed open"));
     stored.forEach((name, placement) -> {
       // An election whose leader is gone may stay as it is, if there is no candidate.
       boolean mustRun = !placement.isVacant() && members.entrySet().stream()

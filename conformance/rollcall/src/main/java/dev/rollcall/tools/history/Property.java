@@ -13,7 +13,10 @@ public enum Property {
   STARTS_ONLY_UNDER_LEASE,
   /** Each start that returns is followed by one stop, for the same epoch. */
   CALLBACKS_ALTERNATE,
+  /** Only a factory repeats an epoch, and only after an expiry. */
   EPOCHS_RISE,
+  /** A factory's worker does not outlast an expiry. A history has no time, so this is checked at rest. */
+  STOPS_WITH_LEASE,
   FUTURES_TELL_THE_TRUTH,
   NOTHING_STARTS_AFTER_CLOSE,
   /** At rest, whatever the store places at a member runs there. */

@@ -59,14 +59,19 @@ final class SimulatedProcess {
     this.fleet = fleet;
     this.member = member;
     this.store = new FaultyStore(fleet, member, random);
-    this.hostsActors = fleet.applications().isEmpty() || random.nextInt(10) > 0;
+    int lot = fleet.applications().isEmpty() ? 1 : random.nextInt(10);
+    this.hostsActors = lot > 0;
     NodeContext context = new NodeContext(member.node(), member.node() + ":7000", Tags.NONE,
         hostsActors ? Hosting.ANY : Hosting.NONE, fleet.keys(), store,
         member.clock()::nanos, member.clock()::wall, peer -> true, config,
         () -> new UUID(random.nextLong(), random.nextLong()), fleet.journal());
     boolean isSerial = fleet.applications().isEmpty() || random.nextBoolean();
     this.application = fleet.applications().map(all -> all.start(member, this, isSerial)).orElse(null);
-    this.driver = fleet.build(member.node()).start(context, settings, environment(random, isSerial));
+    MemberEnvironment environment = environment(random, isSerial);
+    if (application != null && !isSerial && lot % 2 == 0) {
+      environment = environment.withFactory(application::openWorker, this::inBackground, this::inBackground);
+    }
+    this.driver = fleet.build(member.node()).start(context, settings, environment);
     if (application != null) {
       application.attach(new Host(driver.actors(), driver::election, member.clock()::nanos,
           () -> driver.process().lease().leftNanos(member.reading()), settings.drainTimeout()));

@@ -122,6 +122,41 @@ class HistoryCheckerTest {
   }
 
   @Test
+  void when_a_factory_reopens_a_worker_after_an_expiry_then_all_properties_hold() {
+    happens(Fact.HAS_FACTORY);
+    start(N1);
+    happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST);
+    callbacks(N1, 1, Stage.STOPS, Stage.STOPPED);
+    happens(Fact.LEASE_VALID, Fact.LEASE_REGAINED);
+    callbacks(N1, 1, Stage.STARTS, Stage.STARTED);
+    violatesAtRest();
+  }
+
+  @Test
+  void when_a_factory_reopens_a_worker_without_an_expiry_then_epochs_do_not_rise() {
+    happens(Fact.HAS_FACTORY);
+    start(N1);
+    callbacks(N1, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS);
+    violatesAtOnce(Property.EPOCHS_RISE);
+  }
+
+  @Test
+  void when_a_listener_starts_again_after_an_expiry_then_epochs_do_not_rise() {
+    start(N1);
+    happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
+    callbacks(N1, 1, Stage.STOPS, Stage.STOPPED, Stage.STARTS);
+    violatesAtOnce(Property.EPOCHS_RISE);
+  }
+
+  @Test
+  void when_a_worker_of_a_factory_outlasts_an_expiry_then_it_does_not_stop_with_the_lease() {
+    happens(Fact.HAS_FACTORY);
+    start(N1);
+    happens(Fact.LEASE_EXPIRED, Fact.LEASE_LOST, Fact.LEASE_VALID, Fact.LEASE_REGAINED);
+    violatesAtRest(Property.STOPS_WITH_LEASE);
+  }
+
+  @Test
   void when_another_host_starts_before_the_stop_callback_has_returned_then_work_is_not_placed() {
     start(N1);
     callbacks(N1, 1, Stage.STOPS);

@@ -1,13 +1,26 @@
 package dev.rollcall.tools.simulate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import dev.rollcall.ActorFactory;
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
+import dev.rollcall.NodeId;
+import dev.rollcall.migration.ActorFence;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class FleetApplicationsTest {
@@ -45,6 +58,48 @@ class FleetApplicationsTest {
     simulation.fleet().installed((node, time) -> silent);
 
     assertThat(simulation.run().broken()).containsExactly("EveryExpiryIsReported");
+  }
+
+  /** All members lose their leases for a while, and keep their actors. */
+  private static Stream<String> brokenByAnOutage(MemberBuild build) {
+    List<Entry> entries =
+        List.of(at(1, ScheduledAction.CALL_API, 1), at(5, ScheduledAction.PLACE_ACTOR, ActorId.of("a")),
+            at(6, ScheduledAction.PLACE_ACTOR, ActorId.of("b")), at(7, ScheduledAction.PLACE_ACTOR, ActorId.of("c")),
+            at(10, ScheduledAction.CUT_STORE, null), at(22, ScheduledAction.HEAL_STORE, null));
+    return LongStream.rangeClosed(1, 3).boxed().flatMap(seed -> {
+      Simulation simulation = new Simulation(
+          new Schedule(seed, 3, MembershipConfig.DEFAULT, true, LASTS, entries), MemberActions.STANDARD, true);
+      simulation.fleet().installed((node, time) -> build);
+      return simulation.run().broken().stream();
+    });
+  }
+
+  @Test
+  void when_leases_expire_then_the_simulation_fails_only_if_the_workers_of_factories_stay_open() {
+    MemberBuild likeListener = (context, settings, all) -> MemberActions.STANDARD.start(context, settings,
+        all.actorFactory().map(factory -> new MemberEnvironment(all.listener(), asListener(factory), all.metrics(),
+            all.callbackExecutor(), all.actorExecutor(), all.electionExecutor(), all.workers(), all.actorTransactions(),
+            all.electionTransactions(), all.spare(), all.triesAgain(), all.probes(), all.placement(), all.balances(),
+            all.drain(), all.random(), all.wake(), all.wakeTimer())).orElse(all));
+
+    assertThat(brokenByAnOutage(MemberActions.STANDARD)).isEmpty();
+    assertThat(brokenByAnOutage(likeListener)).containsOnly("StopsWithLease");
+  }
+
+  private static ActorListener asListener(ActorFactory factory) {
+    Map<ActorId, AutoCloseable> workers = new HashMap<>();
+    return new ActorListener() {
+      @Override
+      public void activated(ActorId actor, long epoch) {
+        Fence fence = new ActorFence(new Keys("unused"), actor, new ActorHost(NodeId.of("unused"), 1), epoch);
+        assertThatCode(() -> workers.put(actor, factory.open(actor, fence))).doesNotThrowAnyException();
+      }
+
+      @Override
+      public void deactivated(ActorId actor, long epoch) {
+        assertThatCode(workers.remove(actor)::close).doesNotThrowAnyException();
+      }
+    };
   }
 
   @Test
