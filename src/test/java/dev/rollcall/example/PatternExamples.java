@@ -1,7 +1,7 @@
 package dev.rollcall.example;
 
+import dev.rollcall.ActorFactory;
 import dev.rollcall.ActorId;
-import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
@@ -9,12 +9,9 @@ import dev.rollcall.Fence;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** What docs/using.md shows under "What people build". */
 final class PatternExamples {
@@ -30,23 +27,8 @@ final class PatternExamples {
     });
   }
 
-  static ClusterMember shards(Store store, NodeId node, int shards, Function<ActorId, AutoCloseable> start) {
-    Map<ActorId, AutoCloseable> workers = new ConcurrentHashMap<>();
-    ClusterMember member = ClusterMember.builder("orders", node, store).actorListener(new ActorListener() {
-      @Override
-      public void activated(ActorId shard, long epoch) {
-        workers.put(shard, start.apply(shard));
-      }
-
-      @Override
-      public void deactivated(ActorId shard, long epoch) {
-        try {
-          workers.remove(shard).close();
-        } catch (Exception e) {
-          System.err.println(shard + " did not stop: " + e);
-        }
-      }
-    }).start();
+  static ClusterMember shards(Store store, NodeId node, int shards, ActorFactory workers) {
+    ClusterMember member = ClusterMember.builder("orders", node, store).actorFactory(workers).start();
     member.join().thenRun(() -> {
       for (int i = 0; i < shards; i++) {
         member.actors().place(ActorId.of("shard-" + i)); // Every member asks for it; one place is chosen.

@@ -47,7 +47,7 @@ class PatternExamplesTest {
     CountDownLatch all = new CountDownLatch(10);
     List<ClusterMember> members = new CopyOnWriteArrayList<>();
     for (String node : List.of("n1", "n2")) {
-      members.add(PatternExamples.shards(store, NodeId.of(node), 10, shard -> {
+      members.add(PatternExamples.shards(store, NodeId.of(node), 10, (shard, fence) -> {
         assertThat(running.add(shard.value())).as(shard + " runs twice").isTrue();
         all.countDown();
         return () -> running.remove(shard.value());

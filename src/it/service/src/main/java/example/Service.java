@@ -23,11 +23,11 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** One process of the service: a member of the cluster, its {@link Work}, and HTTP endpoints that show both. */
+/** One process of the service: a member with its {@link Shard shards} and {@link Reports}, and HTTP endpoints. */
 public final class Service implements AutoCloseable {
   private final HttpServer server;
   private final ClusterMember member;
-  private final Work work;
+  private final Reports reports;
 
   public static void main(String[] args) throws IOException {
     Store store = FdbStore.open(FdbOptions.DEFAULT);
@@ -50,15 +50,16 @@ public final class Service implements AutoCloseable {
     MembershipConfig config = MembershipConfig.builder()
         .leaseDuration(Duration.parse(environment.getOrDefault("LEASE", "PT10S"))).build();
     NodeId node = NodeId.of(Objects.requireNonNull(environment.get("NODE"), "NODE is not set"));
-    member = ClusterMember.builder(environment.getOrDefault("CLUSTER", "orders"), node, store)
+    String cluster = environment.getOrDefault("CLUSTER", "orders");
+    member = ClusterMember.builder(cluster, node, store)
         .address(environment.getOrDefault("ADDRESS", "localhost:" + port))
         .config(config)
         .settings(MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(15)))
         .leaveOnClose(Duration.ofSeconds(20)) // The manifest and the unit give the process more than that.
-        .hostsActors(true)
+        .actorFactory((shard, fence) -> new Shard(store, cluster, shard, fence))
         .metrics(meters)
         .start();
-    work = new Work(member, store);
+    reports = new Reports(member, store);
 
     serve("/live", () -> !member.health().needsRestart(), () -> "");
     serve("/ready", () -> member.health().isReady(), () -> "");
@@ -91,7 +92,7 @@ public final class Service implements AutoCloseable {
         complaints: %s
         """.formatted(member.node(), health.state(), member.view().members(),
         member.primary().map(primary -> primary.node().value()).orElse("none"),
-        member.actors().running().keySet(), work.writesReports(), health.complaints());
+        member.actors().running().keySet(), reports.areWrittenHere(), health.complaints());
   }
 
   int port() {
@@ -100,7 +101,6 @@ public final class Service implements AutoCloseable {
 
   @Override
   public void close() {
-    work.close();
     member.close(); // Leaves first. Meanwhile /ready says 503.
     server.stop(0);
   }
