@@ -5,8 +5,8 @@ package dev.rollcall;
  *
  * @param actors how many are placed there
  * @param tags what its application says about it, see {@link ClusterMember.Builder#tag}
- * @param onTrial whether the node has kept failing to start actors. It gets at most one of those that a strategy gives
- *     it, and the strategy is asked again for the others
+ * @param onTrial whether the node has kept failing to start actors. Unless all nodes have, it gets at most one of those
+ *     that a strategy gives it, and the strategy is asked again for the others
  */
 public record NodeLoad(NodeId node, long actors, Tags tags, boolean onTrial) {
   /** Creates the load of a node that is not on trial. */

@@ -221,7 +221,6 @@ class FailingHostTest {
     ten.way.onCall(call -> calls.incrementAndGet());
     place(broken, "shard", actors);
     ten.until(() -> ten.running() == actors && broken.complainsOf(Code.HOST_FAILING));
-System.out.println("CALLS "+calls);
     return calls.get();
   }
 }

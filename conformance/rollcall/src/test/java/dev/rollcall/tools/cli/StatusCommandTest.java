@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.protocol.DetectFailure;
 import dev.rollcall.protocol.MarkNodeFailed;
 import dev.rollcall.protocol.NodeLeave;
+import dev.rollcall.protocol.schema.Availability;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.memory.Fault;
@@ -176,6 +177,21 @@ class StatusCommandTest {
     assertThat(actors.get("released").asInt()).isEqualTo(3);
     assertThat(actors.at("/hosts/0")).hasToString(
         "{\"node\":\"n1\",\"incarnation\":1,\"placed\":2,\"due\":true,\"released\":true}");
+  }
+
+  @Test
+  void when_a_node_is_failing_or_none_takes_actors_then_the_status_says_so() throws Exception {
+    world.join("n1", "n2");
+    world.says("n2", Availability.State.FAILING);
+    assertThat(status().out()).endsWith("\nActors   0 placed\n  failing to start actors: n2\n");
+    JsonNode actors = new ObjectMapper().readTree(status("--json").out()).get("actors");
+    assertThat(actors.get("failingHosts")).hasToString("[\"n2\"]");
+    assertThat(actors.get("takers")).hasToString("[\"n1\"]");
+
+    world.releases("n2", "a");
+    world.says("n1", Availability.State.LEAVING);
+    world.says("n2", Availability.State.LEAVING);
+    assertThat(status().out()).contains("1 of them due to move, and no node takes actors\n");
   }
 
   @Test

@@ -21,6 +21,7 @@ import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.protocol.schema.Availability;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Bytes;
@@ -199,6 +200,11 @@ final class World implements CommandClock, Operator {
       assertThat(new ReleaseActor().perform(context(node), processes.get(node), id, epoch))
           .isInstanceOf(ActorOutcome.Performed.class);
     }
+  }
+
+  /** The process of this host states its availability. */
+  void says(String node, Availability.State state) {
+    set(KEYS.availability(NodeId.of(node)), new Availability(processes.get(node).incarnation(), state, true).encode());
   }
 
   private NodeContext context(String node) {
