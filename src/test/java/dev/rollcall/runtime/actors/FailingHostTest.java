@@ -149,7 +149,7 @@ class FailingHostTest {
     place(hosts.get(0), "poison", poisoned);
     for (int poll = 0; poll < 4 * 30; poll++) {
       cluster.pass(POLL);
-      assertThat(cluster.status().takers()).hasSize(3);
+      assertThat(cluster.status().failingHosts()).isEmpty();
     }
 
     assertThat(place(hosts.get(0), "good", 30)).contains("n1", "n2", "n3");
