@@ -34,7 +34,7 @@ final class RuntimeExamples {
   /** Returns the status codes for the readiness probe and the liveness probe. */
   static List<Integer> probes(ClusterMember member) {
     MemberHealth health = member.health();
-    int readiness = health.isReady() ? 200 : 503; // 200: it is Active under a live lease.
+    int readiness = health.isReady() ? 200 : 503; // 200: it is Active under a valid lease, and not leaving.
     int liveness = health.needsRestart() ? 503 : 200; // 503: it is out for good.
     return List.of(readiness, liveness);
   }

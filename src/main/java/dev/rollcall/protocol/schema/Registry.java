@@ -386,6 +386,10 @@ public class Registry {
     return read;
   }
 
+  boolean hasArrivals(ActorHost host) {
+    return !reads.getRange(keys.actors().arrivals(host), 1, false).isEmpty();
+  }
+
   /** Returns the incarnation of the node that was asked to leave; 0 if none was. */
   public long evicted(NodeId node) {
     return StoredNumber.read(reads, keys.eviction(node));

@@ -1,5 +1,6 @@
 package dev.rollcall.protocol.schema;
 
+import dev.rollcall.ActorHost;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Availability.State;
@@ -73,8 +74,12 @@ public final class Takers {
 
   private State state(NodeId node) {
     Availability said = stated.get(node);
-    return said != null && said.incarnation() == registry.existingRecord(node).incarnation() ? said.state()
-        : State.OPEN;
+    if (said == null || said.incarnation() != registry.existingRecord(node).incarnation()) {
+      return State.OPEN;
+    }
+    // The node withdraws its offer only when it sees the actor. Others would follow until then.
+    boolean isUsed = said.state().isTrial() && registry.hasArrivals(new ActorHost(node, said.incarnation()));
+    return isUsed ? State.FAILING : said.state();
   }
 
   /** Records of the first release do not count: they look like those of hosts even if there is no listener. */

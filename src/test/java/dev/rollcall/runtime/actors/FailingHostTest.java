@@ -95,7 +95,7 @@ class FailingHostTest {
 
     repair(broken);
     cluster.pass(LEASE.multipliedBy(AvailabilityTask.LONGEST_PAUSE));
-    assertThat(place(sound.get(0), "trial", 1)).containsExactly("n3");
+    assertThat(place(sound.get(0), "trial", 10)).containsOnlyOnce("n3");
     cluster.until(() -> count(broken) >= 80);
     assertThat(broken.driver().health().isHealthy()).isTrue();
     assertThat(cluster.status().failingHosts()).isEmpty();

@@ -126,7 +126,7 @@ final class Translation {
     return unchecked(() -> new Shape(type.getDeclaredConstructor(raw), types, accessors));
   }
 
-  /** A number that the source does not have is 0, a list is empty, and a predicate never holds. */
+  /** A number that the source does not have is 0, a flag is false, a list is empty, and a predicate never holds. */
   private Object copy(Shape shape, Object value) throws ReflectiveOperationException {
     Object[] arguments = new Object[shape.types.length];
     for (int i = 0; i < arguments.length; i++) {
@@ -141,7 +141,7 @@ final class Translation {
     if (type.getTypeName().startsWith("java.util.function.Predicate<")) {
       return (Predicate<Object>) any -> false;
     }
-    return type == long.class ? (Object) 0L
+    return type == long.class ? (Object) 0L : type == boolean.class ? (Object) false
         : type.getTypeName().startsWith("java.util.List<") ? List.of() : to(type, null);
   }
 
