@@ -1,5 +1,6 @@
 package dev.rollcall.runtime;
 
+import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
@@ -23,6 +24,7 @@ import dev.rollcall.runtime.actors.AvailabilityTask;
 import dev.rollcall.runtime.actors.BalanceTask;
 import dev.rollcall.runtime.actors.MemberActors;
 import dev.rollcall.runtime.actors.MigrationTask;
+import dev.rollcall.runtime.core.ActorStepMetrics;
 import dev.rollcall.runtime.core.Goal;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberState;
@@ -35,6 +37,7 @@ import dev.rollcall.runtime.dispatch.Dispatcher;
 import dev.rollcall.runtime.dispatch.OpenFutures;
 import dev.rollcall.runtime.election.ElectionPolicy;
 import dev.rollcall.runtime.election.ElectionTask;
+import dev.rollcall.runtime.election.MemberLock;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.membership.HeartbeatTask;
 import dev.rollcall.runtime.membership.JoinTask;
@@ -69,6 +72,7 @@ import org.slf4j.LoggerFactory;
 public final class MemberDriver implements AutoCloseable {
   private final MemberContext member;
   private final Dispatcher dispatcher;
+  private final ActorStepMetrics actorSteps;
   private final SelfCheck selfCheck;
   private final ViewSync viewSync;
   private final ActivationTask activationTask;
@@ -110,6 +114,7 @@ public final class MemberDriver implements AutoCloseable {
     HeartbeatWatch heartbeats = parts.heartbeats;
     this.member = parts.member;
     this.dispatcher = parts.dispatcher;
+    this.actorSteps = parts.actorSteps;
     this.selfCheck = new SelfCheck(member.settings);
     Table.Timing timing =
         new Table.Timing(member.settings.drainTimeout(), member.clock::backoff, environment.triesAgain());
@@ -219,6 +224,9 @@ public final class MemberDriver implements AutoCloseable {
     if (requests.complete()) {
       wait = 0;
     }
+    if (actorSteps.report()) {
+      wait = 0;
+    }
     noticeTerminalState();
     wait = Math.min(wait, runTimers());
     if (wait == Deadline.NEVER) {
@@ -300,6 +308,7 @@ public final class MemberDriver implements AutoCloseable {
     member.events.end();
     whenAllIsTold(dispatcher.futures::close);
     dispatcher.close();
+    actorSteps.reportAll();
     member.metrics.closed();
   }
 
@@ -383,6 +392,11 @@ public final class MemberDriver implements AutoCloseable {
     return migrationTask.progress();
   }
 
+  /** Returns what the member is working on. Thread-safe. */
+  MemberActivity activity() {
+    return MemberActivity.of(member, actorPolicy, elections.table(), closed);
+  }
+
   /** Returns the actors of the member. Thread-safe. */
   public Actors actors() {
     return actors;
@@ -391,6 +405,16 @@ public final class MemberDriver implements AutoCloseable {
   /** Returns the election with this name. Thread-safe. */
   public Election election(String name) {
     return elections.election(name);
+  }
+
+  /** Returns the names of the elections that the member leads now. Thread-safe. */
+  public List<String> ledElections() {
+    return elections.table().running().keySet().stream().map(ActorId::value).toList();
+  }
+
+  /** Returns the lock with this name. Thread-safe. */
+  public MemberLock lock(String name) {
+    return elections.lock(name);
   }
 
   /** Returns the health of the member. Thread-safe. */

@@ -7,11 +7,14 @@ import dev.rollcall.NodeLoad;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.ActorDirectory;
+import dev.rollcall.migration.Limits;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.dispatch.Dispatcher;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.IntPredicate;
 
 /** What the classes that place and run the actors of one member share. Thread-safe. */
@@ -35,8 +38,20 @@ public final class ActorContext {
     this.triesAgain = triesAgain;
   }
 
+  /**
+   * What a strategy has answered.
+   *
+   * @param limits those of the chosen nodes, for the transactions that write the choice
+   */
+  record Choice(Map<ActorId, NodeId> nodes, Limits limits) {
+    static final Choice NOTHING = new Choice(Map.of(), Limits.NONE);
+  }
+
   /** Calls the application's strategy, which need not be thread-safe. May block. */
-  synchronized Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
-    return SecondChoice.choose(strategy, candidates, loads);
+  synchronized Choice choose(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
+    Map<ActorId, NodeId> chosen = SecondChoice.choose(strategy, candidates, loads);
+    Set<NodeId> targets = new HashSet<>(chosen.values());
+    Limits limits = Limits.of(strategy, loads.stream().filter(load -> targets.contains(load.node())).toList());
+    return new Choice(limits.fit(candidates, loads, chosen), limits);
   }
 }
