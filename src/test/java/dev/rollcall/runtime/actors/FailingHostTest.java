@@ -95,7 +95,7 @@ class FailingHostTest {
 
     repair(broken);
     cluster.pass(LEASE.multipliedBy(AvailabilityTask.LONGEST_PAUSE));
-    assertThat(place(sound.get(0), "trial", 1)).containsExactly("n3");
+    assertThat(place(sound.get(0), "trial", 10)).containsOnlyOnce("n3");
     cluster.until(() -> count(broken) >= 80);
     assertThat(broken.driver().health().isHealthy()).isTrue();
     assertThat(cluster.status().failingHosts()).isEmpty();
@@ -149,7 +149,7 @@ class FailingHostTest {
     place(hosts.get(0), "poison", poisoned);
     for (int poll = 0; poll < 4 * 30; poll++) {
       cluster.pass(POLL);
-      assertThat(cluster.status().takers()).hasSize(3);
+      assertThat(cluster.status().failingHosts()).isEmpty();
     }
 
     assertThat(place(hosts.get(0), "good", 30)).contains("n1", "n2", "n3");
@@ -221,7 +221,6 @@ class FailingHostTest {
     ten.way.onCall(call -> calls.incrementAndGet());
     place(broken, "shard", actors);
     ten.until(() -> ten.running() == actors && broken.complainsOf(Code.HOST_FAILING));
-System.out.println("CALLS "+calls);
     return calls.get();
   }
 }
