@@ -4,12 +4,12 @@ import dev.rollcall.store.Bytes;
 import java.util.List;
 
 /**
- * What a process says about taking actors now. It is advice for those that choose nodes: no step reads it. It stays when
- * the process is gone, and then only shows that the cluster had a host. Immutable.
+ * What a process says about taking actors now. It is advice for those that choose nodes: no step reads it. It stays
+ * when the process is gone, and then only shows that the cluster had a host. Immutable.
  *
  * <p>TLA+: none; any Active node is a legal target.
  *
- * @param incarnation the process that says so; a later process of the node is {@link State#OPEN} until it says otherwise
+ * @param incarnation the process that says so; a later one is {@link State#OPEN} until it says otherwise
  * @param isHost whether the process has {@link Hosting#ANY}
  */
 @SuppressWarnings("EnumOrdinal") // The ordinal of a state is its code in the store, so new states must come last.

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes take actors, from their {@link Hosting} and their {@link Availability}. All that choose a node for
- * an actor ask here. A damaged availability counts as missing. Not thread-safe; lives as long as its transaction.
+ * Decides which nodes take actors, from their {@link Hosting} and their {@link Availability}. All that choose a node
+ * for an actor ask here. A damaged availability counts as missing. Not thread-safe; lives as long as its transaction.
  */
 public final class Takers {
   private final Registry registry;
@@ -43,8 +43,8 @@ public final class Takers {
   }
 
   /**
-   * Returns the nodes that take actors that run nowhere, or have to stop anyway. Failing hosts take all of them if there
-   * is no other host. Members of last resort take them only if the cluster is not known to have hosts.
+   * Returns the nodes that take actors that run nowhere, or have to stop anyway. Failing hosts take all of them if
+   * there is no other host. Members of last resort take them only if the cluster is not known to have hosts.
    */
   public List<NodeId> all() {
     List<NodeId> hosts = staying(Hosting.ANY);

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether this node is the cause of the starts that failed since its latest good one. A failure counts against
- * the node only once the actor has started at another. So neither actors that fail everywhere nor an outage of something
- * that all nodes need take a node out. Not thread-safe.
+ * Finds out whether this node is the cause of the starts that failed since its latest good one. A failure counts
+ * against the node only once the actor has started at another. So neither actors that fail everywhere nor an outage of
+ * something that all nodes need take a node out. Not thread-safe.
  */
 final class FailedStarts {
   /** How many failures in a row make a node failing. */

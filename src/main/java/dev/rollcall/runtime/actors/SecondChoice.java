@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 
 /**
  * Keeps any strategy from sending actors where they will probably not start. A node on trial gets one actor, and none
- * that has failed before. No actor goes to a node that has just failed to start it, if the strategy accepts another. For
- * such actors the strategy is asked again, without those nodes. Stateless.
+ * that has failed before. No actor goes to a node that has just failed to start it, if the strategy accepts another.
+ * For such actors the strategy is asked again, without those nodes. Stateless.
  */
 final class SecondChoice {
   private SecondChoice() {}

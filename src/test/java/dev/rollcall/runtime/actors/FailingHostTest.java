@@ -209,7 +209,7 @@ class FailingHostTest {
   }
 
   @Test
-  void when_there_are_ten_times_as_many_actors_then_a_broken_node_costs_at_most_ten_times_as_many_calls_of_the_store() {
+  void when_there_are_ten_times_the_actors_then_a_broken_node_costs_at_most_ten_times_the_calls_of_the_store() {
     assertThat(callsUntilAllRun(10_000)).isLessThanOrEqualTo(10 * callsUntilAllRun(1_000));
   }
 
