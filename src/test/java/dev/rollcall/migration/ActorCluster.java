@@ -7,7 +7,7 @@ import dev.rollcall.protocol.DetectFailure;
 import dev.rollcall.protocol.MarkNodeFailed;
 import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.NodeJoinComplete;
-import dev.rollcall.protocol.TestCluster;
+import dev.rollcall.protocol.SteppedCluster;
 import dev.rollcall.protocol.TestProcess;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
@@ -24,7 +24,7 @@ final class ActorCluster {
   static final ActorId B = ActorId.of("b");
   static final ActorId C = ActorId.of("c");
 
-  final TestCluster cluster;
+  final SteppedCluster cluster;
 
   private final Set<TestProcess> gone = new HashSet<>();
 
@@ -33,7 +33,7 @@ final class ActorCluster {
   }
 
   ActorCluster(Journal journal) {
-    cluster = new TestCluster(journal);
+    cluster = new SteppedCluster(journal);
   }
 
   /** A process of a node that is Active; the first is primary. */

@@ -40,7 +40,7 @@ class ConflictRangesTest {
         .replaceFirst("heartbeats/(?!self|target|\\*).*", "heartbeats/suspected");
   }
 
-  private void performs(TestCluster cluster, TestProcess process, ProtocolAction action, TestProcess target) {
+  private void performs(SteppedCluster cluster, TestProcess process, ProtocolAction action, TestProcess target) {
     RecordingStore recording = new RecordingStore(cluster.store);
     StepOutcome outcome =
         action.perform(process.through(recording), process.state, target == null ? null : target.id);
@@ -64,7 +64,7 @@ class ConflictRangesTest {
   }
 
   private void aClusterBegins() {
-    TestCluster cluster = TestCluster.watchingOne();
+    SteppedCluster cluster = SteppedCluster.watchingOne();
     TestProcess n1 = cluster.process("n1");
     performs(cluster, n1, new NodeJoin(), null);
     TestProcess n2 = cluster.member("n2");
@@ -82,14 +82,14 @@ class ConflictRangesTest {
   }
 
   /** The target is the primary: with two nodes the only successor, with three no longer one. */
-  private void polls(String step, TestCluster cluster, TestProcess process, TestProcess primary) {
+  private void polls(String step, SteppedCluster cluster, TestProcess process, TestProcess primary) {
     RecordingStore recording = new RecordingStore(cluster.store);
     new Observer().poll(process.through(recording), process.state);
     add(step, recording, cluster.keys, process.id, primary == null ? null : primary.id);
   }
 
   private void aPrimaryGoes() {
-    TestCluster takenOver = new TestCluster();
+    SteppedCluster takenOver = new SteppedCluster();
     TestProcess old = takenOver.member("n1");
     takenOver.member("n2");
     TestProcess restarted = takenOver.process("n1");
@@ -97,7 +97,7 @@ class ConflictRangesTest {
     takenOver.fallsSilent(old);
     performs(takenOver, restarted, new TakeOver(), null);
 
-    TestCluster failed = new TestCluster();
+    SteppedCluster failed = new SteppedCluster();
     TestProcess silent = failed.member("n1");
     TestProcess n2 = failed.member("n2");
     failed.member("n3");
@@ -107,7 +107,7 @@ class ConflictRangesTest {
     n2.does(new ElectPrimary());
     performs(failed, n2, new NodeLeave(), null);
 
-    TestCluster suspected = new TestCluster();
+    SteppedCluster suspected = new SteppedCluster();
     TestProcess holder = suspected.member("n1");
     TestProcess next = suspected.member("n2");
     suspected.fallsSilent(holder);
@@ -117,7 +117,7 @@ class ConflictRangesTest {
   }
 
   private void aMachineIsCloned() {
-    TestCluster cluster = new TestCluster();
+    SteppedCluster cluster = new SteppedCluster();
     TestProcess original = cluster.member("n1");
     TestProcess clone = cluster.process("n1");
     clone.state = original.state;
@@ -127,7 +127,7 @@ class ConflictRangesTest {
 
   @Test
   void heartbeatsOfDifferentNodesNeverConflictHoweverTheyOverlap() {
-    TestCluster cluster = new TestCluster();
+    SteppedCluster cluster = new SteppedCluster();
     List<TestProcess> members = new ArrayList<>();
     for (int i = 1; i <= 6; i++) {
       members.add(cluster.member("n" + i));
@@ -144,7 +144,7 @@ class ConflictRangesTest {
 
   @Test
   void heartbeatsDoNotConflictWithJoinsViewsAndVotesOfOthers() {
-    TestCluster cluster = new TestCluster();
+    SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.member("n2");
     TestProcess n3 = cluster.member("n3");
@@ -160,7 +160,7 @@ class ConflictRangesTest {
 
   @Test
   void anElectionMakesNobodysHeartbeatFail() {
-    TestCluster cluster = new TestCluster();
+    SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.member("n2");
     TestProcess n3 = cluster.member("n3");
@@ -170,7 +170,7 @@ class ConflictRangesTest {
 
   @Test
   void aHeartbeatThatResignsConflictsWithWhoeverChangesTheOffice() {
-    TestCluster cluster = new TestCluster();
+    SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.member("n2");
     cluster.member("n3");

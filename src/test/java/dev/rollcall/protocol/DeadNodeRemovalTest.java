@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class DeadNodeRemovalTest {
   private static final int MANY = 30;
 
-  private final TestCluster cluster = new TestCluster();
+  private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
   private final TestProcess n2 = cluster.member("n2");
   /** Stands for no process of n2: it lends its context. */

@@ -8,7 +8,7 @@ import dev.rollcall.Refusal;
 import org.junit.jupiter.api.Test;
 
 class ElectPrimaryTest {
-  private final TestCluster cluster = new TestCluster();
+  private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
   private final TestProcess n2 = cluster.member("n2");
   private final TestProcess n3 = cluster.member("n3");
@@ -106,7 +106,7 @@ class ElectPrimaryTest {
 
   @Test
   void when_too_few_nodes_suspect_the_primary_then_no_other_is_elected() {
-    TestCluster careful = new TestCluster(MembershipConfig.DEFAULT.withVotes(2));
+    SteppedCluster careful = new SteppedCluster(MembershipConfig.DEFAULT.withVotes(2));
     TestProcess primary = careful.member("n1");
     TestProcess one = careful.member("n2");
     TestProcess other = careful.member("n3");

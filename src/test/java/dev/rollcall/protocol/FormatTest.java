@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** A process starts only on data that its release knows. */
 class FormatTest {
-  private final TestCluster cluster = new TestCluster();
+  private final SteppedCluster cluster = new SteppedCluster();
 
   private void formatIs(long number) {
     Bytes value = Bytes.of((byte) 1).concat(Bytes.bigEndian(number));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Old events go as new ones come, whatever stands in their place. */
 class JournalRetentionTest {
-  private final TestCluster cluster = new TestCluster(Journal.keeping(Duration.ofMinutes(1)));
+  private final SteppedCluster cluster = new SteppedCluster(Journal.keeping(Duration.ofMinutes(1)));
   private final TestProcess n1 = cluster.member("n1");
 
   private void beats(int times, Duration apart) {

@@ -45,7 +45,7 @@ class JournalTest {
 
   @Test
   void theTimeOfAnEventIsThatOfTheWallClock() {
-    TestCluster cluster = new TestCluster(JOURNAL);
+    SteppedCluster cluster = new SteppedCluster(JOURNAL);
     TestProcess n1 = cluster.member("n1");
     cluster.isSuspendedFor(Duration.ofDays(1));
     n1.does(new SendHeartbeat());
@@ -58,7 +58,7 @@ class JournalTest {
   void theSharedStateIsRebuiltFromTheJournalAlone(Case each) {
     Ready ready = each.ready(JOURNAL);
     ready.perform(Fault.NONE);
-    TestCluster cluster = ready.cluster();
+    SteppedCluster cluster = ready.cluster();
     assertThat(TestJournal.rebuilt(TestJournal.events(cluster), cluster.keys))
         .isEqualTo(TestJournal.contents(cluster.contents(), cluster.keys)).isNotEmpty();
   }
@@ -82,7 +82,7 @@ class JournalTest {
           ready.target() == null ? null : ready.target().id);
     }
     assertThat(outcome).isInstanceOf(StepOutcome.Performed.class);
-    TestCluster cluster = ready.cluster();
+    SteppedCluster cluster = ready.cluster();
     assertThat(eventsOfLast(ready, before)).hasSize(expected)
         .allSatisfy(event -> assertThat(event.action()).isEqualTo(ready.action().name()));
     assertThat(TestJournal.rebuilt(TestJournal.events(cluster), cluster.keys))
@@ -121,7 +121,7 @@ class JournalTest {
 
   @Test
   void stepsThatWriteNothingLeaveNoEvent() {
-    TestCluster cluster = new TestCluster(JOURNAL);
+    SteppedCluster cluster = new SteppedCluster(JOURNAL);
     TestProcess n1 = cluster.member("n1");
     int before = TestJournal.size(cluster);
     n1.does(new SyncViews());
@@ -134,7 +134,7 @@ class JournalTest {
 
   @Test
   void aJournalThatIsOffLeavesNothing() {
-    TestCluster cluster = new TestCluster();
+    SteppedCluster cluster = new SteppedCluster();
     cluster.member("n1").does(new SendHeartbeat());
     assertThat(TestJournal.size(cluster)).isZero();
   }

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class MarkNodeFailedTest {
-  private final TestCluster cluster = new TestCluster();
+  private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
   private final TestProcess n2 = cluster.member("n2");
   private final TestProcess n3 = cluster.member("n3");
@@ -84,7 +84,7 @@ class MarkNodeFailedTest {
   /** Of two dead primaries-to-be one after the other: the second half of the votes is void by then. */
   @Test
   void theVotesOfAFailedNodeAreVoid() {
-    TestCluster careful = new TestCluster(MembershipConfig.DEFAULT.withVotes(2));
+    SteppedCluster careful = new SteppedCluster(MembershipConfig.DEFAULT.withVotes(2));
     TestProcess a = careful.member("a");
     TestProcess b = careful.member("b");
     TestProcess c = careful.member("c");
@@ -139,7 +139,7 @@ class MarkNodeFailedTest {
 
   @Test
   void twoVotesAreNeededWhereTwoAreConfigured() {
-    TestCluster careful = new TestCluster(MembershipConfig.DEFAULT.withVotes(2));
+    SteppedCluster careful = new SteppedCluster(MembershipConfig.DEFAULT.withVotes(2));
     TestProcess a = careful.member("a");
     TestProcess b = careful.member("b");
     TestProcess c = careful.member("c");

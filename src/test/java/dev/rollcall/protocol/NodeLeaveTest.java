@@ -9,7 +9,7 @@ import dev.rollcall.store.memory.Fault;
 import org.junit.jupiter.api.Test;
 
 class NodeLeaveTest {
-  private final TestCluster cluster = new TestCluster();
+  private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
   private final TestProcess n2 = cluster.member("n2");
 

@@ -7,7 +7,7 @@ import dev.rollcall.Refusal;
 import org.junit.jupiter.api.Test;
 
 class NodeRecoverTest {
-  private final TestCluster cluster = new TestCluster();
+  private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
   private final TestProcess n2 = cluster.member("n2");
   private final TestProcess n3 = cluster.member("n3");

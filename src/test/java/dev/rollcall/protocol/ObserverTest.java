@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ObserverTest {
   private static final Duration NANO = Duration.ofNanos(1);
 
-  private final TestCluster cluster = new TestCluster();
+  private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
   private final TestProcess n2 = cluster.member("n2");
 
@@ -269,7 +269,7 @@ class ObserverTest {
 
   @Test
   void aMemberWatchesItsSuccessorsOnTheRingAndThePrimary() {
-    TestCluster five = new TestCluster(MembershipConfig.DEFAULT.withSuccessors(2));
+    SteppedCluster five = new SteppedCluster(MembershipConfig.DEFAULT.withSuccessors(2));
     TestProcess c = five.member("c");
     TestProcess a = five.member("a");
     TestProcess d = five.member("d");
@@ -286,7 +286,7 @@ class ObserverTest {
 
   @Test
   void doomedNodesTakeNoPlaceOnTheRing() {
-    TestCluster five = TestCluster.watchingOne();
+    SteppedCluster five = SteppedCluster.watchingOne();
     TestProcess primary = five.member("e");
     TestProcess a = five.member("a");
     TestProcess b = five.member("b");
@@ -303,7 +303,7 @@ class ObserverTest {
 
   @Test
   void nodesThatAMemberSuspectsTakeNoPlaceButAreWatched() {
-    TestCluster careful = new TestCluster(MembershipConfig.DEFAULT.withSuccessors(2).withVotes(2));
+    SteppedCluster careful = new SteppedCluster(MembershipConfig.DEFAULT.withSuccessors(2).withVotes(2));
     TestProcess primary = careful.member("p");
     TestProcess a = careful.member("a");
     TestProcess b = careful.member("b");
@@ -318,12 +318,12 @@ class ObserverTest {
   void aRingWithFewerNodesThanSuccessorsIsWatchedWhole() {
     TestProcess n3 = cluster.member("n3");
     assertThat(watched(n2)).containsExactlyInAnyOrder(n1.id, n3.id);
-    assertThat(watched(new TestCluster().member("alone"))).isEmpty();
+    assertThat(watched(new SteppedCluster().member("alone"))).isEmpty();
   }
 
   @Test
   void aNodeThatWasNoSuccessorMeanwhileIsWatchedFromTheBeginning() {
-    TestCluster three = TestCluster.watchingOne();
+    SteppedCluster three = SteppedCluster.watchingOne();
     TestProcess first = three.member("n1");
     TestProcess far = three.member("n3");
     Duration third = three.config.failureTimeout().dividedBy(3);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class OutcomeTest {
 
   /** An action ready to be performed, and a key it has to read. */
-  record Ready(TestCluster cluster, TestProcess process, ProtocolAction action, TestProcess target, Bytes read) {
+  record Ready(SteppedCluster cluster, TestProcess process, ProtocolAction action, TestProcess target, Bytes read) {
     StepOutcome perform(Fault fault) {
       return process.meeting(fault).tries(action, target);
     }
@@ -59,9 +59,9 @@ class OutcomeTest {
     }),
     PRIMARY_RESIGN(c -> ready(c, having(c.member("n9"), new ElectPrimary()), new PrimaryResign()));
 
-    final Function<TestCluster, Ready> setUp;
+    final Function<SteppedCluster, Ready> setUp;
 
-    Case(Function<TestCluster, Ready> setUp) {
+    Case(Function<SteppedCluster, Ready> setUp) {
       this.setUp = setUp;
     }
 
@@ -71,7 +71,7 @@ class OutcomeTest {
     }
 
     Ready ready(Journal journal) {
-      TestCluster cluster = new TestCluster(journal);
+      SteppedCluster cluster = new SteppedCluster(journal);
       TestProcess n1 = cluster.member("n1");
       cluster.member("n2");
       cluster.member("n3");
@@ -80,18 +80,18 @@ class OutcomeTest {
       return setUp.apply(cluster);
     }
 
-    private static Ready ready(TestCluster cluster, TestProcess process, ProtocolAction action) {
+    private static Ready ready(SteppedCluster cluster, TestProcess process, ProtocolAction action) {
       return new Ready(cluster, process, action, null, cluster.keys.node(process.id));
     }
 
-    private static Ready suspecting(TestCluster cluster) {
+    private static Ready suspecting(SteppedCluster cluster) {
       TestProcess n8 = cluster.member("n8");
       TestProcess n9 = cluster.member("n9");
       cluster.fallsSilent(n8);
       return new Ready(cluster, n9, new DetectFailure(), n8, cluster.keys.heartbeat(n8.id));
     }
 
-    private static TestProcess failed(TestCluster cluster) {
+    private static TestProcess failed(SteppedCluster cluster) {
       Ready suspecting = suspecting(cluster);
       having(suspecting.process(), suspecting.action(), suspecting.target());
       having(suspecting.process(), new MarkNodeFailed(), suspecting.target());

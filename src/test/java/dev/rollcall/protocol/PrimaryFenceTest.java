@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class PrimaryFenceTest {
   private static final Bytes LEDGER = Bytes.utf8("ledger");
 
-  private final TestCluster cluster = new TestCluster();
+  private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
   private final TestProcess n2 = cluster.member("n2");
   private final PrimaryFence fence = PrimaryFence.of(n1.context, n1.state);

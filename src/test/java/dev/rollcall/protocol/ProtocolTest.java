@@ -36,7 +36,7 @@ class ProtocolTest {
 
   @Test
   void anActionInsistsOnItsTarget() {
-    TestCluster cluster = new TestCluster();
+    SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     assertThatThrownBy(() -> n1.tries(new DetectFailure())).hasMessage("DetectFailure needs a target");
     assertThatThrownBy(() -> n1.tries(new MarkNodeFailed(), n1)).hasMessageContaining("not about n1 itself");

@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class SendHeartbeatTest {
-  private final TestCluster cluster = new TestCluster();
+  private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
   private final TestProcess n2 = cluster.member("n2");
 
@@ -135,7 +135,7 @@ class SendHeartbeatTest {
   @Test
   void when_the_former_primary_does_not_know_whether_its_heartbeat_arrived_then_it_claims_nothing() {
     for (Fault fault : List.of(Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED)) {
-      TestCluster three = new TestCluster();
+      SteppedCluster three = new SteppedCluster();
       TestProcess former = three.member("n1");
       TestProcess next = three.member("n2");
       three.fallsSilent(former);

@@ -114,7 +114,7 @@ class SettlementTest {
 
   @Test
   void whoeverWasSupersededMeanwhileIsFenced() {
-    TestCluster cluster = new TestCluster();
+    SteppedCluster cluster = new SteppedCluster();
     cluster.member("n1");
     TestProcess old = cluster.member("n2");
     old.meeting(Fault.UNKNOWN_NOT_COMMITTED);
@@ -132,7 +132,7 @@ class SettlementTest {
 
   @Test
   void anActionThatOnlyReadsLeavesNoReceipt() {
-    TestCluster cluster = new TestCluster();
+    SteppedCluster cluster = new SteppedCluster();
     TestProcess member = cluster.member("n1");
     long tokens = cluster.tokens;
     member.does(new SyncViews());

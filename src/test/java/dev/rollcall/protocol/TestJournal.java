@@ -23,14 +23,14 @@ import java.util.TreeMap;
 final class TestJournal {
   private TestJournal() {}
 
-  static List<JournalEvent> events(TestCluster cluster) {
+  static List<JournalEvent> events(SteppedCluster cluster) {
     List<JournalEntry> entries = new ArrayList<>();
     new JournalReader(cluster.store, cluster.keys).read(Versionstamp.NONE, Long.MAX_VALUE, entries::add);
     return entries.stream().map(JournalEntry::event).toList();
   }
 
   /** How many entries there are, whether or not they decode. */
-  static int size(TestCluster cluster) {
+  static int size(SteppedCluster cluster) {
     return cluster.contents().getRange(cluster.keys.journalRange()).size();
   }
 

@@ -15,17 +15,17 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 
-/** One process of a {@link TestCluster}. What it tries is checked: a refusal must change nothing at all. */
+/** One process of a {@link SteppedCluster}. What it tries is checked: a refusal must change nothing at all. */
 public final class TestProcess {
   public final NodeId id;
   public final NodeContext context;
   public ProcessState state = ProcessState.NEW;
 
-  private final TestCluster cluster;
+  private final SteppedCluster cluster;
   private final HookedStore store;
   private Fault nextFault = Fault.NONE;
 
-  public TestProcess(TestCluster cluster, NodeId id, MembershipConfig config) {
+  public TestProcess(SteppedCluster cluster, NodeId id, MembershipConfig config) {
     this.cluster = cluster;
     this.id = id;
     this.store = new HookedStore(new ScriptedStore(cluster.store, transaction -> takeFault()));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class BadDataTest {
   private static final Bytes GARBAGE = Bytes.of((byte) 99, (byte) 1);
 
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
 
   @AfterEach
   void close() {
@@ -38,7 +38,7 @@ class BadDataTest {
   void joiningDataOfANewerReleaseFailsWithItsType() throws Exception {
     Bytes newer = Bytes.of((byte) 1).concat(Bytes.bigEndian(2));
     put(cluster.keys().format(), newer);
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     assertThatThrownBy(() -> Await.result(n1.member().join())).hasCauseInstanceOf(UnsupportedFormatException.class);
     assertThat(n1.member().state()).isEqualTo(NodeState.LEFT);
     assertThat(n1.member().health().storeReachable()).isTrue();
@@ -49,8 +49,8 @@ class BadDataTest {
   @Test
   void when_a_process_has_other_votes_then_its_join_fails_with_both_values() throws Exception {
     cluster.joined(1);
-    MembershipConfig odd = TestCluster.CONFIG.withSuccessors(4).withVotes(3);
-    TestMember n2 = cluster.start("n2", builder -> builder.config(odd));
+    MembershipConfig odd = ThreadedCluster.CONFIG.withSuccessors(4).withVotes(3);
+    ThreadedMember n2 = cluster.start("n2", builder -> builder.config(odd));
     assertThatThrownBy(() -> Await.result(n2.member().join())).hasCauseInstanceOf(SettingsMismatchException.class)
         .hasMessageContaining(
             "n2 may not join: it has votes 3 and maxDrift 0.01, but n1 has votes 1 and maxDrift 0.01");
@@ -64,16 +64,16 @@ class BadDataTest {
   @Test
   void joiningWhereARecordIsDamagedFailsWithItsTypeAndKey() {
     put(cluster.keys().node(NodeId.of("n2")), GARBAGE);
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     assertThatThrownBy(() -> Await.result(n1.member().join())).hasCauseInstanceOf(DamagedValueException.class)
         .hasMessageContaining("n2");
-    TestMember n2 = cluster.start("n2");
+    ThreadedMember n2 = cluster.start("n2");
     assertThatThrownBy(() -> Await.result(n2.member().join())).hasCauseInstanceOf(DamagedValueException.class);
   }
 
   @Test
   void anActorWhosePlacementIsDamagedIsNotActivatedAndNotTriedAgain() throws Exception {
-    TestMember n1 = cluster.joined(1).get(0);
+    ThreadedMember n1 = cluster.joined(1).get(0);
     ActorId actor = ActorId.of("a");
     put(cluster.keys().actors().placement(actor), GARBAGE);
     assertThatThrownBy(() -> Await.result(n1.member().actors().activate(actor)))
@@ -86,7 +86,7 @@ class BadDataTest {
 
   @Test
   void aHeartbeatThatIsDamagedKeepsWhoWatchesItFromNothingElse() throws Exception {
-    List<TestMember> members = cluster.joined(3);
+    List<ThreadedMember> members = cluster.joined(3);
     members.get(2).member().close();
     put(cluster.keys().heartbeat(NodeId.of("n3")), GARBAGE);
     cluster.awaitHeartbeats("n1", 8);

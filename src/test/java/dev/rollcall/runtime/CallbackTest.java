@@ -30,14 +30,14 @@ import org.junit.jupiter.api.Timeout;
 class CallbackTest {
   private static final ActorId A = ActorId.of("a");
 
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
 
   @AfterEach
   void close() {
     cluster.close();
   }
 
-  private TestMember joined(TestMember member) throws Exception {
+  private ThreadedMember joined(ThreadedMember member) throws Exception {
     Await.result(member.member().join());
     return member;
   }
@@ -47,8 +47,8 @@ class CallbackTest {
     CountDownLatch full = new CountDownLatch(1);
     ThreadPoolExecutor bounded = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(2));
     bounded.execute(() -> Await.opened(full));
-    TestMember n1 = joined(cluster.start("n1"));
-    TestMember n2 = joined(cluster.start("n2", builder -> builder.workers(bounded)));
+    ThreadedMember n1 = joined(cluster.start("n1"));
+    ThreadedMember n2 = joined(cluster.start("n2", builder -> builder.workers(bounded)));
     for (int i = 0; i < 20; i++) {
       Await.result(n1.member().actors().activate(ActorId.of("a" + i)));
     }
@@ -67,7 +67,7 @@ class CallbackTest {
   @Test
   void when_an_executor_is_shut_down_with_tasks_in_it_then_the_member_leaves() throws Exception {
     ExecutorService one = Executors.newSingleThreadExecutor();
-    TestMember n1 = joined(cluster.start("n1", builder -> builder.executor(one)));
+    ThreadedMember n1 = joined(cluster.start("n1", builder -> builder.executor(one)));
     CountDownLatch ended = new CountDownLatch(1);
     one.execute(() -> Await.opened(ended));
     CompletableFuture<Void> left = n1.member().leave();
@@ -82,7 +82,7 @@ class CallbackTest {
   void when_an_executor_throws_an_error_once_then_nothing_is_lost() throws Exception {
     AtomicBoolean fails = new AtomicBoolean(true);
     ExecutorService threads = Executors.newCachedThreadPool();
-    TestMember n1 = joined(cluster.start("n1", builder -> builder.executor(task -> {
+    ThreadedMember n1 = joined(cluster.start("n1", builder -> builder.executor(task -> {
       if (fails.getAndSet(false)) {
         throw new OutOfMemoryError("unable to create native thread: a test's failure");
       }
@@ -96,7 +96,7 @@ class CallbackTest {
   @Test
   void when_an_executor_runs_tasks_at_once_then_heartbeats_do_not_wait() throws Exception {
     CountDownLatch blocked = new CountDownLatch(1);
-    TestMember n1 = cluster.start("n1", builder -> builder.executor(Runnable::run).workers(Runnable::run));
+    ThreadedMember n1 = cluster.start("n1", builder -> builder.executor(Runnable::run).workers(Runnable::run));
     n1.heard().onEvent(event -> Await.opened(blocked));
     CompletableFuture<?> joined = n1.member().join();
     cluster.awaitHeartbeats("n1", 8);
@@ -111,7 +111,7 @@ class CallbackTest {
 
   @Test
   void when_the_store_throws_errors_then_neither_the_thread_nor_a_worker_ends() throws Exception {
-    TestMember n1 = cluster.joined(1).get(0);
+    ThreadedMember n1 = cluster.joined(1).get(0);
     AtomicBoolean fails = new AtomicBoolean(true);
     n1.way().onCall(call -> {
       if (fails.get()) {
@@ -130,7 +130,7 @@ class CallbackTest {
   @Test
   void when_the_clock_throws_then_no_thread_ends() throws Exception {
     AtomicBoolean fails = new AtomicBoolean();
-    TestMember n1 = joined(cluster.start("n1", builder -> builder.clock(() -> {
+    ThreadedMember n1 = joined(cluster.start("n1", builder -> builder.clock(() -> {
       if (fails.get() && Thread.currentThread().getName().equals("rollcall-test-n1")) {
         throw new AssertionError("a test's failure");
       }
@@ -144,8 +144,8 @@ class CallbackTest {
 
   @Test
   void when_a_worker_throws_an_error_then_actors_run() throws Exception {
-    TestMember n1 = joined(cluster.start("n1"));
-    TestMember n2 = joined(cluster.start("n2"));
+    ThreadedMember n1 = joined(cluster.start("n1"));
+    ThreadedMember n2 = joined(cluster.start("n2"));
     for (int i = 0; i < 10; i++) {
       Await.result(n1.member().actors().activate(ActorId.of("a" + i)));
     }
@@ -162,7 +162,7 @@ class CallbackTest {
 
   @Test
   void when_the_drain_throws_an_error_then_the_member_leaves() throws Exception {
-    TestMember n1 = joined(cluster.start("n1", builder -> builder.drain(() -> {
+    ThreadedMember n1 = joined(cluster.start("n1", builder -> builder.drain(() -> {
       throw new NoClassDefFoundError("a test's failure");
     })));
     // The time limit would be a minute.
@@ -172,7 +172,7 @@ class CallbackTest {
 
   @Test
   void when_a_callback_waits_for_a_future_that_completes_after_it_then_that_fails_at_once() throws Exception {
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     AtomicReference<List<CompletableFuture<?>>> asked = new AtomicReference<>();
     AtomicReference<Throwable> failure = new AtomicReference<>();
     CountDownLatch told = new CountDownLatch(1);

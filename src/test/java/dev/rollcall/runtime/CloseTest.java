@@ -28,7 +28,7 @@ class CloseTest {
   private static final int CALLS = 120;
   private static final int EVENTS = 8;
 
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
   private final List<CompletableFuture<?>> asked = new ArrayList<>();
   private final Heard heard = new Heard();
 
@@ -38,7 +38,7 @@ class CloseTest {
   }
 
   /** Asks for this and that, until the member is closed. */
-  private void use(TestMember member, CountDownLatch closed) {
+  private void use(ThreadedMember member, CountDownLatch closed) {
     for (int i = 0; closed.getCount() > 0 && i < 10_000; i++) {
       CompletableFuture<?> future = switch (i % 4) {
         case 2 -> member.member().resign();
@@ -54,7 +54,7 @@ class CloseTest {
     asked.add(member.member().resign());
   }
 
-  private void assertGone(TestMember member, String as) throws Exception {
+  private void assertGone(ThreadedMember member, String as) throws Exception {
     assertThat(member.isPrimary()).as(as).isFalse();
     assertThat(member.member().fence()).as(as).isEmpty();
     assertThat(member.member().leaseLeft()).as(as).isZero();
@@ -83,7 +83,7 @@ class CloseTest {
     String repeat = Seeds.announce("CloseTest.whileItIsInACallToTheStore", seed);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS; round++) {
-      TestMember member = cluster.start("m" + round);
+      ThreadedMember member = cluster.start("m" + round);
       long last = 1L + random.nextInt(CALLS);
       boolean waits = random.nextBoolean();
       AtomicLong calls = new AtomicLong();
@@ -115,7 +115,7 @@ class CloseTest {
     String repeat = Seeds.announce("CloseTest.fromACallbackOfTheListener", seed);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS; round++) {
-      TestMember member = cluster.start("m" + round);
+      ThreadedMember member = cluster.start("m" + round);
       long last = 1L + random.nextInt(EVENTS);
       AtomicLong events = new AtomicLong();
       CountDownLatch closed = new CountDownLatch(1);
@@ -132,7 +132,7 @@ class CloseTest {
 
   @Test
   void whileTheStoreThrowsErrors() throws Exception {
-    TestMember member = cluster.joined(1).get(0);
+    ThreadedMember member = cluster.joined(1).get(0);
     CountDownLatch thrown = new CountDownLatch(1);
     member.way().onCall(call -> {
       thrown.countDown();
@@ -149,7 +149,7 @@ class CloseTest {
 
   @Test
   void whileItsListenerDoesNotReturn() throws Exception {
-    TestMember member = cluster.joined(1).get(0);
+    ThreadedMember member = cluster.joined(1).get(0);
     CountDownLatch closed = new CountDownLatch(1);
     member.heard().onEvent(event -> Await.opened(closed));
     member.way().cut();
@@ -162,7 +162,7 @@ class CloseTest {
 
   @Test
   void whileACallOfTheStoreDoesNotReturnAndItsExecutorLosesWhatItTakes() throws Exception {
-    TestMember member = cluster.start("n1", builder -> builder.executor(task -> {}).workers(task -> {}));
+    ThreadedMember member = cluster.start("n1", builder -> builder.executor(task -> {}).workers(task -> {}));
     member.way().pause();
     asked.add(member.member().join());
     asked.add(member.member().leave());
@@ -178,7 +178,7 @@ class CloseTest {
 
   @Test
   void when_the_closing_thread_is_interrupted_then_the_listener_hears_the_end_before_close_returns() throws Exception {
-    TestMember member = primaryWithAnActor();
+    ThreadedMember member = primaryWithAnActor();
     Thread.currentThread().interrupt();
     member.member().close();
     assertThat(Thread.interrupted()).as("it stays interrupted").isTrue();
@@ -188,7 +188,7 @@ class CloseTest {
   @Test
   void when_the_members_thread_waits_for_the_store_then_the_listener_hears_the_end_before_close_returns()
       throws Exception {
-    TestMember member = primaryWithAnActor();
+    ThreadedMember member = primaryWithAnActor();
     CountDownLatch inside = new CountDownLatch(1);
     member.way().onCall(call -> inside.countDown());
     member.way().pause();
@@ -202,7 +202,7 @@ class CloseTest {
 
   @Test
   void when_a_listener_closes_its_member_then_it_hears_the_end_after_that_call() throws Exception {
-    TestMember member = primaryWithAnActor();
+    ThreadedMember member = primaryWithAnActor();
     heard.onEvent(event -> {
       if (event.equals("activated b 1")) {
         member.member().close();
@@ -214,8 +214,8 @@ class CloseTest {
         .containsSubsequence("activated b 1", "leaseLost");
   }
 
-  private TestMember primaryWithAnActor() throws Exception {
-    TestMember member = cluster.start("n1", builder -> builder.listener(heard).actorListener(heard));
+  private ThreadedMember primaryWithAnActor() throws Exception {
+    ThreadedMember member = cluster.start("n1", builder -> builder.listener(heard).actorListener(heard));
     Await.result(member.member().join());
     heard.await("primaryElected n1");
     Await.result(member.member().actors().activate(ActorId.of("a")));
@@ -225,11 +225,11 @@ class CloseTest {
 
   @Test
   void aMemberThatWasClosedWithoutLeavingSaysThatItsNodeWillBeFailed() throws Exception {
-    TestMember member = cluster.joined(1).get(0);
-    TestMember left = cluster.start("n2");
+    ThreadedMember member = cluster.joined(1).get(0);
+    ThreadedMember left = cluster.start("n2");
     Await.result(left.member().join());
     Await.result(left.member().leave());
-    for (TestMember each : List.of(member, left)) {
+    for (ThreadedMember each : List.of(member, left)) {
       each.member().close();
       assertThat(each.member().health().isHealthy()).isFalse();
     }
@@ -244,7 +244,7 @@ class CloseTest {
     String repeat = Seeds.announce("CloseTest.afterAnyTime", seed);
     SplittableRandom random = new SplittableRandom(seed);
     for (int round = 0; round < ROUNDS; round++) {
-      TestMember member = cluster.start("m" + round);
+      ThreadedMember member = cluster.start("m" + round);
       Duration time = Duration.ofNanos(random.nextInt(50_000_000));
       CountDownLatch closed = new CountDownLatch(1);
       Thread closer = new Thread(() -> {

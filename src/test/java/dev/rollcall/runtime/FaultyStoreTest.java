@@ -29,7 +29,7 @@ class FaultyStoreTest {
   private static final int MEMBERS = 4;
   private static final int TURNS = 50;
 
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
   private final AtomicBoolean calm = new AtomicBoolean();
 
   @AfterEach
@@ -59,28 +59,28 @@ class FaultyStoreTest {
       SplittableRandom own = random.split();
       cluster.start("n" + i, store -> new ScriptedStore(store, script(own)), UnaryOperator.identity()).member().join();
     }
-    List<TestMember> members = cluster.members();
+    List<ThreadedMember> members = cluster.members();
     members.forEach(m -> m.awaitIn(MEMBERS));
     for (int turn = 0; turn < TURNS; turn++) {
-      TestMember member = members.get(random.nextInt(MEMBERS));
+      ThreadedMember member = members.get(random.nextInt(MEMBERS));
       Await.result(member.member().leave());
       assertThat(member.isPrimary()).as("%s after leaving; %s", member.id(), repeat).isFalse();
       Await.result(member.member().join());
     }
     calm.set(true);
     members.forEach(m -> m.awaitIn(MEMBERS));
-    TestMember primary = cluster.awaitPrimaryAmong(members);
+    ThreadedMember primary = cluster.awaitPrimaryAmong(members);
     Await.until("all agree on the primary and the view",
         () -> members.stream().allMatch(m -> m.member().primary().filter(p -> p.node().equals(primary.id())).isPresent()
             && m.member().view().equals(primary.member().view()) && m.member().health().settled()));
     assertThat(primary.member().view()).as(repeat).isEqualTo(cluster.<MembershipView>read(Registry::view));
-    assertThat(members).as(repeat).filteredOn(TestMember::isPrimary).hasSize(1);
+    assertThat(members).as(repeat).filteredOn(ThreadedMember::isPrimary).hasSize(1);
   }
 
   @Test
   void aPrimaryThatLeavesClaimsNothingFromBeforeTheCommitToItsSettlement() throws Exception {
-    List<TestMember> members = cluster.joined(3);
-    TestMember primary = cluster.primary().orElseThrow();
+    List<ThreadedMember> members = cluster.joined(3);
+    ThreadedMember primary = cluster.primary().orElseThrow();
     Unsettled unsettled = new Unsettled(primary, cluster.keys().node(primary.id()));
     CompletableFuture<Void> left = primary.member().leave();
     unsettled.assertClaimsNothing();
@@ -96,10 +96,10 @@ class FaultyStoreTest {
   @Test
   void aPrimaryThatResignsClaimsNothingFromBeforeTheCommitToItsSettlement() throws Exception {
     SwitchedProbes links = new SwitchedProbes();
-    TestMember primary = cluster.start("n1", builder -> builder.probes(links));
+    ThreadedMember primary = cluster.start("n1", builder -> builder.probes(links));
     Await.result(primary.member().join());
-    List<TestMember> others = List.of(cluster.start("n2"), cluster.start("n3"));
-    for (TestMember other : others) {
+    List<ThreadedMember> others = List.of(cluster.start("n2"), cluster.start("n3"));
+    for (ThreadedMember other : others) {
       Await.result(other.member().join());
     }
     primary.awaitIn(3);
@@ -108,7 +108,7 @@ class FaultyStoreTest {
     links.cutFrom("n2", "n3");
     unsettled.assertClaimsNothing();
     // The resignation was applied, so others go on.
-    TestMember successor = cluster.awaitPrimaryAmong(others);
+    ThreadedMember successor = cluster.awaitPrimaryAmong(others);
     unsettled.end();
     Await.until("it knows that it resigned", () -> primary.member().health().settled()
         && primary.member().primary().filter(p -> p.node().equals(successor.id())).isPresent());
@@ -117,12 +117,12 @@ class FaultyStoreTest {
 
   /** Loses the reply to the commit that writes a key, and the store from then on. */
   private static final class Unsettled {
-    private final TestMember member;
+    private final ThreadedMember member;
     private final CountDownLatch committing = new CountDownLatch(1);
     private final CountDownLatch go = new CountDownLatch(1);
     private volatile boolean written;
 
-    Unsettled(TestMember member, Bytes key) {
+    Unsettled(ThreadedMember member, Bytes key) {
       this.member = member;
       member.way().onCall(call -> onCall(call, key));
       member.way().tells(outcome -> written ? CommitOutcome.Unknown.INSTANCE : outcome);

@@ -29,8 +29,8 @@ class FdbClusterMemberTest {
   void when_a_server_does_not_answer_for_longer_than_a_lease_then_nobody_is_failed() throws Exception {
     try (FdbServer server = FdbServer.orNotRun("FdbClusterMemberTest: outage", directory)) {
       FdbOptions options = FdbOptions.DEFAULT.withClusterFile(server.clusterFile()).withPrefix(Bytes.EMPTY);
-      try (TestCluster cluster = new TestCluster(FdbStore.open(options), CONFIG)) {
-        List<TestMember> members = cluster.joined(3);
+      try (ThreadedCluster cluster = new ThreadedCluster(FdbStore.open(options), CONFIG)) {
+        List<ThreadedMember> members = cluster.joined(3);
         List<Long> before = cluster.incarnations(3);
         server.freeze();
         members.forEach(m -> m.heard().await("leaseLost"));

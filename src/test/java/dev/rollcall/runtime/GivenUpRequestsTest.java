@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 class GivenUpRequestsTest {
   private static final ActorId A = ActorId.of("a");
 
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
 
   @AfterEach
   void close() {
@@ -43,7 +43,7 @@ class GivenUpRequestsTest {
 
   @Test
   void when_a_join_is_cancelled_then_it_is_not_kept_and_the_member_still_joins() {
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     n1.way().cut();
     assertNotKept("join", n1.member()::join);
     n1.way().heal();
@@ -52,7 +52,7 @@ class GivenUpRequestsTest {
 
   @Test
   void when_a_leave_is_cancelled_then_it_is_not_kept_and_the_member_still_leaves() throws Exception {
-    TestMember n1 = cluster.joined(1).get(0);
+    ThreadedMember n1 = cluster.joined(1).get(0);
     n1.way().cut();
     assertNotKept("leave", n1.member()::leave);
     n1.way().heal();
@@ -61,7 +61,7 @@ class GivenUpRequestsTest {
 
   @Test
   void when_requests_for_actors_are_cancelled_before_they_begin_then_their_futures_are_not_kept() {
-    TestMember n1 = cluster.start("n1", builder -> builder.workers(task -> {}));
+    ThreadedMember n1 = cluster.start("n1", builder -> builder.workers(task -> {}));
     ClusterMember member = n1.member();
     Actors actors = member.actors();
     assertNotKept("activate", () -> actors.activate(A));

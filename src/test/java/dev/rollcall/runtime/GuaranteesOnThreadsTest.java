@@ -27,7 +27,7 @@ class GuaranteesOnThreadsTest {
 
   private final CountDownLatch testEnds = new CountDownLatch(1);
 
-  private static Election reports(TestMember member) {
+  private static Election reports(ThreadedMember member) {
     return member.member().election("reports");
   }
 
@@ -50,8 +50,8 @@ class GuaranteesOnThreadsTest {
 
   @Test
   void when_a_call_to_the_store_hangs_then_the_job_is_interrupted_as_the_lease_expires() throws Exception {
-    try (TestCluster cluster = new TestCluster()) {
-      TestMember n1 = cluster.joined(1).get(0);
+    try (ThreadedCluster cluster = new ThreadedCluster()) {
+      ThreadedMember n1 = cluster.joined(1).get(0);
       CompletableFuture<Void> interrupted = lead(reports(n1), () -> {});
 
       n1.way().pause();
@@ -64,7 +64,7 @@ class GuaranteesOnThreadsTest {
 
   @Test
   void when_a_job_is_slow_to_end_then_other_jobs_are_interrupted_and_listeners_notified() throws Exception {
-    try (TestCluster cluster = new TestCluster(new MemoryStore(), CALM)) {
+    try (ThreadedCluster cluster = new ThreadedCluster(new MemoryStore(), CALM)) {
       Election reports = reports(cluster.joined(1).get(0));
       lead(reports, () -> Await.opened(testEnds));
       CompletableFuture<Void> second = lead(reports, () -> {});
@@ -88,11 +88,11 @@ class GuaranteesOnThreadsTest {
 
   @Test
   void when_the_workers_are_busy_then_elections_and_hand_overs_go_on() throws Exception {
-    try (TestCluster cluster = new TestCluster(new MemoryStore(), CALM)) {
-      TestMember n1 = cluster.start("n1", builder -> builder.workers(task -> {}));
-      TestMember n2 = cluster.start("n2", builder -> builder.hostsActors(true));
-      TestMember n3 = cluster.start("n3", builder -> builder.workers(task -> {}).hostsActors(true));
-      for (TestMember member : cluster.members()) {
+    try (ThreadedCluster cluster = new ThreadedCluster(new MemoryStore(), CALM)) {
+      ThreadedMember n1 = cluster.start("n1", builder -> builder.workers(task -> {}));
+      ThreadedMember n2 = cluster.start("n2", builder -> builder.hostsActors(true));
+      ThreadedMember n3 = cluster.start("n3", builder -> builder.workers(task -> {}).hostsActors(true));
+      for (ThreadedMember member : cluster.members()) {
         Await.result(member.member().join());
       }
       Await.result(n2.member().actors().activate(ActorId.of("a")));
@@ -110,8 +110,8 @@ class GuaranteesOnThreadsTest {
 
   @Test
   void when_a_callback_closes_its_member_and_waits_for_requests_then_they_end() throws Exception {
-    try (TestCluster cluster = new TestCluster(new MemoryStore(), CALM)) {
-      TestMember n1 = cluster.start("n1");
+    try (ThreadedCluster cluster = new ThreadedCluster(new MemoryStore(), CALM)) {
+      ThreadedMember n1 = cluster.start("n1");
       ClusterMember member = n1.member();
       CompletableFuture<Long> earlier = member.election("bills").campaign();
       CompletableFuture<List<Boolean>> failed = new CompletableFuture<>();
@@ -132,9 +132,9 @@ class GuaranteesOnThreadsTest {
 
   @Test
   void when_a_callback_waits_for_the_activation_of_another_actor_then_that_starts_only_afterwards() throws Exception {
-    try (TestCluster cluster = new TestCluster(new MemoryStore(), CALM)) {
+    try (ThreadedCluster cluster = new ThreadedCluster(new MemoryStore(), CALM)) {
       Heard heard = new Heard();
-      TestMember n1 = cluster.start("n1", builder -> builder.actorListener(heard));
+      ThreadedMember n1 = cluster.start("n1", builder -> builder.actorListener(heard));
       Actors actors = n1.member().actors();
       Await.result(n1.member().join());
       heard.onEvent(event -> {
@@ -155,8 +155,8 @@ class GuaranteesOnThreadsTest {
   @ParameterizedTest
   @ValueSource(strings = {"after resign", "in a job", "in a callback"})
   void when_a_leader_is_closed_then_another_leads_without_waiting_for_the_lease(String when) throws Exception {
-    try (TestCluster cluster = new TestCluster(new MemoryStore(), CALM)) {
-      TestMember n1 = cluster.joined(2).get(0);
+    try (ThreadedCluster cluster = new ThreadedCluster(new MemoryStore(), CALM)) {
+      ThreadedMember n1 = cluster.joined(2).get(0);
       lead(reports(n1), () -> {});
       CompletableFuture<Long> next = reports(cluster.members().get(1)).campaign();
 

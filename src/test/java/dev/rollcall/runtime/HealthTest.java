@@ -13,22 +13,22 @@ import org.junit.jupiter.api.Timeout;
 /** Each thing that can be wrong with a member shows under its code, and no longer once it is right again. */
 @Timeout(180)
 class HealthTest {
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
 
   @AfterEach
   void close() {
     cluster.close();
   }
 
-  private TestMember joined() throws Exception {
-    TestMember n1 = cluster.joined(1).get(0);
+  private ThreadedMember joined() throws Exception {
+    ThreadedMember n1 = cluster.joined(1).get(0);
     n1.awaitHealthy();
     return n1;
   }
 
   @Test
   void a_store_that_is_away_and_the_lease_that_ends_meanwhile() throws Exception {
-    TestMember n1 = joined();
+    ThreadedMember n1 = joined();
     n1.way().cut();
     n1.awaitComplaint(Code.STORE_UNREACHABLE);
     n1.awaitComplaint(Code.LEASE_OVER);
@@ -39,7 +39,7 @@ class HealthTest {
 
   @Test
   void a_store_that_is_closed() throws Exception {
-    TestMember n1 = joined();
+    ThreadedMember n1 = joined();
     n1.way().onCall(call -> {
       throw new IllegalStateException("the store is closed");
     });
@@ -56,7 +56,7 @@ class HealthTest {
 
   @Test
   void a_step_that_nobody_knows_the_outcome_of() throws Exception {
-    TestMember n1 = joined();
+    ThreadedMember n1 = joined();
     n1.way().tells(outcome -> {
       n1.way().cut();
       return CommitOutcome.Unknown.INSTANCE;
@@ -69,10 +69,10 @@ class HealthTest {
 
   @Test
   void a_store_that_is_slow() throws Exception {
-    TestMember n1 = joined();
+    ThreadedMember n1 = joined();
     n1.way().onCall(call -> {
       if (call.name().equals("tryCommit")) {
-        Await.pass(MemberSettings.of(TestCluster.CONFIG).heartbeatInterval());
+        Await.pass(MemberSettings.of(ThreadedCluster.CONFIG).heartbeatInterval());
       }
     });
     n1.awaitComplaint(Code.STORE_SLOW);
@@ -83,7 +83,7 @@ class HealthTest {
   @Test
   void probes_that_fail() throws Exception {
     SwitchedProbes probes = new SwitchedProbes();
-    TestMember n1 = cluster.start("n1", builder -> builder.probes(probes));
+    ThreadedMember n1 = cluster.start("n1", builder -> builder.probes(probes));
     Await.result(n1.member().join());
     n1.awaitHealthy();
     probes.complain("no host can be looked up");

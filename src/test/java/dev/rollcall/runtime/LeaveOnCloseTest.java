@@ -18,15 +18,15 @@ import org.junit.jupiter.api.Timeout;
 class LeaveOnCloseTest {
   private static final Duration LONG = Duration.ofMinutes(2);
 
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
 
   @AfterEach
   void close() {
     cluster.close();
   }
 
-  private TestMember joined(Duration leaveOnClose) throws Exception {
-    TestMember member = cluster.start("n1", builder -> builder.leaveOnClose(leaveOnClose));
+  private ThreadedMember joined(Duration leaveOnClose) throws Exception {
+    ThreadedMember member = cluster.start("n1", builder -> builder.leaveOnClose(leaveOnClose));
     Await.result(member.member().join());
     member.heard().await("joined n1");
     return member;
@@ -34,7 +34,7 @@ class LeaveOnCloseTest {
 
   @Test
   void when_it_is_closed_then_it_has_left() throws Exception {
-    TestMember n1 = joined(LONG);
+    ThreadedMember n1 = joined(LONG);
     n1.member().close();
     assertThat(n1.member().state()).isEqualTo(NodeState.LEFT);
     assertThat(cluster.record("n1")).isNull();
@@ -43,7 +43,7 @@ class LeaveOnCloseTest {
 
   @Test
   void when_the_closing_thread_is_interrupted_then_it_leaves_all_the_same() throws Exception {
-    TestMember n1 = joined(LONG);
+    ThreadedMember n1 = joined(LONG);
     Thread.currentThread().interrupt();
     n1.member().close();
     assertThat(Thread.interrupted()).isTrue();
@@ -52,7 +52,7 @@ class LeaveOnCloseTest {
 
   @Test
   void when_it_cannot_leave_in_time_then_it_is_closed() throws Exception {
-    TestMember n1 = joined(Duration.ofMillis(20));
+    ThreadedMember n1 = joined(Duration.ofMillis(20));
     n1.way().cut();
     n1.member().close();
     assertThat(n1.member().state()).isEqualTo(NodeState.FAILED);
@@ -62,7 +62,7 @@ class LeaveOnCloseTest {
 
   @Test
   void when_its_listener_closes_it_then_it_leaves_after_that_call() throws Exception {
-    TestMember n1 = cluster.start("n1", builder -> builder.leaveOnClose(LONG));
+    ThreadedMember n1 = cluster.start("n1", builder -> builder.leaveOnClose(LONG));
     n1.heard().onEvent(event -> {
       if (event.equals("joined n1")) {
         n1.member().close();
@@ -76,7 +76,7 @@ class LeaveOnCloseTest {
 
   @Test
   void when_it_never_joined_then_it_is_closed_at_once() {
-    TestMember n1 = cluster.start("n1", builder -> builder.leaveOnClose(LONG));
+    ThreadedMember n1 = cluster.start("n1", builder -> builder.leaveOnClose(LONG));
     n1.member().close();
     assertThat(n1.member().state()).isEqualTo(NodeState.LEFT);
   }

@@ -20,31 +20,31 @@ class MembersOnAnyStoreTest {
     this.place = place;
   }
 
-  private TestCluster cluster() {
-    return new TestCluster(place.open(), config());
+  private ThreadedCluster cluster() {
+    return new ThreadedCluster(place.open(), config());
   }
 
-  private TestCluster cluster(Duration failureTimeout) {
-    return new TestCluster(place.open(), config().withFailureTimeout(failureTimeout));
+  private ThreadedCluster cluster(Duration failureTimeout) {
+    return new ThreadedCluster(place.open(), config().withFailureTimeout(failureTimeout));
   }
 
   private MembershipConfig config() {
-    return place == FdbCluster.Place.EMBEDDED ? TestCluster.CONFIG : FdbClusterMemberTest.CONFIG;
+    return place == FdbCluster.Place.EMBEDDED ? ThreadedCluster.CONFIG : FdbClusterMemberTest.CONFIG;
   }
 
-  private static List<TestMember> others(List<TestMember> members, TestMember one) {
+  private static List<ThreadedMember> others(List<ThreadedMember> members, ThreadedMember one) {
     return members.stream().filter(m -> m != one).toList();
   }
 
   @Test
   void when_members_join_and_leave_then_the_others_are_told() throws Exception {
-    try (TestCluster cluster = cluster()) {
-      List<TestMember> members = cluster.joined(3);
+    try (ThreadedCluster cluster = cluster()) {
+      List<ThreadedMember> members = cluster.joined(3);
       members.get(0).heard().await("joined n3");
-      TestMember primary = cluster.primary().orElseThrow();
+      ThreadedMember primary = cluster.primary().orElseThrow();
       Await.result(primary.member().leave());
       assertThat(primary.member().state()).isEqualTo(NodeState.LEFT);
-      List<TestMember> rest = others(members, primary);
+      List<ThreadedMember> rest = others(members, primary);
       cluster.awaitPrimaryAmong(rest);
       rest.forEach(m -> m.heard().await("left " + primary.id()));
       assertThat(Await.result(primary.member().join()).size()).isEqualTo(3);
@@ -53,16 +53,16 @@ class MembersOnAnyStoreTest {
 
   @Test
   void when_a_primary_is_closed_then_it_is_succeeded_and_its_next_process_is_a_member_again() throws Exception {
-    try (TestCluster cluster = cluster()) {
-      List<TestMember> members = cluster.joined(3);
-      TestMember primary = cluster.primary().orElseThrow();
+    try (ThreadedCluster cluster = cluster()) {
+      List<ThreadedMember> members = cluster.joined(3);
+      ThreadedMember primary = cluster.primary().orElseThrow();
       String id = primary.id().toString();
       long incarnation = cluster.incarnation(id);
       primary.member().close();
-      List<TestMember> rest = others(members, primary);
+      List<ThreadedMember> rest = others(members, primary);
       cluster.awaitPrimaryAmong(rest);
       rest.forEach(m -> m.heard().await("failed " + id));
-      TestMember restarted = cluster.start(id);
+      ThreadedMember restarted = cluster.start(id);
       Await.result(restarted.member().join());
       restarted.awaitIn(3);
       assertThat(cluster.incarnation(id)).isGreaterThan(incarnation);
@@ -72,9 +72,9 @@ class MembersOnAnyStoreTest {
 
   @Test
   void when_a_paused_primary_wakes_up_then_it_is_fenced_and_joins_again() throws Exception {
-    try (TestCluster cluster = cluster()) {
-      List<TestMember> members = cluster.joined(3);
-      TestMember paused = cluster.primary().orElseThrow();
+    try (ThreadedCluster cluster = cluster()) {
+      List<ThreadedMember> members = cluster.joined(3);
+      ThreadedMember paused = cluster.primary().orElseThrow();
       String id = paused.id().toString();
       long incarnation = cluster.incarnation(id);
       paused.heard().clear();
@@ -93,13 +93,13 @@ class MembersOnAnyStoreTest {
 
   @Test
   void when_a_paused_primary_wakes_up_before_the_failure_timeout_then_it_has_lost_only_the_office() throws Exception {
-    try (TestCluster cluster = cluster(Duration.ofMinutes(5))) {
-      List<TestMember> members = cluster.joined(3);
-      TestMember paused = cluster.primary().orElseThrow();
+    try (ThreadedCluster cluster = cluster(Duration.ofMinutes(5))) {
+      List<ThreadedMember> members = cluster.joined(3);
+      ThreadedMember paused = cluster.primary().orElseThrow();
       String id = paused.id().toString();
       List<Long> incarnations = cluster.incarnations(3);
       paused.way().pause();
-      TestMember next = cluster.awaitPrimaryAmong(others(members, paused));
+      ThreadedMember next = cluster.awaitPrimaryAmong(others(members, paused));
       paused.heard().clear();
       paused.way().resume();
       paused.heard().await("primaryElected " + next.id());
@@ -112,9 +112,9 @@ class MembersOnAnyStoreTest {
 
   @Test
   void when_a_primary_resigns_then_it_stays_a_member_and_another_takes_the_office() throws Exception {
-    try (TestCluster cluster = cluster()) {
-      List<TestMember> members = cluster.joined(3);
-      TestMember former = cluster.primary().orElseThrow();
+    try (ThreadedCluster cluster = cluster()) {
+      List<ThreadedMember> members = cluster.joined(3);
+      ThreadedMember former = cluster.primary().orElseThrow();
       Await.result(former.member().resign());
       assertThat(former.isPrimary()).isFalse();
       assertThat(former.heard().events()).contains("primaryLost " + former.id());

@@ -112,7 +112,7 @@ class RunningMemberTest {
 
   private static List<Thread> threads() {
     return Thread.getAllStackTraces().keySet().stream()
-        .filter(thread -> TestMember.threadsOf("c", N1).contains(thread.getName())).toList();
+        .filter(thread -> ThreadedMember.threadsOf("c", N1).contains(thread.getName())).toList();
   }
 
   @Test

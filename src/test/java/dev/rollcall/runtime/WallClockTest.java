@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 /** Wall clocks that jump, in real time. */
 @Timeout(180)
 class WallClockTest {
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
 
   @AfterEach
   void close() {
@@ -25,16 +25,16 @@ class WallClockTest {
     AtomicLong readings = new AtomicLong();
     Instant now = Instant.parse("2024-02-29T23:59:59Z");
     for (int i = 1; i <= 3; i++) {
-      TestMember member = cluster.start("n" + i,
+      ThreadedMember member = cluster.start("n" + i,
           builder -> builder.wallClock(() -> now.minus(Duration.ofDays(readings.incrementAndGet()))));
       Await.result(member.member().join());
     }
-    List<TestMember> members = cluster.members();
+    List<ThreadedMember> members = cluster.members();
     members.forEach(m -> m.awaitIn(3));
-    TestMember primary = cluster.awaitPrimaryAmong(members);
+    ThreadedMember primary = cluster.awaitPrimaryAmong(members);
     List<Long> before = cluster.incarnations(3);
     members.forEach(m -> m.heard().clear());
-    Await.pass(TestCluster.CONFIG.failureTimeout().multipliedBy(2));
+    Await.pass(ThreadedCluster.CONFIG.failureTimeout().multipliedBy(2));
     assertThat(cluster.incarnations(3)).isEqualTo(before);
     members.forEach(m -> assertThat(m.heard().events())
         .noneMatch(event -> event.startsWith("failed") || event.startsWith("primary")));

@@ -7,8 +7,8 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.TestCluster;
-import dev.rollcall.runtime.TestMember;
+import dev.rollcall.runtime.ThreadedCluster;
+import dev.rollcall.runtime.ThreadedMember;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class ActorExecutorTest {
   private static final List<ActorId> ACTORS = IntStream.range(0, 8).mapToObj(i -> ActorId.of("a" + i)).toList();
 
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
   private final ExecutorService threads = Executors.newFixedThreadPool(ACTORS.size());
   private final Queue<String> heard = new ConcurrentLinkedQueue<>();
   private final CountDownLatch starting = new CountDownLatch(ACTORS.size());
@@ -59,7 +59,7 @@ class ActorExecutorTest {
   void when_a_call_about_an_actor_waits_for_the_member_to_leave_then_it_is_told_at_once() throws Exception {
     CompletableFuture<ClusterMember> started = new CompletableFuture<>();
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
-    TestMember member =
+    ThreadedMember member =
         cluster.start("n1", builder -> builder.actorExecutor(threads).actorListener(new ActorListener() {
           @Override
           public void activated(ActorId actor, long epoch) {
@@ -74,7 +74,7 @@ class ActorExecutorTest {
 
   @Test
   void when_actors_have_an_executor_then_they_start_side_by_side_and_no_other_event_waits() throws Exception {
-    TestMember member = cluster.start("n1", builder -> builder.actorListener(new Slow()).actorExecutor(threads));
+    ThreadedMember member = cluster.start("n1", builder -> builder.actorListener(new Slow()).actorExecutor(threads));
     member.member().join().join();
     ACTORS.forEach(actor -> member.member().actors().activate(actor).join());
     starting.await();

@@ -10,8 +10,8 @@ import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.TestCluster;
-import dev.rollcall.runtime.TestMember;
+import dev.rollcall.runtime.ThreadedCluster;
+import dev.rollcall.runtime.ThreadedMember;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.Queue;
@@ -33,8 +33,8 @@ class ActorFactoryOnThreadsTest {
   private static final int CLOSING_THREADS = 64;
 
   /** A busy machine does not expire this lease. */
-  private final TestCluster cluster =
-      new TestCluster(new MemoryStore(), MembershipConfig.builder().leaseDuration(Duration.ofSeconds(3)).build());
+  private final ThreadedCluster cluster =
+      new ThreadedCluster(new MemoryStore(), MembershipConfig.builder().leaseDuration(Duration.ofSeconds(3)).build());
   private final Set<ActorId> open = ConcurrentHashMap.newKeySet();
   private final CountDownLatch end = new CountDownLatch(1);
 
@@ -49,13 +49,13 @@ class ActorFactoryOnThreadsTest {
     return () -> open.remove(actor);
   }
 
-  private TestMember joined(String id, UnaryOperator<ClusterMember.Builder> more) throws Exception {
-    TestMember member = cluster.start(id, more);
+  private ThreadedMember joined(String id, UnaryOperator<ClusterMember.Builder> more) throws Exception {
+    ThreadedMember member = cluster.start(id, more);
     Await.result(member.member().join());
     return member;
   }
 
-  private static void activate(TestMember member, String prefix, int count) throws Exception {
+  private static void activate(ThreadedMember member, String prefix, int count) throws Exception {
     Await.result(CompletableFuture.allOf(IntStream.range(0, count)
         .mapToObj(i -> member.member().actors().activate(ActorId.of(prefix + i))).toArray(CompletableFuture[]::new)));
   }
@@ -71,7 +71,7 @@ class ActorFactoryOnThreadsTest {
       moved.add(shard);
       return () -> {};
     }));
-    TestMember n1 = joined("n1", builder -> builder.actorFactory(this::open));
+    ThreadedMember n1 = joined("n1", builder -> builder.actorFactory(this::open));
     activate(n1, "shard-", 32);
     Await.until("all are open at n1", () -> open.size() == 32);
 
@@ -84,7 +84,7 @@ class ActorFactoryOnThreadsTest {
   @Test
   void when_the_store_the_listener_and_all_opens_block_then_the_workers_still_close_with_the_lease() throws Exception {
     CountDownLatch blocked = new CountDownLatch(OPENING_THREADS);
-    TestMember n1 = joined("n1", builder -> builder.listener(new MembershipListener() {
+    ThreadedMember n1 = joined("n1", builder -> builder.listener(new MembershipListener() {
       @Override
       public void leaseLost() {
         Await.opened(end);
@@ -117,7 +117,7 @@ class ActorFactoryOnThreadsTest {
       throws Exception {
     Set<Thread> threads = ConcurrentHashMap.newKeySet();
     CountDownLatch closing = new CountDownLatch(CLOSING_THREADS);
-    TestMember n1 = joined("n1", builder -> builder.actorFactory((actor, fence) -> {
+    ThreadedMember n1 = joined("n1", builder -> builder.actorFactory((actor, fence) -> {
       open.add(actor);
       return () -> {
         threads.add(Thread.currentThread());
@@ -144,7 +144,7 @@ class ActorFactoryOnThreadsTest {
   void when_there_is_an_executor_for_actors_then_it_opens_and_closes_the_workers() throws Exception {
     ExecutorService own = Executors.newSingleThreadExecutor(task -> new Thread(task, "own"));
     Queue<String> threads = new ConcurrentLinkedQueue<>();
-    TestMember n1 = joined("n1", builder -> builder.actorExecutor(own).actorFactory((actor, fence) -> {
+    ThreadedMember n1 = joined("n1", builder -> builder.actorExecutor(own).actorFactory((actor, fence) -> {
       threads.add("open on " + Thread.currentThread().getName());
       return () -> threads.add("close on " + Thread.currentThread().getName());
     }));
@@ -159,8 +159,8 @@ class ActorFactoryOnThreadsTest {
 
   @Test
   void when_only_one_member_has_a_factory_then_all_actors_are_placed_there() throws Exception {
-    TestMember n1 = joined("n1", builder -> builder);
-    TestMember n2 = joined("n2", builder -> builder.actorFactory(this::open));
+    ThreadedMember n1 = joined("n1", builder -> builder);
+    ThreadedMember n2 = joined("n2", builder -> builder.actorFactory(this::open));
     n1.awaitIn(2);
 
     for (int i = 0; i < 4; i++) {

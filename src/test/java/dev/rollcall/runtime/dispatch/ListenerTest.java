@@ -8,8 +8,8 @@ import dev.rollcall.MemberMetrics;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.TestCluster;
-import dev.rollcall.runtime.TestMember;
+import dev.rollcall.runtime.ThreadedCluster;
+import dev.rollcall.runtime.ThreadedMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /** What the application's code may do, and may do wrong, where a member calls it. */
 @Timeout(180)
 class ListenerTest {
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
 
   @AfterEach
   void close() {
@@ -47,8 +47,8 @@ class ListenerTest {
 
   @Test
   void eventsComeInTheirOrderOnOneThreadThatIsNotTheMembers() throws Exception {
-    TestMember n1 = cluster.joined(1).get(0);
-    TestMember n2 = cluster.start("n2");
+    ThreadedMember n1 = cluster.joined(1).get(0);
+    ThreadedMember n2 = cluster.start("n2");
     Await.result(n2.member().join());
     n1.heard().await("joined n2");
     Await.result(n2.member().leave());
@@ -64,7 +64,7 @@ class ListenerTest {
   @Test
   void allMethodsMayBeCalledFromACallbackAndFromOthersMeanwhile() throws Exception {
     for (String last : List.of("leave", "close")) {
-      TestMember n1 = cluster.start("n1");
+      ThreadedMember n1 = cluster.start("n1");
       CountDownLatch called = new CountDownLatch(1);
       n1.heard().onEvent(event -> {
         if (event.equals("joined n1")) {
@@ -99,7 +99,7 @@ class ListenerTest {
 
   @Test
   void aSlowListenerDelaysNoHeartbeatAndHearsAllInTheEnd() throws Exception {
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     CountDownLatch slow = new CountDownLatch(1);
     n1.heard().onEvent(event -> Await.opened(slow));
     CompletableFuture<MembershipView> joined = n1.member().join();
@@ -127,7 +127,7 @@ class ListenerTest {
           throw new StackOverflowError("a test's failure");
         });
     AtomicInteger events = new AtomicInteger();
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     n1.heard().onEvent(event -> throwers.get(events.getAndIncrement() % throwers.size()).run());
     Await.result(n1.member().join());
     cluster.awaitHeartbeats("n1", 4);
@@ -152,7 +152,7 @@ class ListenerTest {
         throw new AssertionError("a test's failure");
       }
     };
-    TestMember n1 = cluster.start("n1", builder -> builder.metrics(metrics));
+    ThreadedMember n1 = cluster.start("n1", builder -> builder.metrics(metrics));
     Await.result(n1.member().join());
     long incarnation = cluster.incarnation("n1");
     cluster.awaitHeartbeats("n1", 8);
@@ -167,7 +167,7 @@ class ListenerTest {
   @Test
   void futuresCompleteWhereTheListenerIsTold() throws Exception {
     CountDownLatch dependent = new CountDownLatch(1);
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     // A listener that waits keeps the future from being complete before what depends on it is added.
     n1.heard().onEvent(event -> Await.opened(dependent));
     AtomicReference<String> joinedOn = new AtomicReference<>();
@@ -187,7 +187,7 @@ class ListenerTest {
 
   @Test
   void anExecutorThatRefusesLosesNoEventAndNoFuture() throws Exception {
-    TestMember n1 = cluster.start("n1", builder -> builder.executor(task -> {
+    ThreadedMember n1 = cluster.start("n1", builder -> builder.executor(task -> {
       throw new RejectedExecutionException("a test's failure");
     }));
     Await.result(n1.member().join());

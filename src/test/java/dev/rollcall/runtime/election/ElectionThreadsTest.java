@@ -11,8 +11,8 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.TestCluster;
-import dev.rollcall.runtime.TestMember;
+import dev.rollcall.runtime.ThreadedCluster;
+import dev.rollcall.runtime.ThreadedMember;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
 import java.lang.ref.WeakReference;
@@ -37,7 +37,7 @@ class ElectionThreadsTest {
   private static final MembershipConfig CALM = MembershipConfig.builder().leaseDuration(Duration.ofSeconds(20)).build();
 
   private final MemoryStore store = new MemoryStore();
-  private final TestCluster cluster = new TestCluster(store, CALM);
+  private final ThreadedCluster cluster = new ThreadedCluster(store, CALM);
 
   private Election reports(int member) {
     return cluster.members().get(member).member().election("reports");
@@ -156,7 +156,7 @@ class ElectionThreadsTest {
       Duration drain = Duration.ofMillis(300);
       cluster.start("n1", builder -> builder.settings(MemberSettings.of(CALM).withDrainTimeout(drain)));
       cluster.start("n2");
-      for (TestMember member : cluster.members()) {
+      for (ThreadedMember member : cluster.members()) {
         Await.result(member.member().join());
       }
       CountDownLatch goesOn = new CountDownLatch(1);

@@ -8,7 +8,7 @@ import dev.rollcall.ClusterLock.Held;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.TestCluster;
+import dev.rollcall.runtime.ThreadedCluster;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 /** Locks on real threads. The lease is long, so that no lock is lost on a slow machine. */
 @Timeout(120)
 class LockThreadsTest {
-  private final TestCluster cluster = new TestCluster(new MemoryStore(), MembershipConfig.DEFAULT);
+  private final ThreadedCluster cluster = new ThreadedCluster(new MemoryStore(), MembershipConfig.DEFAULT);
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final ClusterMember n1 = joined("n1");
   private final ClusterMember n2 = joined("n2");
@@ -133,7 +133,7 @@ class LockThreadsTest {
   @Test
   void when_the_holder_closes_its_member_then_it_is_told_and_can_still_close_the_lock() throws Exception {
     // With a short lease, because closing waits for the holder for a part of it.
-    try (TestCluster hurried = new TestCluster()) {
+    try (ThreadedCluster hurried = new ThreadedCluster()) {
       ClusterMember member = hurried.joined(1).get(0).member();
       try (Held held = member.lock("stock").acquire()) {
         member.close();

@@ -10,8 +10,8 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.TestCluster;
-import dev.rollcall.runtime.TestMember;
+import dev.rollcall.runtime.ThreadedCluster;
+import dev.rollcall.runtime.ThreadedMember;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 /** Members that join, leave and are closed, in real time. */
 @Timeout(180)
 class JoinAndLeaveTest {
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
 
   @AfterEach
   void close() {
@@ -34,11 +34,11 @@ class JoinAndLeaveTest {
 
   @Test
   void membersJoinAndAllSeeAll() throws Exception {
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     assertThat(n1.member().state()).isEqualTo(NodeState.LEFT);
     MembershipView first = Await.result(n1.member().join());
     assertThat(first.members()).containsExactly(NodeId.of("n1"));
-    TestMember n2 = cluster.start("n2");
+    ThreadedMember n2 = cluster.start("n2");
     MembershipView second = Await.result(n2.member().join());
     assertThat(second.members()).containsExactly(NodeId.of("n1"), NodeId.of("n2"));
     n1.awaitIn(2);
@@ -53,9 +53,9 @@ class JoinAndLeaveTest {
 
   @Test
   void membersReadWhatOthersSayOfThemselves() throws Exception {
-    TestMember n1 = cluster.start("n1", builder -> builder.tag("rack", "r6").tag("rack", "r7").tag("zone", "z1"));
+    ThreadedMember n1 = cluster.start("n1", builder -> builder.tag("rack", "r6").tag("rack", "r7").tag("zone", "z1"));
     Await.result(n1.member().join());
-    TestMember n2 = cluster.start("n2");
+    ThreadedMember n2 = cluster.start("n2");
     Await.result(n2.member().join());
     Optional<Duration> lease = Optional.of(n1.member().config().leaseDuration());
     NodeDetails ofN1 =
@@ -74,14 +74,14 @@ class JoinAndLeaveTest {
 
   @Test
   void aPrimaryThatLeavesIsSucceededAndGone() throws Exception {
-    List<TestMember> members = cluster.joined(3);
-    TestMember primary = cluster.primary().orElseThrow();
+    List<ThreadedMember> members = cluster.joined(3);
+    ThreadedMember primary = cluster.primary().orElseThrow();
     Await.result(primary.member().leave());
     assertThat(primary.member().state()).isEqualTo(NodeState.LEFT);
     assertThat(primary.member().view()).isEqualTo(MembershipView.NONE);
     assertThat(primary.isPrimary()).isFalse();
     assertThat(primary.member().fence()).isEmpty();
-    List<TestMember> rest = members.stream().filter(m -> m != primary).toList();
+    List<ThreadedMember> rest = members.stream().filter(m -> m != primary).toList();
     cluster.awaitPrimaryAmong(rest);
     rest.forEach(m -> {
       m.awaitIn(2);
@@ -94,10 +94,10 @@ class JoinAndLeaveTest {
   @Test
   void aDrainThatBlocksCostsNoLease() throws Exception {
     CompletableFuture<Void> drained = new CompletableFuture<>();
-    TestMember n1 = cluster.start("n1", builder -> builder.drain(() -> {
+    ThreadedMember n1 = cluster.start("n1", builder -> builder.drain(() -> {
       drained.join();
       return drained;
-    }).settings(MemberSettings.of(TestCluster.CONFIG).withDrainTimeout(Duration.ofSeconds(Long.MAX_VALUE))));
+    }).settings(MemberSettings.of(ThreadedCluster.CONFIG).withDrainTimeout(Duration.ofSeconds(Long.MAX_VALUE))));
     Await.result(n1.member().join());
     CompletableFuture<Void> left = n1.member().leave();
     Await.until("it is leaving", () -> n1.member().state() == NodeState.LEAVING);
@@ -109,7 +109,7 @@ class JoinAndLeaveTest {
 
   @Test
   void whoHasNotJoinedHasLeftAtOnce() throws Exception {
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     n1.way().cut();
     Await.result(n1.member().leave());
     CompletableFuture<MembershipView> joining = n1.member().join();
@@ -120,7 +120,7 @@ class JoinAndLeaveTest {
 
   @Test
   void leavingAndJoiningInOneBreathEndsInAMember() throws Exception {
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     for (int i = 0; i < 100; i++) {
       CompletableFuture<Void> left = n1.member().leave();
       CompletableFuture<MembershipView> joined = n1.member().join();
@@ -132,12 +132,12 @@ class JoinAndLeaveTest {
 
   @Test
   void oneThatIsClosedWithoutLeavingIsFailedByTheOthers() throws Exception {
-    List<TestMember> members = cluster.joined(3);
-    TestMember primary = cluster.primary().orElseThrow();
+    List<ThreadedMember> members = cluster.joined(3);
+    ThreadedMember primary = cluster.primary().orElseThrow();
     primary.member().close();
     assertThat(primary.isPrimary()).isFalse();
     assertThat(primary.member().leaseLeft()).isZero();
-    List<TestMember> rest = members.stream().filter(m -> m != primary).toList();
+    List<ThreadedMember> rest = members.stream().filter(m -> m != primary).toList();
     cluster.awaitPrimaryAmong(rest);
     rest.forEach(m -> m.heard().await("failed " + primary.id()));
     assertThat(cluster.record(primary.id().toString()).state()).isEqualTo(NodeState.FAILED);
@@ -148,16 +148,16 @@ class JoinAndLeaveTest {
   @Test
   void when_a_member_is_idle_then_it_has_two_threads_and_at_most_one_more_and_none_once_it_is_closed()
       throws Exception {
-    List<TestMember> members = cluster.joined(3);
+    List<ThreadedMember> members = cluster.joined(3);
     for (int i = 0; i < 3; i++) {
       cluster.awaitHeartbeats("n1", 3);
-      for (TestMember member : members) {
+      for (ThreadedMember member : members) {
         String own = "rollcall-test-" + member.id();
         assertThat(member.threads()).doesNotHaveDuplicates().contains(own, own + "-timer")
             .isSubsetOf(own, own + "-timer", own + "-listener");
       }
     }
-    for (TestMember member : members) {
+    for (ThreadedMember member : members) {
       member.member().close();
       member.member().close();
       // An idle teller would end by itself after ten seconds.

@@ -8,8 +8,8 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeState;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.SwitchedProbes;
-import dev.rollcall.runtime.TestCluster;
-import dev.rollcall.runtime.TestMember;
+import dev.rollcall.runtime.ThreadedCluster;
+import dev.rollcall.runtime.ThreadedMember;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -18,23 +18,23 @@ import org.junit.jupiter.api.Timeout;
 /** While a join waits, health says for what. */
 @Timeout(180)
 class JoinWaitTest {
-  private final TestCluster cluster = new TestCluster();
+  private final ThreadedCluster cluster = new ThreadedCluster();
 
   @AfterEach
   void close() {
     cluster.close();
   }
 
-  private static String waitingFor(TestMember member) {
+  private static String waitingFor(ThreadedMember member) {
     return member.member().health().waitingFor().orElse("nothing");
   }
 
-  private static void awaitWaitingFor(TestMember member, String start) {
+  private static void awaitWaitingFor(ThreadedMember member, String start) {
     Await.until(() -> "it waits for " + start + ", not for " + waitingFor(member),
         () -> waitingFor(member).startsWith(start));
   }
 
-  private static void awaitMember(TestMember member, CompletableFuture<MembershipView> joined) throws Exception {
+  private static void awaitMember(ThreadedMember member, CompletableFuture<MembershipView> joined) throws Exception {
     Await.result(joined);
     assertThat(member.member().state()).isEqualTo(NodeState.ACTIVE);
     Await.until(() -> "it waits for nothing, not for " + waitingFor(member),
@@ -43,7 +43,7 @@ class JoinWaitTest {
 
   @Test
   void a_join_waits_for_the_store() throws Exception {
-    TestMember n1 = cluster.start("n1");
+    ThreadedMember n1 = cluster.start("n1");
     assertThat(waitingFor(n1)).isEqualTo("nothing");
     n1.way().cut();
     var joined = n1.member().join();
@@ -56,9 +56,9 @@ class JoinWaitTest {
   @Test
   void a_join_waits_for_another_process_and_says_which_and_until_when() throws Exception {
     cluster.joined(1);
-    TestMember first = cluster.start("n2");
+    ThreadedMember first = cluster.start("n2");
     Await.result(first.member().join());
-    TestMember second = cluster.start("n2");
+    ThreadedMember second = cluster.start("n2");
     var joined = second.member().join();
     awaitWaitingFor(second, "another process of n2 lives: incarnation " + cluster.incarnation("n2")
         + ", Active, address n2:7000; its latest heartbeat was seen at ");
@@ -73,7 +73,7 @@ class JoinWaitTest {
   @Test
   void a_join_that_waits_for_another_process_says_so_when_the_store_is_away() throws Exception {
     cluster.joined(1);
-    TestMember second = cluster.start("n1");
+    ThreadedMember second = cluster.start("n1");
     var joined = second.member().join();
     awaitWaitingFor(second, "another process");
     second.way().cut();
@@ -90,7 +90,7 @@ class JoinWaitTest {
     cluster.joined(2);
     SwitchedProbes links = new SwitchedProbes();
     links.cutFrom("n1", "n2");
-    TestMember n3 = cluster.start("n3", builder -> builder.probes(links));
+    ThreadedMember n3 = cluster.start("n3", builder -> builder.probes(links));
     var joined = n3.member().join();
     awaitWaitingFor(n3, "a quorum: it reaches 1 of 3 living nodes, itself included, and needs 2; no answer from n1 n2");
     assertThat(joined).isNotDone();
@@ -101,7 +101,7 @@ class JoinWaitTest {
   @Test
   void a_join_that_is_given_up_waits_for_nothing() throws Exception {
     cluster.joined(1);
-    TestMember second = cluster.start("n1");
+    ThreadedMember second = cluster.start("n1");
     second.member().join();
     awaitWaitingFor(second, "another process");
     Await.result(second.member().leave());

@@ -42,9 +42,9 @@ class BareMajorityTest {
       member.heal();
     });
 
-    private final BiConsumer<TestCluster, FleetMember> happens;
+    private final BiConsumer<VirtualCluster, FleetMember> happens;
 
-    Trouble(BiConsumer<TestCluster, FleetMember> happens) {
+    Trouble(BiConsumer<VirtualCluster, FleetMember> happens) {
       this.happens = happens;
     }
   }
@@ -66,7 +66,7 @@ class BareMajorityTest {
   @MethodSource("clusters")
   void theOneInTroubleBecomesAMemberAgainAndThereIsAPrimary(
       Trouble trouble, int nodes, boolean probing, boolean isPrimary) {
-    TestCluster cluster = TestCluster.of(nodes, probing);
+    VirtualCluster cluster = VirtualCluster.of(nodes, probing);
     cluster.dieOneByOne(cluster.members().subList(nodes / 2 + 1, nodes));
     cluster.mustBecomeWhole();
     FleetMember member = isPrimary ? cluster.primary() : cluster.other();

@@ -55,7 +55,7 @@ class DoomedNodeTest {
 
   @Test
   void aVoteIsCastOnceHoweverLongItWaitsForOthers() {
-    TestCluster cluster = TestCluster.of(3, false, MembershipConfig.DEFAULT.withVotes(2), 1);
+    VirtualCluster cluster = VirtualCluster.of(3, false, MembershipConfig.DEFAULT.withVotes(2), 1);
     cluster.node(2).crash();
     cluster.node(3).crash();
     cluster.steps.clear();

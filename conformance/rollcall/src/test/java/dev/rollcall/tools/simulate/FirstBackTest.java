@@ -13,15 +13,15 @@ class FirstBackTest {
   private static final int ACTORS = 10;
   private static final Duration AWAY = Duration.ofSeconds(30);
 
-  private static TestCluster loseTheStore(boolean probing, int votes) {
-    TestCluster cluster = TestCluster.of(NODES, probing, MembershipConfig.DEFAULT.withVotes(votes), 1);
+  private static VirtualCluster loseTheStore(boolean probing, int votes) {
+    VirtualCluster cluster = VirtualCluster.of(NODES, probing, MembershipConfig.DEFAULT.withVotes(votes), 1);
     cluster.members().forEach(member -> cluster.placeActors(member, ACTORS));
     cluster.members().forEach(FleetMember::cut);
     cluster.pass(AWAY);
     return cluster;
   }
 
-  private static void othersComeBack(TestCluster cluster) {
+  private static void othersComeBack(VirtualCluster cluster) {
     cluster.members().forEach(FleetMember::heal);
     cluster.mustCome("all are members", cluster::isWhole, cluster.timeouts(2, 4));
     cluster.mustHaveBeenSafe();
@@ -31,7 +31,7 @@ class FirstBackTest {
   @CsvSource({
       "40, 5, true", "120, 5, true", "40, 5, false", "120, 5, false", "40, 1, true", "120, 1, true", "40, 1, false"})
   void theFirstOneIsPrimaryAndServesUntilTheOthersAreBack(int ahead, int first, boolean probing) {
-    TestCluster cluster = loseTheStore(probing, 1);
+    VirtualCluster cluster = loseTheStore(probing, 1);
     FleetMember member = cluster.node(first);
     member.heal();
     cluster.mustCome("it is primary and runs all actors",
@@ -44,7 +44,7 @@ class FirstBackTest {
   @ParameterizedTest(name = "{0} s ahead, votes {1}, probes {2}")
   @CsvSource({"12, 1, true", "20, 1, true", "12, 1, false", "20, 1, false", "12, 2, true", "20, 2, false"})
   void whoeverIsFirstAllAreMembersInTheEnd(int ahead, int votes, boolean probing) {
-    TestCluster cluster = loseTheStore(probing, votes);
+    VirtualCluster cluster = loseTheStore(probing, votes);
     cluster.node(NODES).heal();
     cluster.pass(Duration.ofSeconds(ahead));
     othersComeBack(cluster);
@@ -53,7 +53,7 @@ class FirstBackTest {
   @ParameterizedTest(name = "{0} s ahead, probes {1}")
   @CsvSource({"40, true", "120, true", "40, false", "120, false"})
   void whereTwoVotesAreWantedTheFirstOneWaits(int ahead, boolean probing) {
-    TestCluster cluster = loseTheStore(probing, 2);
+    VirtualCluster cluster = loseTheStore(probing, 2);
     FleetMember first = cluster.node(NODES);
     assertThat(first.isPrimary()).isFalse();
     first.heal();

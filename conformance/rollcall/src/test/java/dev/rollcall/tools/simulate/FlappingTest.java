@@ -15,8 +15,8 @@ class FlappingTest {
   private static final Duration UP = Duration.ofSeconds(5);
   private static final Duration HOUR = Duration.ofHours(1);
 
-  private static TestCluster cluster(MemberSettings settings) {
-    TestCluster cluster = TestCluster.of(MembershipConfig.DEFAULT, settings, true, 1);
+  private static VirtualCluster cluster(MemberSettings settings) {
+    VirtualCluster cluster = VirtualCluster.of(MembershipConfig.DEFAULT, settings, true, 1);
     for (int i = 0; i < NODES; i++) {
       cluster.fleet.add().start();
     }
@@ -25,7 +25,7 @@ class FlappingTest {
     return cluster;
   }
 
-  private static long viewsWhileOneCrashes(TestCluster cluster, Duration time) {
+  private static long viewsWhileOneCrashes(VirtualCluster cluster, Duration time) {
     FleetMember flapping = cluster.other();
     FleetMember steady = cluster.primary();
     long before = steady.process().view().number();
@@ -36,7 +36,7 @@ class FlappingTest {
     return steady.process().view().number() - before;
   }
 
-  private static void crashSoon(TestCluster cluster, FleetMember member) {
+  private static void crashSoon(VirtualCluster cluster, FleetMember member) {
     cluster.mustCome(member + " is a member", () -> cluster.isMember(member), Duration.ofMinutes(7));
     cluster.pass(UP);
     member.crash();
@@ -47,7 +47,7 @@ class FlappingTest {
   void aNodeThatKeepsCrashingChangesTheViewEverMoreRarely() {
     MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT);
     long undamped = viewsWhileOneCrashes(cluster(settings.withRejoinDelay(Duration.ZERO)), HOUR);
-    TestCluster cluster = cluster(settings);
+    VirtualCluster cluster = cluster(settings);
     long damped = viewsWhileOneCrashes(cluster, HOUR);
     assertThat(undamped).isGreaterThan(300);
     assertThat(damped).isLessThan(45);
@@ -56,7 +56,7 @@ class FlappingTest {
 
   @Test
   void aNodeThatWasWellForAWhileIsNotDelayed() {
-    TestCluster cluster = cluster(MemberSettings.of(MembershipConfig.DEFAULT));
+    VirtualCluster cluster = cluster(MemberSettings.of(MembershipConfig.DEFAULT));
     FleetMember flapping = cluster.other();
     for (int i = 0; i < 5; i++) {
       crashSoon(cluster, flapping);
@@ -72,7 +72,7 @@ class FlappingTest {
 
   @Test
   void powerCyclesInARowDelayNobody() {
-    TestCluster cluster = cluster(MemberSettings.of(MembershipConfig.DEFAULT));
+    VirtualCluster cluster = cluster(MemberSettings.of(MembershipConfig.DEFAULT));
     for (int i = 0; i < 6; i++) {
       cluster.members().forEach(FleetMember::crash);
       cluster.members().forEach(FleetMember::start);
@@ -84,7 +84,7 @@ class FlappingTest {
 
   @Test
   void nodesThatKeepFailingStillReplaceAPrimaryThatIsDead() {
-    TestCluster cluster = cluster(MemberSettings.of(MembershipConfig.DEFAULT));
+    VirtualCluster cluster = cluster(MemberSettings.of(MembershipConfig.DEFAULT));
     for (int i = 0; i < 8; i++) {
       List<FleetMember> failing = cluster.members().stream().filter(member -> !member.isPrimary()).toList();
       failing.forEach(FleetMember::crash);

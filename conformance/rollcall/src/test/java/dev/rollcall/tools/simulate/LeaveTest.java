@@ -16,7 +16,7 @@ class LeaveTest {
   @ParameterizedTest(name = "probes {0}, the primary leaves {1}")
   @CsvSource({"true, false", "true, true", "false, false", "false, true"})
   void theLastOfThreeTakesTheActorsOfTheOneThatLeaves(boolean probing, boolean primaryLeaves) {
-    TestCluster cluster = TestCluster.of(3, probing);
+    VirtualCluster cluster = VirtualCluster.of(3, probing);
     cluster.dieOneByOne(List.of(cluster.node(3)));
     FleetMember leaver = primaryLeaves ? cluster.primary() : cluster.other();
     FleetMember stays = cluster.node(leaver == cluster.node(1) ? 2 : 1);
@@ -34,7 +34,7 @@ class LeaveTest {
   @ParameterizedTest(name = "{0} nodes")
   @ValueSource(ints = {2, 3, 5, 9})
   void whereAllLeaveTogetherNobodyWaitsForItsActorsToMove(int nodes) {
-    TestCluster cluster = TestCluster.of(nodes, true);
+    VirtualCluster cluster = VirtualCluster.of(nodes, true);
     cluster.members().forEach(member -> cluster.placeActors(member, ACTORS));
     List<CompletableFuture<Void>> left = cluster.members().stream().map(FleetMember::leave).toList();
     cluster.mustCome("all have left", () -> left.stream().allMatch(CompletableFuture::isDone), cluster.polls(2));
@@ -49,7 +49,7 @@ class LeaveTest {
   @ParameterizedTest(name = "node {0} stays, probes {1}")
   @CsvSource({"1, true", "5, true", "9, true", "1, false"})
   void nodesThatLeaveDoNotHideDeadOnesFromTheLastMember(int staying, boolean probing) {
-    TestCluster cluster = TestCluster.of(9, probing);
+    VirtualCluster cluster = VirtualCluster.of(9, probing);
     cluster.members().forEach(member -> cluster.placeActors(member, 2));
     for (int after = 1; after <= 8; after++) {
       FleetMember member = cluster.node((staying - 1 + after) % 9 + 1);

@@ -19,7 +19,7 @@ class MassFailureTest {
       int nodes, int dying, boolean probing, int votes) {
     MembershipConfig config = MembershipConfig.DEFAULT.withVotes(votes);
     assertThat(dying).isGreaterThan(config.successors());
-    TestCluster cluster = TestCluster.of(nodes, probing, config, 1);
+    VirtualCluster cluster = VirtualCluster.of(nodes, probing, config, 1);
     cluster.members().forEach(member -> cluster.placeActors(member, 2));
     List<FleetMember> ring = cluster.members().stream()
         .sorted(Comparator.comparing(FleetMember::node, Comparator.<NodeId>naturalOrder())).toList();
@@ -32,7 +32,7 @@ class MassFailureTest {
   @CsvSource({"150, 1", "150, 2"})
   void twoOfManySurviveAndAreWholeAfterOneMoreLookForEachTimeTheyWatchMore(int nodes, int votes) {
     MembershipConfig config = MembershipConfig.DEFAULT.withVotes(votes);
-    TestCluster cluster = TestCluster.of(nodes, true, config, 1);
+    VirtualCluster cluster = VirtualCluster.of(nodes, true, config, 1);
     List<FleetMember> members = cluster.members();
     for (int i = 0; i < members.size(); i++) {
       if (i != 0 && i != nodes / 2 - 1) {

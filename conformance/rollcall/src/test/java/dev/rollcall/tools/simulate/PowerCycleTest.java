@@ -10,8 +10,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PowerCycleTest {
   private static final Duration OFF = Duration.ofSeconds(5);
 
-  private static TestCluster loseForGood(int nodes, int missing, boolean probing, int votes) {
-    TestCluster cluster = TestCluster.of(nodes, probing, MembershipConfig.DEFAULT.withVotes(votes), 1);
+  private static VirtualCluster loseForGood(int nodes, int missing, boolean probing, int votes) {
+    VirtualCluster cluster = VirtualCluster.of(nodes, probing, MembershipConfig.DEFAULT.withVotes(votes), 1);
     cluster.placeActors(cluster.node(1), nodes);
     List<FleetMember> members = cluster.members();
     members.forEach(FleetMember::crash);
@@ -25,7 +25,7 @@ class PowerCycleTest {
       "3, 1, true, 1", "5, 1, true, 1", "7, 1, true, 1", "3, 1, false, 1", "5, 1, false, 1", "7, 1, false, 1",
       "3, 1, true, 2", "5, 1, true, 2", "7, 1, true, 2", "2, 1, true, 1", "5, 3, true, 2", "5, 4, true, 1"})
   void thereIsAPrimaryThoughMachinesDoNotComeBack(int nodes, int missing, boolean probing, int votes) {
-    TestCluster cluster = loseForGood(nodes, missing, probing, votes);
+    VirtualCluster cluster = loseForGood(nodes, missing, probing, votes);
     cluster.mustCome("there is a primary", () -> cluster.fleet.primary().isPresent(), cluster.timeouts(2, 4));
     cluster.mustBecomeWhole();
     cluster.mustHaveBeenSafe();
@@ -36,7 +36,7 @@ class PowerCycleTest {
       "3, 2, true, 1", "7, 6, true, 1", "7, 6, false, 1", "7, 5, true, 2", "7, 5, false, 2", "15, 14, true, 1",
       "40, 36, true, 1", "40, 36, false, 1", "40, 38, true, 2"})
   void fewSurvivorsAreAWholeClusterWithinTheBound(int nodes, int missing, boolean probing, int votes) {
-    TestCluster cluster = loseForGood(nodes, missing, probing, votes);
+    VirtualCluster cluster = loseForGood(nodes, missing, probing, votes);
     cluster.mustCome("it is whole", cluster::isWhole, cluster.settings.recoveryBound(cluster.config, missing));
     cluster.mustHaveBeenSafe();
   }

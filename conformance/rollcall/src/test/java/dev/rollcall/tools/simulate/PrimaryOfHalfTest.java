@@ -16,7 +16,7 @@ class PrimaryOfHalfTest {
   @ParameterizedTest(name = "the primary cannot reach {0} of the living")
   @CsvSource({"1", "2", "3", "4"})
   void anActorOfAMemberThatLeavesRunsElsewhereSoon(int unreached) {
-    TestCluster cluster = TestCluster.of(NODES, true);
+    VirtualCluster cluster = VirtualCluster.of(NODES, true);
     FleetMember primary = cluster.primary();
     List<FleetMember> others =
         cluster.members().stream().filter(member -> member != primary).toList();

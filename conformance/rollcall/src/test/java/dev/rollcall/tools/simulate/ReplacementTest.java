@@ -20,7 +20,7 @@ class ReplacementTest {
   private static final int REPLACED = 20;
   private static final Duration BETWEEN = Duration.ofMinutes(2);
 
-  private static void replace(TestCluster cluster, FleetMember member) {
+  private static void replace(VirtualCluster cluster, FleetMember member) {
     member.crash();
     cluster.fleet.add().start();
   }
@@ -28,7 +28,7 @@ class ReplacementTest {
   @ParameterizedTest(name = "{0} nodes, probes {1}")
   @CsvSource({"3, true", "5, true", "3, false", "5, false"})
   void aClusterWhoseNodesAreReplacedOneByOneIsNeverBlocked(int nodes, boolean probing) {
-    TestCluster cluster = TestCluster.of(nodes, probing);
+    VirtualCluster cluster = VirtualCluster.of(nodes, probing);
     for (int i = 1; i <= REPLACED; i++) {
       replace(cluster, cluster.node(i));
       cluster.pass(BETWEEN);
@@ -40,7 +40,7 @@ class ReplacementTest {
   @ParameterizedTest(name = "{0} nodes, probes {1}")
   @CsvSource({"3, true", "5, true", "7, true", "3, false", "5, false", "7, false"})
   void thereIsAPrimaryAfterAllNodesAreReplacedAtOnce(int nodes, boolean probing) {
-    TestCluster cluster = TestCluster.of(nodes, probing);
+    VirtualCluster cluster = VirtualCluster.of(nodes, probing);
     cluster.placeActors(cluster.node(1), nodes);
     List<FleetMember> old = cluster.members();
     old.forEach(FleetMember::crash);
@@ -55,7 +55,7 @@ class ReplacementTest {
     MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT);
     assertThat(settings.forgetAfter()).isEqualTo(Duration.ofDays(1));
     Duration hour = Duration.ofHours(1);
-    TestCluster cluster = TestCluster.of(MembershipConfig.DEFAULT, settings.withForgetAfter(hour), true, 1);
+    VirtualCluster cluster = VirtualCluster.of(MembershipConfig.DEFAULT, settings.withForgetAfter(hour), true, 1);
     for (int i = 0; i < 5; i++) {
       cluster.fleet.add().start();
     }
@@ -77,7 +77,7 @@ class ReplacementTest {
   @ValueSource(booleans = {true, false})
   void nothingStaysInTheStoreOfNodesThatAreGone(boolean killed) {
     MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT).withForgetAfter(Duration.ofHours(1));
-    TestCluster cluster = TestCluster.of(MembershipConfig.DEFAULT, settings, true, 1);
+    VirtualCluster cluster = VirtualCluster.of(MembershipConfig.DEFAULT, settings, true, 1);
     for (int i = 0; i < 3; i++) {
       cluster.fleet.add().start();
     }
@@ -105,7 +105,7 @@ class ReplacementTest {
   @Test
   void nothingStaysInTheStoreOfActorsThatAreGone() {
     MemberSettings settings = MemberSettings.of(MembershipConfig.DEFAULT).withForgetAfter(Duration.ofHours(1));
-    TestCluster cluster = TestCluster.of(MembershipConfig.DEFAULT, settings, true, 1);
+    VirtualCluster cluster = VirtualCluster.of(MembershipConfig.DEFAULT, settings, true, 1);
     cluster.fleet.add().start();
     cluster.fleet.add().start();
     cluster.mustBecomeWhole();
@@ -126,7 +126,7 @@ class ReplacementTest {
   }
 
   /** Without the log of changes, which keeps the latest thousand. */
-  private static List<String> keys(TestCluster cluster) {
+  private static List<String> keys(VirtualCluster cluster) {
     try (Transaction transaction = cluster.fleet.store().begin()) {
       return transaction.snapshot().getRange(cluster.fleet.keys().all()).stream()
           .map(entry -> Keys.describe(entry.key())).filter(key -> !key.contains("/changes/")).toList();

@@ -18,7 +18,7 @@ class SplitTest {
   @ParameterizedTest(name = "{0} nodes split from {1}, seed {2}")
   @CsvSource({"1, 2, 1", "2, 3, 1", "4, 5, 1", "4, 5, 2", "9, 11, 1", "9, 11, 2", "9, 11, 3", "3, 17, 1", "19, 21, 1"})
   void theLargerSideElectsOnceAndTheSmallerNever(int smaller, int larger, long seed) {
-    TestCluster cluster = TestCluster.of(smaller + larger, true, MembershipConfig.DEFAULT, seed);
+    VirtualCluster cluster = VirtualCluster.of(smaller + larger, true, MembershipConfig.DEFAULT, seed);
     List<FleetMember> others = new ArrayList<>(cluster.members());
     others.remove(cluster.primary());
     Collections.shuffle(others, new Random(seed));
@@ -36,7 +36,7 @@ class SplitTest {
     cluster.mustHaveBeenSafe();
   }
 
-  private static long term(TestCluster cluster) {
+  private static long term(VirtualCluster cluster) {
     try (Transaction transaction = cluster.fleet.store().begin()) {
       return new Registry(transaction.snapshot(), cluster.fleet.keys()).primary().term();
     }

@@ -19,7 +19,7 @@ class SuspendedMachineTest {
   @ValueSource(booleans = {false, true})
   void thereAreNeverTwoPrimaries(boolean cut) {
     for (long seed = 1; seed <= SEEDS; seed++) {
-      TestCluster cluster = TestCluster.of(3, true, MembershipConfig.DEFAULT, seed);
+      VirtualCluster cluster = VirtualCluster.of(3, true, MembershipConfig.DEFAULT, seed);
       cluster.pass(Duration.ofMillis(new SplittableRandom(seed).nextInt(20_000)));
       FleetMember primary = cluster.primary();
       cluster.placeActors(primary, 1);

@@ -17,8 +17,8 @@ class UnequalLeasesTest {
   private static final int SAMPLES = 25;
 
   /** The first of three nodes is primary, and has the long lease. */
-  private static TestCluster cluster(long seed) {
-    TestCluster cluster = TestCluster.of(SHORT, MemberSettings.of(SHORT), true, seed);
+  private static VirtualCluster cluster(long seed) {
+    VirtualCluster cluster = VirtualCluster.of(SHORT, MemberSettings.of(SHORT), true, seed);
     FleetMember patient = cluster.fleet.add(LONG, MemberSettings.of(LONG));
     patient.start();
     cluster.pass(LONG.leaseDuration());
@@ -33,7 +33,7 @@ class UnequalLeasesTest {
   void nobodyElseIsPrimaryWhileTheLongLeaseLasts() {
     int both = 0;
     for (long seed = 1; seed <= CLUSTERS; seed++) {
-      TestCluster cluster = cluster(seed);
+      VirtualCluster cluster = cluster(seed);
       SplittableRandom random = new SplittableRandom(seed);
       cluster.node(1).cut();
       for (int i = 0; i < SAMPLES; i++) {
@@ -47,7 +47,7 @@ class UnequalLeasesTest {
 
   @Test
   void anotherIsPrimaryOnceTheLongLeaseIsOver() {
-    TestCluster cluster = cluster(1);
+    VirtualCluster cluster = cluster(1);
     cluster.node(1).crash();
     Duration took = cluster.mustCome("another is primary", () -> cluster.fleet.primary().isPresent(),
         LONG.failureTimeout());

@@ -115,7 +115,7 @@ class UpgradeTest {
   void when_nodes_change_their_build_one_by_one_then_all_actors_run_and_no_node_fails(String commit, boolean probing) {
     EarlierBuild earlier = new EarlierBuild(commit);
     MembershipConfig config = MembershipConfig.DEFAULT;
-    TestCluster cluster = TestCluster.of(config, MemberSettings.of(config), probing, 1);
+    VirtualCluster cluster = VirtualCluster.of(config, MemberSettings.of(config), probing, 1);
     cluster.fleet.installed((node, time) -> earlier);
     for (int i = 0; i < 3; i++) {
       cluster.fleet.add().start();

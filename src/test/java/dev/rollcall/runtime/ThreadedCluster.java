@@ -21,7 +21,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Members with real threads and clocks on one store, watched for two primaries at once. */
-public final class TestCluster implements AutoCloseable {
+public final class ThreadedCluster implements AutoCloseable {
   /** Leases are short, and it takes a stall of more than a second to be taken for dead. */
   public static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofMillis(400), Duration.ofMillis(1_500), 0.01, Duration.ofMillis(1_000), 1, 4);
@@ -31,19 +31,19 @@ public final class TestCluster implements AutoCloseable {
   private final Store store;
   private final MembershipConfig config;
   private final Keys keys = new Keys(NAME);
-  private final List<TestMember> members = new CopyOnWriteArrayList<>();
+  private final List<ThreadedMember> members = new CopyOnWriteArrayList<>();
   private final List<String> violations = new CopyOnWriteArrayList<>();
   private final ClaimSampler claims = new ClaimSampler(
-      () -> members.stream().map(TestMember::member).toList(), List.of(), List.of(), violations::add);
+      () -> members.stream().map(ThreadedMember::member).toList(), List.of(), List.of(), violations::add);
 
-  public TestCluster() {
+  public ThreadedCluster() {
     this(new MemoryStore(), CONFIG);
   }
 
   /**
    * @param store closed with the cluster
    */
-  public TestCluster(Store store, MembershipConfig config) {
+  public ThreadedCluster(Store store, MembershipConfig config) {
     this.store = store;
     this.config = config;
   }
@@ -56,34 +56,34 @@ public final class TestCluster implements AutoCloseable {
     return keys;
   }
 
-  public List<TestMember> members() {
+  public List<ThreadedMember> members() {
     return List.copyOf(members);
   }
 
-  public TestMember start(String id) {
+  public ThreadedMember start(String id) {
     return start(id, builder -> builder);
   }
 
   /** Starts a member that does nothing yet. */
-  public TestMember start(String id, UnaryOperator<ClusterMember.Builder> more) {
+  public ThreadedMember start(String id, UnaryOperator<ClusterMember.Builder> more) {
     return start(id, UnaryOperator.identity(), more);
   }
 
   /**
    * @param trouble what else stands between the member and the store
    */
-  TestMember start(String id, UnaryOperator<Store> trouble, UnaryOperator<ClusterMember.Builder> more) {
+  ThreadedMember start(String id, UnaryOperator<Store> trouble, UnaryOperator<ClusterMember.Builder> more) {
     WayToStore way = new WayToStore(trouble.apply(store));
     Heard heard = new Heard();
     ClusterMember.Builder builder =
         ClusterMember.builder(NAME, NodeId.of(id), way).config(config).address(id + ":7000").listener(heard);
-    TestMember member = new TestMember(more.apply(builder).start(), way, heard);
+    ThreadedMember member = new ThreadedMember(more.apply(builder).start(), way, heard);
     members.add(member);
     return member;
   }
 
   /** So many members named n1, n2 and so on, the first of them primary. */
-  public List<TestMember> joined(int count) throws Exception {
+  public List<ThreadedMember> joined(int count) throws Exception {
     for (int i = 1; i <= count; i++) {
       Await.result(start("n" + i).member().join());
     }
@@ -92,15 +92,15 @@ public final class TestCluster implements AutoCloseable {
     return members();
   }
 
-  public Optional<TestMember> primary() {
-    return members.stream().filter(TestMember::isPrimary).findFirst();
+  public Optional<ThreadedMember> primary() {
+    return members.stream().filter(ThreadedMember::isPrimary).findFirst();
   }
 
-  public TestMember awaitPrimaryAmong(List<TestMember> candidates) {
+  public ThreadedMember awaitPrimaryAmong(List<ThreadedMember> candidates) {
     Await.until(
-        () -> "one of these is primary: " + candidates.stream().map(TestMember::heard).map(Heard::events).toList(),
-        () -> candidates.stream().anyMatch(TestMember::isPrimary));
-    return candidates.stream().filter(TestMember::isPrimary).findFirst().orElseThrow();
+        () -> "one of these is primary: " + candidates.stream().map(ThreadedMember::heard).map(Heard::events).toList(),
+        () -> candidates.stream().anyMatch(ThreadedMember::isPrimary));
+    return candidates.stream().filter(ThreadedMember::isPrimary).findFirst().orElseThrow();
   }
 
   <T> T read(Function<Registry, T> read) {

@@ -19,7 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** A fleet in virtual time whose members have joined, and what tests about recovery ask of it. */
-final class TestCluster {
+final class VirtualCluster {
   private static final Duration MINUTE = Duration.ofMinutes(1);
 
   final MembershipConfig config;
@@ -28,7 +28,7 @@ final class TestCluster {
   final FleetInvariants invariants;
   final Map<String, Integer> steps = new TreeMap<>();
 
-  private TestCluster(MembershipConfig config, MemberSettings settings, boolean probing, long seed) {
+  private VirtualCluster(MembershipConfig config, MemberSettings settings, boolean probing, long seed) {
     this.config = config;
     this.settings = settings;
     this.fleet = new Fleet(new MemoryStore(), config, settings, Fleet.Listener.SILENT, seed);
@@ -44,13 +44,13 @@ final class TestCluster {
     });
   }
 
-  static TestCluster of(MembershipConfig config, MemberSettings settings, boolean probing, long seed) {
-    return new TestCluster(config, settings, probing, seed);
+  static VirtualCluster of(MembershipConfig config, MemberSettings settings, boolean probing, long seed) {
+    return new VirtualCluster(config, settings, probing, seed);
   }
 
   /** Members that have joined, and have been well for a while. */
-  static TestCluster of(int nodes, boolean probing, MembershipConfig config, long seed) {
-    TestCluster cluster = of(config, MemberSettings.of(config), probing, seed);
+  static VirtualCluster of(int nodes, boolean probing, MembershipConfig config, long seed) {
+    VirtualCluster cluster = of(config, MemberSettings.of(config), probing, seed);
     for (int i = 0; i < nodes; i++) {
       cluster.fleet.add().start();
     }
@@ -59,7 +59,7 @@ final class TestCluster {
     return cluster;
   }
 
-  static TestCluster of(int nodes, boolean probing) {
+  static VirtualCluster of(int nodes, boolean probing) {
     return of(nodes, probing, MembershipConfig.DEFAULT, 1);
   }
 

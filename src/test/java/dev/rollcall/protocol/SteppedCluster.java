@@ -25,7 +25,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Production processes on one embedded store, with a clock and a network that a test moves by hand. */
-public final class TestCluster {
+public final class SteppedCluster {
   public final MemoryStore store = new MemoryStore();
   public final Keys keys = new Keys("test");
   public final MembershipConfig config;
@@ -39,26 +39,26 @@ public final class TestCluster {
   private final List<TestProcess> processes = new ArrayList<>();
   private final Set<Set<NodeId>> partitioned = new HashSet<>();
 
-  public TestCluster() {
+  public SteppedCluster() {
     this(MembershipConfig.DEFAULT, Journal.OFF);
   }
 
-  TestCluster(MembershipConfig config) {
+  SteppedCluster(MembershipConfig config) {
     this(config, Journal.OFF);
   }
 
-  public TestCluster(Journal journal) {
+  public SteppedCluster(Journal journal) {
     this(MembershipConfig.DEFAULT, journal);
   }
 
-  private TestCluster(MembershipConfig config, Journal journal) {
+  private SteppedCluster(MembershipConfig config, Journal journal) {
     this.journal = journal;
     this.config = config;
   }
 
   /** A cluster whose nodes watch one successor, and the primary. */
-  static TestCluster watchingOne() {
-    return new TestCluster(MembershipConfig.DEFAULT.withSuccessors(1));
+  static SteppedCluster watchingOne() {
+    return new SteppedCluster(MembershipConfig.DEFAULT.withSuccessors(1));
   }
 
   /** A process that has not joined. */

@@ -7,8 +7,8 @@ import dev.rollcall.NodeState;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** A running member of a {@link TestCluster}, its way to the store, and what its listener heard. */
-public record TestMember(ClusterMember member, WayToStore way, Heard heard) {
+/** A running member of a {@link ThreadedCluster}, its way to the store, and what its listener heard. */
+public record ThreadedMember(ClusterMember member, WayToStore way, Heard heard) {
   public NodeId id() {
     return member.node();
   }
