@@ -27,7 +27,7 @@ import java.util.function.Supplier;
  * }</pre>
  *
  * <p>A member has one thread for the steps of the protocol, which wait for the store, and one for timers. It starts
- * other threads when it has work for them. docs/guarantees.md says which code runs on which thread, may block, and may
+ * other threads when it has work for them. docs/concepts/guarantees.md says which code runs on which thread, may block, and may
  * call the member.
  *
  * <p>The member survives outages of the store, pauses of its process, suspended machines, and steps of unknown outcome.
@@ -302,7 +302,7 @@ public interface ClusterMember extends AutoCloseable {
     Builder workers(Executor workers);
 
     /**
-     * Makes this member's steps write events to the journal in the store; off by default. See docs/operating.md.
+     * Makes this member's steps write events to the journal in the store; off by default. See docs/operating/inspecting.md.
      *
      * @param retention how long an event is kept at least, as far as wall clocks agree
      * @throws IllegalArgumentException if it is shorter than a millisecond or longer than 10,000 days
@@ -318,7 +318,7 @@ public interface ClusterMember extends AutoCloseable {
     /**
      * Makes {@link ClusterMember#close} leave first, as {@link ClusterMember#leave} does, so that the others need not
      * fail this node. By default, or with zero, it does not leave. If a listener calls {@code close}, that call returns
-     * at once, and the member leaves and closes afterwards. docs/using.md says how to choose the time.
+     * at once, and the member leaves and closes afterwards. docs/guides/shutdown.md says how to choose the time.
      *
      * @param atMost after this time, the member is closed although it has not left
      * @throws IllegalArgumentException if the time is negative

@@ -8,7 +8,7 @@ package dev.rollcall;
  */
 public record Complaint(Code code, String text) {
 
-  /** The kinds of problems, the worst first. docs/using.md says what to do about each. */
+  /** The kinds of problems, the worst first. docs/guides/health-and-metrics.md says what to do about each. */
   public enum Code {
     /** The member's thread has ended although the member was not closed: the member does nothing any more. */
     THREAD_DEAD,

@@ -2,7 +2,7 @@ package dev.rollcall.doctor;
 
 import dev.rollcall.protocol.schema.StoredKey;
 
-/** Says in one line what to do about a defect; docs/operating.md says more. */
+/** Says in one line what to do about a defect; docs/operating/damaged-data.md says more. */
 final class Advice {
   static final String REMOVE = "nothing needs it, and it can be removed";
   static final String NO_NODE =

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Bind the meters before or after the member starts, and to any number of registries. Each registry counts from when
- * it was bound. All meters have the tags {@code cluster} and {@code node}; docs/using.md lists them. When the member
+ * it was bound. All meters have the tags {@code cluster} and {@code node}; docs/guides/health-and-metrics.md lists them. When the member
  * is closed, its gauges are removed and its counters stay. Another member may then use these meters.
  *
  * <p>If a process starts a new member of the same node before it closes the old one, give the new one meters of its own.

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** What docs/coming-from.md shows. */
+/** What docs/start/coming-from.md shows. */
 final class ComingFromExamples {
   private ComingFromExamples() {}
 

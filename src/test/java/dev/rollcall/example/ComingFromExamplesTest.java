@@ -18,7 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What docs/coming-from.md shows does what the page says. */
+/** What docs/start/coming-from.md shows does what the page says. */
 @Timeout(120)
 class ComingFromExamplesTest {
   private final Store store = new MemoryStore();

@@ -8,7 +8,7 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import java.util.function.Consumer;
 
-/** What docs/using.md shows under "Elections". */
+/** What docs/guides/elections.md shows under "Elections". */
 final class ElectionExamples {
   private ElectionExamples() {}
 

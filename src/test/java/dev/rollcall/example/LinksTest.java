@@ -34,7 +34,7 @@ class LinksTest {
 
   @Test
   void everyLinkLeadsToAFileAndAHeadingThatAreThere() throws IOException {
-    assertThat(pages(ROOT)).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/protocol.md"));
+    assertThat(pages(ROOT)).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/concepts/protocol.md"));
     assertThat(broken(ROOT)).isEmpty();
   }
 

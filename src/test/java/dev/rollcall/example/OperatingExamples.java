@@ -6,7 +6,7 @@ import dev.rollcall.store.fdb.FdbStore;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What docs/operating.md shows. */
+/** What docs/operating/deploying.md shows. */
 final class OperatingExamples {
   private OperatingExamples() {}
 

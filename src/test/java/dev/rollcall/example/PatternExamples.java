@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** What docs/using.md shows under "What people build". */
+/** What docs/guides/members.md shows under "What people build". */
 final class PatternExamples {
   private PatternExamples() {}
 

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What docs/using.md says that people build does what the page says. */
+/** What docs/guides/members.md says that people build does what the page says. */
 @Timeout(120)
 class PatternExamplesTest {
   private final Store store = new MemoryStore();

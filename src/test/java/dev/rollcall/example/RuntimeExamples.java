@@ -18,7 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
-/** What docs/using.md shows. */
+/** What docs/guides/members.md shows. */
 final class RuntimeExamples {
   private RuntimeExamples() {}
 

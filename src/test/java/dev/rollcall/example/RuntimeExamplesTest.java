@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The examples of docs/using.md do what the page says. */
+/** The examples of docs/guides/members.md do what the page says. */
 @Timeout(120)
 class RuntimeExamplesTest {
   private final Store store = new MemoryStore();

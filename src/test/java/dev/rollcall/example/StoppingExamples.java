@@ -7,7 +7,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
 import java.time.Duration;
 
-/** What docs/using.md shows, besides {@link ClusterBeans}. */
+/** What docs/guides/shutdown.md shows, besides {@link ClusterBeans}. */
 final class StoppingExamples {
   private StoppingExamples() {}
 

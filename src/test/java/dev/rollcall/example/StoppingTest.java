@@ -25,10 +25,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The examples of docs/using.md leave when their process gets a SIGTERM. */
+/** The examples of docs/guides/shutdown.md leave when their process gets a SIGTERM. */
 @Timeout(180)
 class StoppingTest {
-  private static final Path PAGE = Path.of("").toAbsolutePath().getParent().resolve("docs/using.md");
+  private static final Path PAGE = Path.of("").toAbsolutePath().getParent().resolve("docs/guides/shutdown.md");
 
   /** An application that ends only by a signal. */
   static final class Main {

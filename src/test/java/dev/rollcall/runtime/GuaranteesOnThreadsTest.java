@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The guarantees of docs/guarantees.md that are about threads. Each test blocks one for good, and measures no time. */
+/** The guarantees of docs/concepts/guarantees.md that are about threads. Each test blocks one for good, and measures no time. */
 @Timeout(60)
 class GuaranteesOnThreadsTest {
   /** Outlasts each test, so that others lead only if a leader resigns. */

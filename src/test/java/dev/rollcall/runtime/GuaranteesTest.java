@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The guarantees of docs/guarantees.md, in virtual time. The callbacks of n1 wait until {@link #listen} is called. */
+/** The guarantees of docs/concepts/guarantees.md, in virtual time. The callbacks of n1 wait until {@link #listen} is called. */
 @Timeout(60)
 class GuaranteesTest {
   private static final ActorId A = ActorId.of("a");

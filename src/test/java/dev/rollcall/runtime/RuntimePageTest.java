@@ -21,21 +21,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/using.md lists the events and the settings that there are. */
+/** The manual lists the events, health issues and settings that there are. */
 class RuntimePageTest {
-  private static final Path PAGE = Path.of("").toAbsolutePath().getParent().resolve("docs/using.md");
+  private static final Path DOCS = Path.of("").toAbsolutePath().getParent().resolve("docs");
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
   /** The first cells of the rows of the table in this section, without its head. */
-  private static List<String> rows(String heading) throws IOException {
-    List<String> lines = Files.readAllLines(PAGE);
+  private static List<String> rows(String page, String heading) throws IOException {
+    List<String> lines = Files.readAllLines(DOCS.resolve(page));
     List<String> section = lines.subList(lines.indexOf(heading) + 1, lines.size());
     return section.stream().takeWhile(line -> !line.startsWith("## ")).filter(line -> line.startsWith("| `")).toList();
   }
 
   @Test
   void theTableOfEventsIsThatOfTheListeners() throws IOException {
-    TreeSet<String> listed = rows("## Events").stream().map(row -> row.split("\\|")[1])
+    TreeSet<String> listed = rows("guides/members.md", "## Events").stream().map(row -> row.split("\\|")[1])
         .flatMap(cell -> CODE.matcher(cell).results().map(found -> found.group(1)))
         .collect(Collectors.toCollection(TreeSet::new));
     assertThat(listed).isEqualTo(Stream.of(MembershipListener.class, ActorListener.class)
@@ -45,7 +45,7 @@ class RuntimePageTest {
 
   @Test
   void theTableOfComplaintsIsThatOfTheCode() throws IOException {
-    List<String> listed = rows("## Health").stream().map(row -> row.split("`")[1])
+    List<String> listed = rows("guides/health-and-metrics.md", "## Health").stream().map(row -> row.split("`")[1])
         .filter(name -> name.matches("[A-Z_]+")).toList();
     assertThat(listed).isEqualTo(Stream.of(Complaint.Code.values()).map(Complaint.Code::name).toList());
   }
@@ -54,7 +54,7 @@ class RuntimePageTest {
   void theTableOfSettingsIsThatOfTheCodeWithItsDefaults() throws Exception {
     MembershipConfig config = MembershipConfig.DEFAULT;
     MemberSettings defaults = MemberSettings.of(config);
-    List<String> rows = rows("## Settings");
+    List<String> rows = rows("reference/settings.md", "## Settings");
     assertThat(rows).hasSameSizeAs(MemberSettings.class.getRecordComponents());
     for (RecordComponent setting : MemberSettings.class.getRecordComponents()) {
       String row = rows.stream().filter(r -> r.startsWith("| `" + setting.getName() + "` |")).findFirst().orElseThrow();

@@ -8,7 +8,7 @@ import dev.rollcall.store.KeyRange;
 import java.util.List;
 
 /**
- * The keys of one cluster's actors; docs/formats.md shows them byte for byte. The entries of one process lie together,
+ * The keys of one cluster's actors; docs/reference/formats.md shows them byte for byte. The entries of one process lie together,
  * so that they can be read in batches. Immutable.
  *
  * <pre>

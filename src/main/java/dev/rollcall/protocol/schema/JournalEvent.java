@@ -15,7 +15,7 @@ import java.util.OptionalLong;
  * record, and {@code suspicions} as the ones that {@link Registry#voters} would count. Steps that write nothing have no
  * event: steps of the environment, the adoption of a view, and claims that a process gives up by itself.
  *
- * <p>{@code docs/formats.md} shows the encoding byte for byte.
+ * <p>{@code docs/reference/formats.md} shows the encoding byte for byte.
  *
  * @param millis milliseconds since the epoch on the acting node's wall clock, for people and for retention. The order
  *     of events is the order of their keys

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one cluster. All are tuples that begin with {@code "cluster"} and its name; docs/formats.md shows them
+ * The keys of one cluster. All are tuples that begin with {@code "cluster"} and its name; docs/reference/formats.md shows them
  * byte for byte. A heartbeat and the record of its node have separate keys, so that heartbeats never conflict with
  * transactions that read the records. Immutable, except for a cache of keys and nodes, because every transaction needs
  * them.

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The purpose of one key of a cluster, found from the key alone; docs/formats.md lists the kinds. Immutable. */
+/** The purpose of one key of a cluster, found from the key alone; docs/reference/formats.md lists the kinds. Immutable. */
 public final class StoredKey {
   private enum Part { NODE, INCARNATION, VIEW_NUMBER, TIME, ACTOR, GROUP }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes over TCP, in frames signed with the cluster's secret; docs/using.md describes them. It uses one thread for
+ * Probes over TCP, in frames signed with the cluster's secret; docs/guides/probes.md describes them. It uses one thread for
  * all peers, and up to four more while it looks up host names. Thread-safe.
  *
  * <p>Only the latest probe counts: after one lost probe, a peer is not reached until the next probe. Waiting for two

@@ -57,7 +57,7 @@ class JournalEventTest {
         + " 02 0000000000000001 62 00"
         + " 04 0000000000000004";
     assertThat(HexFormat.of().formatHex(event.encode().toByteArray())).isEqualTo(expected.replace(" ", ""));
-    assertThat(Files.readString(Path.of("../docs/formats.md")).replaceAll("\\s+", " ")).contains(expected);
+    assertThat(Files.readString(Path.of("../docs/reference/formats.md")).replaceAll("\\s+", " ")).contains(expected);
   }
 
   /** A journal outlives the release that wrote it. */

@@ -11,9 +11,9 @@ import java.util.regex.Pattern;
 public record SchemaPage(String text) {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-  /** Reads docs/formats.md. */
+  /** Reads docs/reference/formats.md. */
   public static SchemaPage read() throws IOException {
-    return read("formats");
+    return read("reference/formats");
   }
 
   /** Reads the page of this name. */

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The bytes that docs/formats.md shows are the bytes. A failure means that the format changed. */
+/** The bytes that docs/reference/formats.md shows are the bytes. A failure means that the format changed. */
 class SchemaPageTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");

@@ -23,7 +23,7 @@ class ProbesPageTest {
       new ProbeFrame.Nonce(0x0001020304050607L, 0x08090a0b0c0d0e0fL), 7, "orders", N1, N2);
 
   private final SchemaPage formats = SchemaPage.read();
-  private final SchemaPage using = SchemaPage.read("using");
+  private final SchemaPage using = SchemaPage.read("guides/probes");
 
   ProbesPageTest() throws IOException {}
 

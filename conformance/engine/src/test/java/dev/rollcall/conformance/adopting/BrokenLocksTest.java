@@ -28,10 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What exploration and replay say of a lock that is not as specified, and that docs/own-specification.md shows it all. */
+/** What exploration and replay say of a lock that is not as specified, and that docs/guides/own-specification.md shows it all. */
 class BrokenLocksTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting");
-  private static final Path PAGE = Path.of("../../docs/own-specification.md");
+  private static final Path PAGE = Path.of("../../docs/guides/own-specification.md");
 
   private static ExplorableSystem.Factory factory(Supplier<FencedLock> lock) {
     return AnnotatedSystem.of(FencedLockSpec.class, lock);

@@ -27,7 +27,7 @@ class FencedLockProofTest {
   void when_an_invariant_is_missing_then_the_page_shows_what_the_proof_says() throws IOException {
     Path cfg = Files.writeString(temp.resolve("FencedLock.cfg"),
         Files.readString(CFG).replace("  TokensWereGiven\n", ""));
-    String page = Files.readString(Path.of("../../docs/own-specification.md"));
+    String page = Files.readString(Path.of("../../docs/guides/own-proofs.md"));
     String gap = assertThrows(AssertionError.class, () -> Proofs.prove(SPEC, cfg)).getMessage();
     assertThat(inAnyState(page)).as(gap).containsOnlyOnce(inAnyState("\n" + gap + "\n"));
   }

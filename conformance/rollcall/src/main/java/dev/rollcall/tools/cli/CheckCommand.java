@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         "Model-checks models of the manifest with TLC and compares the counts with what is pinned there.",
         "A counterexample is written as an ITF trace, ready for 'replay'.",
         "With --distributed, worker processes expand the states of one model, on this machine and on others; "
-            + "see docs/verifying.md."},
+            + "see docs/guides/distributed-checking.md."},
     footer = {"", Rollcall.EXIT_CODES, "Example: scripts/rollcall check Quick Crashes",
         "Example: scripts/rollcall check Full --distributed", "Example: scripts/rollcall check --pin Quick"})
 final class CheckCommand implements Callable<Integer> {

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             + "incarnations or the format."},
     footer = {"", "Exit codes: 0 no defects, or none is left; 1 there are defects; 2 bad usage, no such cluster, "
         + "nobody to ask, or the store cannot be worked with.",
-        "Fields of --json, and what to do about each defect: docs/operating.md.",
+        "Fields of --json, and what to do about each defect: docs/operating/damaged-data.md.",
         "Examples:", "  scripts/rollcall doctor --cluster orders",
         "  scripts/rollcall doctor --cluster orders --remove"})
 final class DoctorCommand implements Callable<Integer> {

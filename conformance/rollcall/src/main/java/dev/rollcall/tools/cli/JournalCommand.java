@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
     name = "journal",
     description = {
         "Prints what the transactions of a cluster did, oldest first, one JSON object a line.",
-        "Nodes write that down while their journal is on; docs/formats.md lists the fields."},
+        "Nodes write that down while their journal is on; docs/reference/formats.md lists the fields."},
     footer = {"", Rollcall.EXIT_CODES + " Here 0 says only that all was printed.",
         "Example: scripts/rollcall journal --cluster orders --limit 100"})
 final class JournalCommand implements Callable<Integer> {

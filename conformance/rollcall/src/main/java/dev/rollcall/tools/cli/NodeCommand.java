@@ -117,7 +117,7 @@ final class NodeCommand implements Callable<Integer> {
 
     @Option(names = "--probe-port", paramLabel = "PORT",
         description = "Listen for peers' probes at this port, and probe them. The record then has this port in the place "
-            + "of that of --address, since peers learn it there. See docs/using.md.")
+            + "of that of --address, since peers learn it there. See docs/guides/probes.md.")
     @Range(Range.PORT)
     private Integer probePort;
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     description = {
         "Looks at a TLA+ specification of your own before you verify a class against it.",
         "It shows the actions and variables as the engine sees them, what stands in the way, and writes the interface that "
-            + "names your class's methods. docs/own-specification.md goes on from there."},
+            + "names your class's methods. docs/guides/own-specification.md goes on from there."},
     footer = {"", "Exit codes: 0 the spec fits, 1 it does not, 2 bad usage or input.",
         "Example: scripts/rollcall preflight Lock.tla Lock.cfg --adapter LockSpec.java"})
 final class PreflightCommand implements Callable<Integer> {

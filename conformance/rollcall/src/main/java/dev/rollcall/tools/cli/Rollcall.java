@@ -179,7 +179,7 @@ public final class Rollcall {
     } else if (isBadInput(cause)) {
       command.getErr().println("error: " + cause.getMessage());
       if (cause instanceof ClusterException) {
-        command.getErr().println("Runs on several machines are described in docs/verifying.md.");
+        command.getErr().println("Runs on several machines are described in docs/guides/distributed-checking.md.");
       }
     } else {
       command.getErr().println("error: this is a fault of rollcall itself, please report it:");

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
             + "Each schedule and all that comes of it follow from a seed.",
         "Checks the safety properties whenever a member has run, that no stale write takes effect, "
             + "what applications see, and that the survivors are a whole cluster in time once all faults are over.",
-        "A schedule that fails is made as small as possible, shown as a timeline, and saved. docs/verifying.md "
+        "A schedule that fails is made as small as possible, shown as a timeline, and saved. docs/guides/simulation.md "
             + "describes schedules."},
     footer = {"", Rollcall.EXIT_CODES, "Examples:", "  scripts/rollcall simulate --seeds 1000",
         "  scripts/rollcall simulate --seed 42 --save schedule.json",
@@ -97,7 +97,7 @@ final class SimulateCommand implements Callable<Integer> {
 
   @Option(names = "--faults", paramLabel = "NAME=RATE", split = ",",
       description = "How often random schedules have these faults or requests, compared with the others; 0 for never by itself. "
-          + "docs/verifying.md has the rates without this option.")
+          + "docs/guides/simulation.md has the rates without this option.")
   private Map<String, Double> faults = Map.of();
 
   @Mixin

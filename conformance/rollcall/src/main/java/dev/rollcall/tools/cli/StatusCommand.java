@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
             + "'beat within 0.4 s' says that the counter rose, so long ago at most; 'still for 4.0 s' that it did not, "
             + "for as long as it was watched. By default nodes beat every 2.5 s, a quarter of a lease."},
     footer = {"", "Exit codes: 0 shown, 2 bad usage, no such cluster, or it cannot be read.",
-        "Fields of --json: docs/operating.md.",
+        "Fields of --json: docs/operating/inspecting.md.",
         "Examples:", "  scripts/rollcall status --cluster orders",
         "  scripts/rollcall status --cluster orders --watch --interval 1s",
         "  scripts/rollcall status --cluster orders --json | jq .primary"})

@@ -37,7 +37,7 @@ import picocli.CommandLine.ParentCommand;
         "",
         "Give a file that scripts/rollcall journal wrote, or --cluster to follow the journal of a live cluster from now "
             + "on. If an event is impossible, the command shows what the specification needs and the cluster did not "
-            + "have. All nodes must keep the journal. docs/verifying.md explains what a result means."},
+            + "have. All nodes must keep the journal. docs/guides/journal-validation.md explains what a result means."},
     footer = {"", Rollcall.EXIT_CODES,
         "Examples:", "  scripts/rollcall journal --cluster orders > orders.jsonl",
         "  scripts/rollcall validate orders.jsonl",

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         "Proves and model-checks the spec while production takes every transition, replays traces on production, and "
             + "shows that lost guards are noticed in both.",
         "",
-        "Without a set: the standard models. docs/performance.md has the times. With --store fdb: then also "
+        "Without a set: the standard models. docs/reference/performance.md has the times. With --store fdb: then also "
             + "witnesses and a sample of a covering suite on a live FoundationDB."},
     footer = {"", "Machine-readable results: verdict.json and junit.xml in the output directory.",
         Rollcall.EXIT_CODES})

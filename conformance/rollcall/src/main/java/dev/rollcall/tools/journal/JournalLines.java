@@ -37,7 +37,7 @@ import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 
 /**
- * Events of the journal as JSON, one object a line. Whatever the locale, a line is ASCII. {@code docs/formats.md}
+ * Events of the journal as JSON, one object a line. Whatever the locale, a line is ASCII. {@code docs/reference/formats.md}
  * lists the fields. Stateless and thread-safe.
  */
 public final class JournalLines {

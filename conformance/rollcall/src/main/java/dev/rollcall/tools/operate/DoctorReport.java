@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The defects of a cluster as people and as programs read them. {@code docs/operating.md} lists the fields. */
+/** The defects of a cluster as people and as programs read them. {@code docs/operating/damaged-data.md} lists the fields. */
 public final class DoctorReport {
   private DoctorReport() {}
 

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A cluster as people and as programs read it. {@code docs/operating.md} lists the fields. Stateless. */
+/** A cluster as people and as programs read it. {@code docs/operating/inspecting.md} lists the fields. Stateless. */
 public final class StatusReport {
   /** More members than that are in the table only. */
   private static final int MEMBERS_IN_LINE = 12;

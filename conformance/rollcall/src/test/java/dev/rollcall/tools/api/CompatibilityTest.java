@@ -40,7 +40,8 @@ class CompatibilityTest {
   private static final Path LISTINGS = Path.of("src", "test", "resources", "api");
   private static final Path DOCS = Path.of("..", "..", "docs");
   /** The pages for users of the engine. */
-  private static final List<String> PAGES = List.of("own-specification.md", "verifying.md");
+  private static final List<String> PAGES = List.of("guides/own-specification.md", "guides/own-proofs.md",
+      "guides/own-logs.md", "guides/running-checks.md", "reference/engine.md");
   private static final Pattern CODE = Pattern.compile("(?<!`)`[^`\n]+`(?!`)|import dev\\.rollcall\\.[\\w.]+;");
   private static final Pattern ENGINE_CLASS = Pattern.compile("dev\\.rollcall\\.conformance\\.[\\w.$]+");
 
@@ -70,10 +71,10 @@ class CompatibilityTest {
   void when_a_script_runs_a_command_then_it_finds_what_earlier_releases_offered() throws IOException {
     Listing offered = new Listing();
     CommandListing.add("rollcall", Rollcall.commandLine(), offered);
-    FieldListing.add("status --json", DOCS.resolve("operating.md"), "Seeing what is there", offered);
-    FieldListing.add("doctor --json", DOCS.resolve("operating.md"), "Damaged data", offered);
-    FieldListing.add("journal", DOCS.resolve("formats.md"), "Lines of the journal", offered);
-    FieldListing.add("metrics", DOCS.resolve("using.md"), "Metrics", offered);
+    FieldListing.add("status --json", DOCS.resolve("operating/inspecting.md"), "Seeing what is there", offered);
+    FieldListing.add("doctor --json", DOCS.resolve("operating/damaged-data.md"), "Damaged data", offered);
+    FieldListing.add("journal", DOCS.resolve("reference/formats.md"), "Lines of the journal", offered);
+    FieldListing.add("metrics", DOCS.resolve("guides/health-and-metrics.md"), "Metrics", offered);
     FieldListing.add("verdict.json",
         new ObjectMapper().readTree(Verdict.class.getResourceAsStream("verdict.schema.json")), offered);
     holds("commands.txt", offered, offered);

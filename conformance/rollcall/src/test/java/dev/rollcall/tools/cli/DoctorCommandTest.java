@@ -248,8 +248,7 @@ class DoctorCommandTest {
   }
 
   private static String section() throws IOException {
-    String page = Files.readString(Path.of("..", "..", "docs", "operating.md"));
-    return page.substring(page.indexOf("## Damaged data"), page.indexOf("## Upgrades"));
+    return Files.readString(Path.of("..", "..", "docs", "operating", "damaged-data.md"));
   }
 
   @Test

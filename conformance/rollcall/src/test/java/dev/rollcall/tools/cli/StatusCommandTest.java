@@ -251,8 +251,8 @@ class StatusCommandTest {
     someTroubles();
     Set<String> fields = new TreeSet<>();
     collect("", new ObjectMapper().readTree(status("--json").out()), fields);
-    String page = Files.readString(Path.of("..", "..", "docs", "operating.md"));
-    String section = page.substring(page.indexOf("## Seeing what is there"), page.indexOf("## Nodes that die"));
+    String page = Files.readString(Path.of("..", "..", "docs", "operating", "inspecting.md"));
+    String section = page.substring(page.indexOf("## Seeing what is there"), page.indexOf("## The journal"));
     Set<String> listed = section.lines().filter(line -> line.startsWith("| `"))
         .flatMap(line -> FIELD.matcher(line.split("\\|")[1]).results()).map(found -> found.group(1))
         .collect(Collectors.toCollection(TreeSet::new));

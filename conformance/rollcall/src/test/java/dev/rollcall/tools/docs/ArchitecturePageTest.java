@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/architecture.md to the packages that there are. */
+/** Holds docs/concepts/architecture.md to the packages that there are. */
 class ArchitecturePageTest {
   private static final Path ROOT = Path.of("..", "..");
 
@@ -27,7 +27,7 @@ class ArchitecturePageTest {
             .forEach(name -> packages.add(name.isEmpty() ? source.replaceAll(".*/java/", "").replace('/', '.') : name));
       }
     }
-    Page page = Page.read(ROOT.resolve("docs/architecture.md"));
+    Page page = Page.read(ROOT.resolve("docs/concepts/architecture.md"));
     assertThat(new TreeSet<>(page.column("Packages", 0))).isEqualTo(packages);
   }
 }

@@ -35,7 +35,7 @@ class CommandLinesTest {
     for (Path page : pages) {
       SHOWN.matcher(Files.readString(page)).results().forEach(shown -> parse(page, shown));
     }
-    assertThat(pages).contains(ROOT.resolve("docs/operating.md"));
+    assertThat(pages).contains(ROOT.resolve("docs/operating/deploying.md"));
   }
 
   private void parse(Path page, MatchResult shown) {

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/operating.md to the settings there are. */
+/** Holds docs/reference/settings.md to the settings there are. */
 class OperatingPageTest {
-  private final Page page = Page.read(Path.of("..", "..", "docs", "operating.md"));
+  private final Page page = Page.read(Path.of("..", "..", "docs", "reference", "settings.md"));
 
   OperatingPageTest() throws IOException {}
 

@@ -13,12 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The times in docs/performance.md are stale once the main job has much more or much less to do. */
+/** The times in docs/reference/performance.md are stale once the main job has much more or much less to do. */
 class TimingsTest {
   @Test
   void when_the_quick_set_changes_by_a_tenth_then_its_times_are_measured_again() throws IOException {
     Matcher measured = Pattern.compile("had ([\\d,]+) states of (\\d+) models, (\\d+) witnesses, (\\d+) mutants")
-        .matcher(Files.readString(Path.of("../../docs/performance.md")));
+        .matcher(Files.readString(Path.of("../../docs/reference/performance.md")));
     assertThat(measured.find()).as("the sentence that scripts/timings writes").isTrue();
     Manifest manifest = Manifest.read(Path.of("../../tla"));
     List<Manifest.Model> models = manifest.modelsOf(ModelSet.QUICK);

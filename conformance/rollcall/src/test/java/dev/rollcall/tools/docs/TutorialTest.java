@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In a fresh clone, the edits of docs/tutorial.md apply, and its commands print what the page shows. */
+/** In a fresh clone, the edits of docs/start/specification-tutorial.md apply, and its commands print what the page shows. */
 class TutorialTest {
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
   private static final Pattern BLOCK =
@@ -43,7 +43,7 @@ class TutorialTest {
   @Test
   void its_edits_apply_and_its_commands_print_what_it_shows() throws IOException, InterruptedException {
     run(CLONE, "");
-    List<MatchResult> blocks = BLOCK.matcher(Files.readString(ROOT.resolve("docs/tutorial.md"))).results().toList();
+    List<MatchResult> blocks = BLOCK.matcher(Files.readString(ROOT.resolve("docs/start/specification-tutorial.md"))).results().toList();
     assertThat(blocks).extracting(block -> block.group(1)).contains("diff", "console");
     for (MatchResult block : blocks) {
       if (block.group(1).equals("diff")) {

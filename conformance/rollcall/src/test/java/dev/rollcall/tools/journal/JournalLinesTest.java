@@ -55,7 +55,7 @@ class JournalLinesTest {
             Optional.of(Duration.ofSeconds(10)), Tags.of(Map.of("rack", "r7"))))),
         new Change.OfHeartbeat(B, Optional.empty()), new Change.OfView(4)));
     String line = JournalLines.line(new JournalEntry(new Versionstamp(0x1a2b, 3), event));
-    assertThat(Files.readString(Path.of("../../docs/formats.md")).replaceAll("\\s+", ""))
+    assertThat(Files.readString(Path.of("../../docs/reference/formats.md")).replaceAll("\\s+", ""))
         .contains(line.replace(" ", ""));
   }
 

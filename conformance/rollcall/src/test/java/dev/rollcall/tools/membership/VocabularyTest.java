@@ -120,13 +120,14 @@ class VocabularyTest {
 
   @Test
   void when_there_is_an_action_refusal_or_property_then_the_manual_explains_it() throws IOException {
-    String manual = Files.readString(Path.of("..", "..", "docs", "protocol.md"));
+    String manual = Files.readString(Path.of("..", "..", "docs", "concepts", "protocol.md"))
+        + Files.readString(Path.of("..", "..", "docs", "reference", "properties.md"));
     Stream<String> properties = MANIFEST.models().stream()
         .flatMap(model -> model.config(SPECS).properties().stream()).filter(name -> !name.endsWith("TypeOK"));
     assertThat(Stream
         .of(specified("migration").stream(), specified("elections").stream(),
             Arrays.stream(Refusal.values()).map(Enum::name), properties)
         .flatMap(names -> names).distinct()).allSatisfy(
-            name -> assertThat(manual).as("docs/protocol.md").containsPattern("\\b" + name + "\\b"));
+            name -> assertThat(manual).as("docs/concepts/protocol.md").containsPattern("\\b" + name + "\\b"));
   }
 }

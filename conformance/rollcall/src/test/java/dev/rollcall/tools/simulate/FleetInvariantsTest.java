@@ -99,7 +99,7 @@ class FleetInvariantsTest {
     assertThat(invariants.violations()).hasSize(6).first().asString().startsWith("NoSplitBrain: n1 and n");
   }
 
-  /** What docs/operating.md warns of: numbers that were used are given out once more. */
+  /** What docs/operating/outages.md warns of: numbers that were used are given out once more. */
   @Test
   void a_store_put_back_to_an_old_backup_breaks_what_rests_on_history() {
     Fleet fleet = fleet(Protocol.standard());
