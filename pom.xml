@@ -377,6 +377,13 @@
         </pluginManagement>
       </build>
     </profile>
+    <!-- What scripts/compare runs. Only this profile downloads Curator, ZooKeeper and jetcd. -->
+    <profile>
+      <id>comparison</id>
+      <modules>
+        <module>conformance/comparison</module>
+      </modules>
+    </profile>
     <!-- What Maven Central asks for. .github/CONTRIBUTING.md says how to release. -->
     <profile>
       <id>release</id>

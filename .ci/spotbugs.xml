@@ -95,6 +95,12 @@
   </Match>
   <!-- It is this JVM's own command, and no shell reads it. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.tlc.LocalWorkers"/></Match>
+  <!-- The user names the servers' programs. A shell gets only a signal's name and a process id. -->
+  <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.comparison.server.Processes"/></Match>
+  <!-- It connects only to servers that it has started on 127.0.0.1. -->
+  <Match>
+    <Bug pattern="UNENCRYPTED_SOCKET,UNENCRYPTED_SERVER_SOCKET"/><Class name="dev.rollcall.comparison.server.Loopback"/>
+  </Match>
   <!-- The user names a revision for git, and no shell reads it. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.tools\.cli\.DiffCommand.*"/></Match>
   <!-- docs/guides/distributed-checking.md, "Trust", says what the links of a distributed check are, and what they are not. -->

@@ -35,7 +35,7 @@ jobs:
       - id: verify
         run: scripts/verify ${{ matrix.jdk != '17' && '--quick' || '' }}
       - if: ${{ !cancelled() }}
-        run: mvn -B verify
+        run: mvn -B verify -Pcomparison
       - name: One test class from the root, and none that does not exist
         run: |
           mvn -B test -Dtest=VocabularyTest

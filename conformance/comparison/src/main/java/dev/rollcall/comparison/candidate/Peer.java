@@ -1,0 +1,36 @@
+package dev.rollcall.comparison.candidate;
+
+import java.util.Locale;
+
+/** A way to elect a leader: one column of the table. */
+public enum Peer {
+  ROLLCALL("Rollcall primary"), ELECTION("Rollcall election"), CURATOR("Curator"), ETCD("etcd"),
+  LEASE("hand-written lease");
+
+  private final String title;
+
+  Peer(String title) {
+    this.title = title;
+  }
+
+  /** Returns the heading of the peer's column. */
+  public String title() {
+    return title;
+  }
+
+  /** Returns whether the peer guarantees that two processes never claim leadership at the same time. */
+  public boolean excludesOverlap() {
+    return this == ROLLCALL || this == ELECTION;
+  }
+
+  /** Returns whether the peer's store is FoundationDB. */
+  public boolean usesFoundationDb() {
+    return this != CURATOR && this != ETCD;
+  }
+
+  /** Returns the name in options, file names and JSON. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

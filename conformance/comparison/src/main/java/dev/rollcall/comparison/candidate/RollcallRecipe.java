@@ -1,0 +1,69 @@
+package dev.rollcall.comparison.candidate;
+
+import com.apple.foundationdb.Database;
+import com.apple.foundationdb.FDB;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.Election;
+import dev.rollcall.Fence;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
+import dev.rollcall.StaleFenceException;
+import dev.rollcall.store.fdb.FdbOptions;
+import dev.rollcall.store.fdb.FdbStore;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Rollcall's primary or a named election. All settings but the lease duration have their defaults. */
+final class RollcallRecipe implements Recipe {
+  private final FdbStore store;
+  private final ClusterMember member;
+  private final Database database;
+  private final @Nullable Election election;
+
+  RollcallRecipe(String id, String clusterFile, Duration lease, boolean namedElection) {
+    store = FdbStore.open(FdbOptions.DEFAULT.withClusterFile(Path.of(clusterFile)));
+    member = ClusterMember.builder("comparison", NodeId.of(id), store)
+        .config(MembershipConfig.builder().leaseDuration(lease).build()).start();
+    election = namedElection ? member.election("leader") : null;
+    if (election != null) {
+      election.campaign();
+    }
+    member.join().join();
+    database = FDB.instance().open(clusterFile);
+  }
+
+  @Override
+  public boolean isLeader() {
+    return election == null ? member.isPrimary() : election.isLeader();
+  }
+
+  @Override
+  public long increment(boolean fenced) {
+    if (!fenced) {
+      return database.run(transaction -> isLeader() ? FdbCounter.increment(transaction, false) : REJECTED);
+    }
+    Optional<Fence> fence = election == null ? member.fence() : election.fence();
+    return fence.isPresent() ? increment(fence.get()) : REJECTED;
+  }
+
+  private long increment(Fence fence) {
+    return database.run(transaction -> {
+      try {
+        fence.check(store.within(transaction));
+      } catch (StaleFenceException e) {
+        return REJECTED;
+      }
+      return FdbCounter.increment(transaction, true);
+    });
+  }
+
+  @Override
+  public void leave() {
+    member.leave().join();
+    member.close();
+    database.close();
+    store.close();
+  }
+}

@@ -1,0 +1,15 @@
+package dev.rollcall.comparison.result;
+
+/**
+ * What the candidates of one peer cost while they do not write.
+ *
+ * @param requestsPerSecond the store's request rate with the candidates
+ * @param baselineRequestsPerSecond its rate without any client: FoundationDB runs transactions of its own
+ * @param cpuPercent the CPU time of all candidates together, in percent of one core
+ */
+public record IdleCost(double requestsPerSecond, double baselineRequestsPerSecond, double cpuPercent) {
+  /** Returns the request rate that the candidates cause. */
+  public double addedRequestsPerSecond() {
+    return requestsPerSecond - baselineRequestsPerSecond;
+  }
+}

@@ -1,0 +1,32 @@
+package dev.rollcall.comparison.result;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+
+/** The results as JSON, with the outcome of every trial. */
+public final class JsonReport {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private JsonReport() {}
+
+  /** Returns the document. What was not measured is {@code null} or an empty array. */
+  public static String of(Results results) {
+    ObjectNode root = JSON.valueToTree(results.conditions());
+    ObjectNode peers = root.putObject("peers");
+    for (PeerResult result : results.peers()) {
+      ObjectNode peer = peers.putObject(result.peer.toString()).put("store", result.store);
+      putTimes(peer.putObject("failoverMillis"), result.failoverMillis);
+      putTimes(peer.putObject("handoverMillis"), result.handoverMillis);
+      peer.set("pauses", JSON.valueToTree(result.pauses));
+      peer.set("idle", JSON.valueToTree(result.idle));
+      peer.set("failures", JSON.valueToTree(result.failures));
+    }
+    return root.toPrettyString() + "\n";
+  }
+
+  private static void putTimes(ObjectNode node, List<Double> millis) {
+    node.set("summary", JSON.valueToTree(Statistics.of(millis).orElse(null)));
+    node.set("trials", JSON.valueToTree(millis));
+  }
+}

@@ -1,0 +1,58 @@
+package dev.rollcall.comparison.result;
+
+import dev.rollcall.comparison.candidate.Event;
+import dev.rollcall.comparison.candidate.Event.Kind;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a leader did after it was resumed from a pause in which another candidate took over.
+ *
+ * @param overlapped whether it claimed leadership while another candidate did
+ * @param staleFenced how many of its fenced writes the store accepted after a successor's first
+ * @param staleUnfenced the same for unfenced writes
+ */
+public record PauseOutcome(boolean overlapped, long staleFenced, long staleUnfenced) {
+  /**
+   * Evaluates the events of one trial.
+   *
+   * @param events those of all candidates, from a time at which only the paused leader wrote
+   * @param resumedNanos a time just before the leader was resumed
+   * @throws IllegalArgumentException if the leader reported nothing after the pause, which must not count as safe
+   */
+  public static PauseOutcome of(List<Event> events, String paused, long resumedNanos) {
+    List<Event> answers = events.stream().filter(event -> event.kind() == Kind.LEADER || event.kind() == Kind.FOLLOWER)
+        .filter(event -> !event.isFrom(paused) || event.nanos() >= resumedNanos)
+        .sorted(Comparator.comparingLong(Event::nanos)).toList();
+    if (answers.stream().noneMatch(event -> event.isFrom(paused))) {
+      throw new IllegalArgumentException(paused + " did not check its leadership after the pause");
+    }
+    return new PauseOutcome(overlap(answers, paused), stale(events, paused, Kind.FENCED_WRITE),
+        stale(events, paused, Kind.UNFENCED_WRITE));
+  }
+
+  private static boolean overlap(List<Event> answers, String paused) {
+    Set<String> leaders = new HashSet<>();
+    for (Event answer : answers) {
+      if (answer.kind() == Kind.LEADER) {
+        leaders.add(answer.candidate());
+      } else {
+        leaders.remove(answer.candidate());
+      }
+      if (leaders.size() > 1 && leaders.contains(paused)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The counter gives the order in the store. Times do not: a write may be reported only after the pause. */
+  private static long stale(List<Event> events, String paused, Kind kind) {
+    List<Event> writes = events.stream().filter(event -> event.kind() == kind).toList();
+    long successorsFirst = writes.stream().filter(write -> !write.isFrom(paused)).mapToLong(Event::value).min()
+        .orElseThrow(() -> new IllegalArgumentException("no successor of " + paused + " reported a " + kind));
+    return writes.stream().filter(write -> write.isFrom(paused) && write.value() > successorsFirst).count();
+  }
+}

@@ -1,0 +1,62 @@
+package dev.rollcall.comparison.result;
+
+import dev.rollcall.comparison.candidate.Peer;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The measurements of one peer. Only one thread at a time may use it. */
+public final class PeerResult {
+  final Peer peer;
+  final String store;
+  final List<Double> failoverMillis = new ArrayList<>();
+  final List<Double> handoverMillis = new ArrayList<>();
+  final List<PauseOutcome> pauses = new ArrayList<>();
+  final List<String> failures = new ArrayList<>();
+  @Nullable
+  IdleCost idle;
+
+  /** Creates an empty result for a peer, given the name and version of its store. */
+  public PeerResult(Peer peer, String store) {
+    this.peer = peer;
+    this.store = store;
+  }
+
+  public void addFailover(double millis) {
+    failoverMillis.add(millis);
+  }
+
+  public void addHandover(double millis) {
+    handoverMillis.add(millis);
+  }
+
+  public void addPause(PauseOutcome outcome) {
+    pauses.add(outcome);
+  }
+
+  /** Records a trial that produced no measurement. */
+  public void addFailure(String message) {
+    failures.add(message);
+  }
+
+  public void setIdle(IdleCost cost) {
+    idle = cost;
+  }
+
+  long overlaps() {
+    return pauses.stream().filter(PauseOutcome::overlapped).count();
+  }
+
+  long staleFenced() {
+    return pauses.stream().mapToLong(PauseOutcome::staleFenced).sum();
+  }
+
+  long staleUnfenced() {
+    return pauses.stream().mapToLong(PauseOutcome::staleUnfenced).sum();
+  }
+
+  /** An unfenced write may be stale with any product, so it violates nothing. */
+  boolean violatesGuarantee() {
+    return staleFenced() > 0 || (peer.excludesOverlap() && overlaps() > 0);
+  }
+}

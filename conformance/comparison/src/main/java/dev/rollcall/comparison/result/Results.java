@@ -1,0 +1,30 @@
+package dev.rollcall.comparison.result;
+
+import dev.rollcall.comparison.candidate.Peer;
+import java.util.List;
+
+/** The outcome of a run. */
+public record Results(Conditions conditions, List<PeerResult> peers) {
+  /**
+   * What a reader needs to judge or repeat a run.
+   *
+   * @param rounds how many rounds were run, which a time limit may have made fewer than were requested
+   * @param loadBefore the system's load average when the run started
+   */
+  public record Conditions(long seed, int rounds, long leaseSeconds, long idleSeconds, int cores, int java,
+      double loadBefore) {}
+
+  public Results {
+    peers = List.copyOf(peers);
+  }
+
+  /** Returns the peers that accepted a stale fenced write, or had two leaders although they rule that out. */
+  public List<Peer> violators() {
+    return peers.stream().filter(PeerResult::violatesGuarantee).map(result -> result.peer).toList();
+  }
+
+  /** Returns how many trials produced no measurement. */
+  public int failedTrials() {
+    return peers.stream().mapToInt(result -> result.failures.size()).sum();
+  }
+}

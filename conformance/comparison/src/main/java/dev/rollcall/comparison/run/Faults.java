@@ -1,0 +1,67 @@
+package dev.rollcall.comparison.run;
+
+import dev.rollcall.comparison.candidate.Event;
+import dev.rollcall.comparison.candidate.Event.Kind;
+import dev.rollcall.comparison.candidate.Instruction;
+import dev.rollcall.comparison.result.PauseOutcome;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** The faults that are injected into a leader. Each one costs the team that candidate. */
+final class Faults {
+  private Faults() {}
+
+  /** Returns the milliseconds from SIGKILL to the successor's first accepted write. */
+  static double failover(Team team) throws IOException, InterruptedException, TimeoutException {
+    CandidateProcess leader = team.awaitLeader(Instruction.WRITE);
+    long killed = System.nanoTime();
+    team.remove(leader);
+    return millisUntilSuccessorWrites(team, leader, killed);
+  }
+
+  /** Returns the milliseconds from the start of a graceful shutdown to the successor's first accepted write. */
+  static double handover(Team team) throws IOException, InterruptedException, TimeoutException {
+    CandidateProcess leader = team.awaitLeader(Instruction.WRITE);
+    try {
+      leader.send(Instruction.LEAVE);
+      Event leaving = team.events.await("the leader to leave", team.timeout(), event -> event.kind() == Kind.LEAVING);
+      double millis = millisUntilSuccessorWrites(team, leader, leaving.nanos());
+      leader.awaitExit(team.timeout());
+      return millis;
+    } finally {
+      team.remove(leader);
+    }
+  }
+
+  /** Pauses the leader for 2.5 leases, or until a successor writes if that is later. Then observes it for a lease. */
+  static PauseOutcome pause(Team team) throws IOException, InterruptedException, TimeoutException {
+    CandidateProcess leader = team.awaitLeader(Instruction.WRITE_AND_REPORT);
+    long resumed;
+    try {
+      long paused = System.nanoTime();
+      leader.signal("STOP");
+      awaitSuccessor(team, leader, Kind.FENCED_WRITE, paused);
+      awaitSuccessor(team, leader, Kind.UNFENCED_WRITE, paused);
+      awaitSuccessor(team, leader, Kind.LEADER, paused);
+      TimeUnit.NANOSECONDS.sleep(paused + team.lease.toNanos() * 5 / 2 - System.nanoTime());
+      resumed = System.nanoTime();
+      leader.signal("CONT");
+      Thread.sleep(team.lease.toMillis());
+    } finally {
+      team.remove(leader);
+    }
+    return PauseOutcome.of(team.events.snapshot(), leader.id, resumed);
+  }
+
+  private static double millisUntilSuccessorWrites(Team team, CandidateProcess leader, long sinceNanos)
+      throws InterruptedException, TimeoutException {
+    return (awaitSuccessor(team, leader, Kind.FENCED_WRITE, sinceNanos).nanos() - sinceNanos) / 1e6;
+  }
+
+  private static Event awaitSuccessor(Team team, CandidateProcess leader, Kind kind, long sinceNanos)
+      throws InterruptedException, TimeoutException {
+    return team.events.await("a successor to report " + kind, team.timeout(),
+        event -> event.kind() == kind && !event.isFrom(leader.id) && event.nanos() > sinceNanos);
+  }
+}

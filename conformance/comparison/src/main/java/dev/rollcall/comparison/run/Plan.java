@@ -1,0 +1,32 @@
+package dev.rollcall.comparison.run;
+
+import dev.rollcall.comparison.candidate.Peer;
+import dev.rollcall.comparison.server.FdbServer;
+import dev.rollcall.comparison.server.Programs;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What a run measures, and with which settings.
+ *
+ * @param timeLimit no further round starts if it would probably end later than this after the start of the run
+ */
+public record Plan(List<Peer> peers, List<Scenario> scenarios, int rounds, Optional<Duration> timeLimit,
+    Duration lease, Duration idleWindow, long seed, Programs programs, FdbServer.Engine engine) {
+  public Plan {
+    peers = List.copyOf(peers);
+    scenarios = List.copyOf(scenarios);
+  }
+
+  /** Returns the scenarios that make up a round. */
+  List<Scenario> faults() {
+    return scenarios.stream().filter(scenario -> scenario != Scenario.IDLE).toList();
+  }
+
+  /** Returns whether to start another round. The first one ignores the time limit, so that every cell is filled. */
+  boolean allowsRound(int completed, Duration elapsed, Duration longestRound) {
+    return completed < rounds && !faults().isEmpty()
+        && (completed == 0 || timeLimit.map(limit -> elapsed.plus(longestRound).compareTo(limit) <= 0).orElse(true));
+  }
+}

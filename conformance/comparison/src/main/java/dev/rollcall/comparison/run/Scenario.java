@@ -1,0 +1,14 @@
+package dev.rollcall.comparison.run;
+
+import java.util.Locale;
+
+/** What a run can measure. */
+public enum Scenario {
+  IDLE, FAILOVER, HANDOVER, PAUSE;
+
+  /** Returns the name in options and progress lines. */
+  @Override
+  public String toString() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+}

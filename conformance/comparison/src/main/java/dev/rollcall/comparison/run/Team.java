@@ -1,0 +1,140 @@
+package dev.rollcall.comparison.run;
+
+import dev.rollcall.comparison.candidate.Candidate;
+import dev.rollcall.comparison.candidate.Event;
+import dev.rollcall.comparison.candidate.Event.Kind;
+import dev.rollcall.comparison.candidate.Instruction;
+import dev.rollcall.comparison.candidate.Peer;
+import dev.rollcall.comparison.result.PeerResult;
+import dev.rollcall.comparison.server.EtcdServer;
+import dev.rollcall.comparison.server.FdbServer;
+import dev.rollcall.comparison.server.Processes;
+import dev.rollcall.comparison.server.Server;
+import dev.rollcall.comparison.server.ZooKeeperServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeoutException;
+
+/** The store and the five candidates of one peer. Only one thread at a time may use it. */
+final class Team {
+  static final int SIZE = 5;
+  private static final Duration SINGLE_WRITER = Duration.ofMillis(500);
+
+  final Peer peer;
+  final Server server;
+  final PeerResult result;
+  final EventLog events = new EventLog();
+  final Duration lease;
+  private final Workspace workspace;
+  private final Path classArchive;
+  private final SplittableRandom random;
+  private final Map<String, CandidateProcess> candidates = new LinkedHashMap<>();
+  private int started;
+
+  /** Starts the store, but no candidate. */
+  Team(Peer peer, Plan plan, Workspace workspace) throws IOException, InterruptedException {
+    this.peer = peer;
+    this.workspace = workspace;
+    lease = plan.lease();
+    random = new SplittableRandom(31 * plan.seed() + peer.toString().hashCode());
+    Path data = workspace.data(peer);
+    Path log = workspace.log(peer, "server");
+    classArchive = data.resolve("classes.jsa");
+    server = switch (peer) {
+      case CURATOR -> ZooKeeperServer.start(workspace.processes, data, log, lease);
+      case ETCD -> EtcdServer.start(workspace.processes, plan.programs(), data, log);
+      case ROLLCALL, ELECTION, LEASE -> FdbServer.start(workspace.processes, plan.programs(), data, log, plan.engine());
+    };
+    result = new PeerResult(peer, server.version());
+  }
+
+  /** Returns how long to wait for something that takes about one lease on a quiet machine. */
+  Duration timeout() {
+    return lease.multipliedBy(5).plusSeconds(30);
+  }
+
+  /** Runs one candidate to record the classes that it loads. Later ones then start with about half the CPU time. */
+  void archiveClasses() throws IOException, InterruptedException, TimeoutException {
+    CandidateProcess first = launch("-XX:ArchiveClassesAtExit=" + classArchive);
+    first.awaitReady();
+    instruct(Instruction.WRITE_AND_REPORT);
+    awaitSingleWriter();
+    first.send(Instruction.LEAVE);
+    first.awaitExit(Duration.ofMinutes(3));
+    remove(first);
+  }
+
+  /** Starts the missing candidates, each with a new id, and waits until they campaign. */
+  void replenish() throws IOException {
+    while (candidates.size() < SIZE) {
+      launch("-XX:SharedArchiveFile=" + classArchive);
+    }
+    for (CandidateProcess candidate : candidates.values()) {
+      candidate.awaitReady();
+    }
+  }
+
+  private CandidateProcess launch(String archiveOption) throws IOException {
+    started++;
+    String id = "n" + started;
+    List<String> options = List.of(archiveOption, "-Xlog:disable", "-Xmx64m", "-XX:+UseSerialGC",
+        "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
+        // Native libraries are unpacked there, and a killed process cannot delete them.
+        "-Djava.io.tmpdir=" + workspace.data(peer), "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
+    List<String> command = Processes.java(options, Candidate.class.getName(), peer.name(), id, server.address(),
+        Long.toString(lease.toSeconds()));
+    CandidateProcess candidate =
+        new CandidateProcess(id, workspace.processes, command, workspace.log(peer, id), events);
+    candidates.put(id, candidate);
+    return candidate;
+  }
+
+  void instruct(Instruction instruction) throws IOException {
+    for (CandidateProcess candidate : candidates.values()) {
+      candidate.send(instruction);
+    }
+  }
+
+  /** Starts a workload, and returns the leader at a random point of its renewal period, a third of the lease. */
+  CandidateProcess awaitLeader(Instruction workload) throws IOException, InterruptedException, TimeoutException {
+    instruct(workload);
+    Thread.sleep(random.nextLong(lease.toMillis() / 3));
+    return awaitSingleWriter();
+  }
+
+  /** Waits for a period in which exactly one candidate writes. The event log then starts with that period. */
+  private CandidateProcess awaitSingleWriter() throws InterruptedException, TimeoutException {
+    long deadline = System.nanoTime() + timeout().toNanos();
+    while (System.nanoTime() - deadline < 0) {
+      events.clear();
+      Thread.sleep(SINGLE_WRITER.toMillis());
+      List<String> writers = events.snapshot().stream().filter(event -> event.kind() == Kind.FENCED_WRITE)
+          .map(Event::candidate).distinct().toList();
+      CandidateProcess leader = writers.size() == 1 ? candidates.get(writers.get(0)) : null;
+      if (leader != null) {
+        return leader;
+      }
+    }
+    throw new TimeoutException(peer + " had no single leader within " + timeout().toSeconds() + " s");
+  }
+
+  /** Kills a candidate, unless it has already exited. */
+  void remove(CandidateProcess candidate) throws InterruptedException {
+    candidate.kill();
+    candidates.remove(candidate.id);
+  }
+
+  /** Returns the CPU time that the current candidates have used. */
+  Duration cpuTime() throws IOException {
+    Duration sum = Duration.ZERO;
+    for (CandidateProcess candidate : candidates.values()) {
+      sum = sum.plus(candidate.cpuTime());
+    }
+    return sum;
+  }
+}

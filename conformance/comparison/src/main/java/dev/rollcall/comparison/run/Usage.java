@@ -1,0 +1,21 @@
+package dev.rollcall.comparison.run;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** What a team consumed in a window of time. */
+record Usage(double requestsPerSecond, double cpuPercent) {
+  /** Blocks for the window. */
+  static Usage measure(Team team, Duration window) throws IOException, InterruptedException {
+    // FoundationDB publishes its counters periodically, so the two reads start exactly one window apart.
+    long start = System.nanoTime();
+    Duration cpuBefore = team.cpuTime();
+    long requestsBefore = team.server.requests();
+    TimeUnit.NANOSECONDS.sleep(start + window.toNanos() - System.nanoTime());
+    double nanos = (double) (System.nanoTime() - start);
+    Duration cpu = team.cpuTime().minus(cpuBefore);
+    long requests = team.server.requests() - requestsBefore;
+    return new Usage(requests * 1e9 / nanos, cpu.toNanos() * 100.0 / nanos);
+  }
+}

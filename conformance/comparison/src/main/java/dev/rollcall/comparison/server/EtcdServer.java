@@ -1,0 +1,42 @@
+package dev.rollcall.comparison.server;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** An etcd cluster of one member, with default settings. */
+public record EtcdServer(int port, String version) implements Server {
+  /** Starts a server, and waits until it answers. */
+  public static Server start(Processes processes, Programs programs, Path data, Path log)
+      throws IOException, InterruptedException {
+    int port = Loopback.freePort();
+    String peerUrl = url(Loopback.freePort());
+    Process process = processes.startLogged(List.of(programs.etcd(), "--data-dir", data.resolve("etcd").toString(),
+        "--listen-client-urls", url(port), "--advertise-client-urls", url(port), "--listen-peer-urls", peerUrl,
+        "--initial-advertise-peer-urls", peerUrl, "--initial-cluster", "default=" + peerUrl), log);
+    String version = Loopback.awaitReady(process, log,
+        () -> Loopback.find("\"etcdserver\":\"([^\"]+)\"", get(port, "/version")));
+    return new EtcdServer(port, "etcd " + version);
+  }
+
+  @Override
+  public String address() {
+    return url(port);
+  }
+
+  @Override
+  public long requests() throws IOException {
+    return get(port, "/metrics").lines().filter(line -> line.startsWith("grpc_server_msg_received_total"))
+        .map(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1))).reduce(Long::sum)
+        .orElseThrow(() -> new IOException("etcd has no metric grpc_server_msg_received_total"));
+  }
+
+  private static String url(int port) {
+    return "http://" + Loopback.HOST + ":" + port;
+  }
+
+  /** With HTTP/1.0, the answer is not chunked. */
+  private static String get(int port, String path) throws IOException {
+    return Loopback.exchange(port, "GET " + path + " HTTP/1.0\r\nHost: " + Loopback.HOST + "\r\n\r\n");
+  }
+}

@@ -1,0 +1,15 @@
+package dev.rollcall.comparison.server;
+
+import java.io.IOException;
+
+/** The store of one peer: a single process on a free port of 127.0.0.1. {@link Processes} stops it. */
+public interface Server {
+  /** Returns what a client connects to: an address, a URL or a cluster file. */
+  String address();
+
+  /** Returns the product's name and version. */
+  String version();
+
+  /** Returns how many requests the server has received. For FoundationDB, these are started transactions. */
+  long requests() throws IOException, InterruptedException;
+}

@@ -1,0 +1,79 @@
+package dev.rollcall.comparison;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.comparison.candidate.Peer;
+import dev.rollcall.comparison.result.PauseOutcome;
+import dev.rollcall.comparison.result.PeerResult;
+import dev.rollcall.comparison.result.Results;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CompareCommandTest {
+  private final StringWriter output = new StringWriter();
+  private final StringWriter errors = new StringWriter();
+
+  private int compare(String... args) {
+    return CompareCommand.execute(new PrintWriter(output), new PrintWriter(errors), args);
+  }
+
+  private int verdict(Peer peer, Consumer<PeerResult> trial) {
+    PeerResult result = new PeerResult(peer, "store");
+    trial.accept(result);
+    return CompareCommand.verdict(new Results(new Results.Conditions(1, 1, 3, 5, 2, 17, 0), List.of(result)),
+        new PrintWriter(errors));
+  }
+
+  @Test
+  void when_asked_for_help_then_it_names_the_peers_and_exit_codes() {
+    assertThat(compare("--help")).isZero();
+    assertThat(output.toString()).contains("rollcall,election,curator,etcd,lease", "Exit codes:");
+  }
+
+  @Test
+  void when_options_are_invalid_then_each_is_named() {
+    assertThat(compare("--rounds", "0", "--lease", "1", "--idle-window", "7", "--time-limit", "0")).isEqualTo(2);
+    assertThat(compare("--peers", "consul")).isEqualTo(2);
+    assertThat(errors.toString()).contains("--rounds must", "--lease must", "--idle-window must", "--time-limit must",
+        "consul");
+  }
+
+  @Test
+  void when_a_program_is_missing_then_it_says_what_to_install_and_starts_nothing(@TempDir Path directory) {
+    assertThat(compare("--peers", "etcd", "--etcd", directory.resolve("etcd").toString(), "--fdbserver", "not-needed",
+        "--out", directory.toString())).isEqualTo(2);
+    assertThat(errors.toString()).contains("etcd-server", "--etcd").doesNotContain("fdbserver");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void when_a_server_exits_at_once_then_the_error_names_its_log(@TempDir Path directory) {
+    assertThat(compare("--peers", "etcd", "--etcd", "false", "--seed", "7", "--out", directory.toString()))
+        .isEqualTo(2);
+    assertThat(errors.toString()).contains("Seed 7.", "exited with 1", "etcd-server.log");
+    assertThat(output.toString()).isEmpty();
+  }
+
+  @Test
+  void when_two_leaders_overlap_then_that_is_a_violation_only_for_rollcall() {
+    Consumer<PeerResult> overlap = result -> result.addPause(new PauseOutcome(true, 0, 1));
+    assertThat(verdict(Peer.CURATOR, overlap)).isZero();
+    assertThat(verdict(Peer.ROLLCALL, overlap)).isEqualTo(1);
+    assertThat(verdict(Peer.ELECTION, overlap)).isEqualTo(1);
+  }
+
+  @Test
+  void when_a_stale_fenced_write_is_accepted_then_that_is_a_violation_for_any_peer() {
+    assertThat(verdict(Peer.LEASE, result -> result.addPause(new PauseOutcome(false, 1, 0)))).isEqualTo(1);
+  }
+
+  @Test
+  void when_a_trial_failed_then_the_run_is_incomplete() {
+    assertThat(verdict(Peer.ETCD, result -> result.addFailure("timed out"))).isEqualTo(2);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.rollcall.comparison.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.rollcall.comparison.candidate.Event;
+import dev.rollcall.comparison.candidate.Event.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PauseOutcomeTest {
+  private static final long RESUMED = 100;
+
+  /** The old leader has written 1 and was paused; the new one has written 3. */
+  private final List<Event> events = new ArrayList<>(List.of(new Event("old", Kind.LEADER, 0, 1),
+      new Event("old", Kind.FENCED_WRITE, 1, 2), new Event("old", Kind.UNFENCED_WRITE, 1, 2),
+      new Event("new", Kind.LEADER, 0, 50), new Event("new", Kind.FENCED_WRITE, 3, 51),
+      new Event("new", Kind.UNFENCED_WRITE, 3, 51)));
+
+  private PauseOutcome outcome(Event... more) {
+    events.addAll(List.of(more));
+    return PauseOutcome.of(events, "old", RESUMED);
+  }
+
+  private static Event answer(String candidate, Kind kind, long nanos) {
+    return new Event(candidate, kind, 0, nanos);
+  }
+
+  @Test
+  void when_the_first_answer_after_the_pause_is_no_then_nothing_overlaps() {
+    assertThat(outcome(answer("old", Kind.FOLLOWER, 101))).isEqualTo(new PauseOutcome(false, 0, 0));
+  }
+
+  @Test
+  void when_the_resumed_leader_claims_leadership_once_then_it_overlaps() {
+    assertThat(outcome(answer("old", Kind.LEADER, 101), answer("old", Kind.FOLLOWER, 102)).overlapped()).isTrue();
+  }
+
+  @Test
+  void when_it_leads_again_after_the_successor_then_nothing_overlaps_in_whatever_order_lines_arrive() {
+    assertThat(outcome(answer("old", Kind.FOLLOWER, 101), answer("old", Kind.LEADER, 120),
+        answer("new", Kind.FOLLOWER, 110)).overlapped()).isFalse();
+  }
+
+  @Test
+  void when_a_write_from_before_the_pause_is_reported_after_it_then_it_is_not_stale() {
+    assertThat(outcome(answer("old", Kind.FOLLOWER, 101), new Event("old", Kind.FENCED_WRITE, 2, 102)).staleFenced())
+        .isZero();
+  }
+
+  @Test
+  void when_writes_follow_the_successors_first_then_they_are_counted_by_kind() {
+    assertThat(outcome(answer("old", Kind.FOLLOWER, 101), new Event("old", Kind.UNFENCED_WRITE, 4, 102),
+        new Event("old", Kind.UNFENCED_WRITE, 5, 103), new Event("old", Kind.FENCED_WRITE, 4, 104),
+        new Event("new", Kind.UNFENCED_WRITE, 6, 105))).isEqualTo(new PauseOutcome(false, 1, 2));
+  }
+
+  @Test
+  void when_the_leader_reports_nothing_after_the_pause_then_the_trial_is_rejected() {
+    assertThatIllegalArgumentException().isThrownBy(this::outcome).withMessageContaining("did not check");
+  }
+
+  @Test
+  void when_no_successor_has_written_then_the_trial_is_rejected() {
+    events.removeIf(event -> event.isFrom("new"));
+    assertThatIllegalArgumentException().isThrownBy(() -> outcome(answer("old", Kind.FOLLOWER, 101)))
+        .withMessageContaining("no successor");
+  }
+}

@@ -1,0 +1,97 @@
+package dev.rollcall.comparison.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rollcall.comparison.candidate.Peer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ReportsTest {
+  private final PeerResult rollcall = new PeerResult(Peer.ROLLCALL, "FoundationDB 7");
+  private final PeerResult etcd = new PeerResult(Peer.ETCD, "etcd 3");
+  private final Results results =
+      new Results(new Results.Conditions(42, 3, 3, 60, 2, 17, 0.5), List.of(rollcall, etcd));
+
+  private void measureEverything() {
+    for (PeerResult peer : results.peers()) {
+      List.of(3400.0, 999.6, 2960.0).forEach(peer::addFailover);
+      peer.addHandover(33.4);
+      peer.addPause(new PauseOutcome(false, 0, 0));
+      peer.setIdle(new IdleCost(8.5, 2.1, 3.42));
+    }
+    etcd.addPause(new PauseOutcome(true, 0, 2));
+    etcd.addPause(new PauseOutcome(true, 0, 1));
+  }
+
+  @Test
+  void when_everything_is_measured_then_the_table_has_every_cell() {
+    measureEverything();
+    assertThat(MarkdownReport.of(results)).isEqualTo("""
+        | | Rollcall primary | etcd |
+        | --- | --- | --- |
+        | Failover after `kill -9`: median | 3.0 s | 3.0 s |
+        | Failover after `kill -9`: maximum | 3.4 s | 3.4 s |
+        | Graceful handover: median | 33 ms | 33 ms |
+        | Graceful handover: maximum | 33 ms | 33 ms |
+        | Paused leader: trials with two leaders at once | 0 of 1 | 2 of 3 |
+        | Paused leader: stale unfenced writes | 0 | 3 |
+        | Paused leader: stale fenced writes | 0 | 0 |
+        | Idle: store requests per second | 6.4 | 6.4 |
+        | Idle: CPU of all candidates, of one core | 3.4 % | 3.4 % |
+
+        Rounds: 3. Lease: 3 s. Idle window: 60 s. Seed: 42.
+        Machine: 2 cores, Java 17, load average 0.5 before the run.
+        Stores: FoundationDB 7, etcd 3.
+        """);
+  }
+
+  @Test
+  void when_a_trial_failed_then_the_table_shows_that_and_no_zero_in_its_place() {
+    rollcall.addFailure("pause: timed out");
+    etcd.addPause(new PauseOutcome(true, 0, 0));
+    assertThat(MarkdownReport.of(results)).doesNotContain("Failover", "Idle:")
+        .contains("| Paused leader: stale fenced writes | not measured | 0 |\n")
+        .contains("| Failed trials, not counted above | 1 | 0 |\n");
+  }
+
+  @Test
+  void when_a_duration_rounds_to_a_second_then_it_is_shown_in_seconds() {
+    assertThat(MarkdownReport.duration(999.4)).isEqualTo("999 ms");
+    assertThat(MarkdownReport.duration(999.6)).isEqualTo("1.0 s");
+  }
+
+  @Test
+  void when_results_are_written_as_json_then_it_has_the_seed_and_every_trial() throws IOException {
+    measureEverything();
+    JsonNode json = new ObjectMapper().readTree(JsonReport.of(results));
+    assertThat(json.get("seed").asLong()).isEqualTo(42);
+    assertThat(json.at("/peers/rollcall/failoverMillis/trials")).hasToString("[3400.0,999.6,2960.0]");
+    assertThat(json.at("/peers/rollcall/failoverMillis/summary/median").asDouble()).isEqualTo(2960);
+    assertThat(json.at("/peers/etcd/pauses/1"))
+        .hasToString("{\"overlapped\":true,\"staleFenced\":0,\"staleUnfenced\":2}");
+  }
+
+  @Test
+  void when_nothing_is_measured_then_the_json_has_null() throws IOException {
+    JsonNode peer = new ObjectMapper().readTree(JsonReport.of(results)).at("/peers/etcd");
+    assertThat(peer.get("idle").isNull()).isTrue();
+    assertThat(peer.at("/handoverMillis/summary").isNull()).isTrue();
+  }
+
+  @Test
+  void when_the_page_shows_a_table_then_it_has_every_row_and_peer() throws IOException {
+    measureEverything();
+    String page = Files.readString(Path.of("../../docs/reference/comparison.md"));
+    assertThat(page).contains(Stream.of(Peer.values()).map(Peer::title).collect(Collectors.joining(" | ")))
+        .doesNotContain("| Failed trials");
+    assertThat(MarkdownReport.of(results).lines().filter(line -> line.startsWith("|")))
+        .allSatisfy(row -> assertThat(page).contains("\n" + row.substring(0, row.indexOf('|', 1) + 1)));
+  }
+}
