@@ -3,7 +3,7 @@ package dev.rollcall;
 import java.util.Comparator;
 
 /**
- * A process that runs actors. The incarnation distinguishes it from earlier and later processes of the same node.
+ * A process that hosts actors. The incarnation distinguishes it from earlier and later processes of the same node.
  * Immutable.
  *
  * @param node the node of the process
@@ -11,19 +11,21 @@ import java.util.Comparator;
  */
 public record ActorHost(NodeId node, long incarnation) implements Comparable<ActorHost> {
   /**
-   * The incarnation of no process. An actor that its process has released is placed at this incarnation of the node.
+   * The reserved incarnation that marks released actors: an actor that its host has released is placed at this
+   * incarnation of the node. This release never assigns it to a process, but earlier releases assigned it to the first
+   * process of a cluster.
    */
   public static final long RELEASED = 1;
 
   private static final Comparator<ActorHost> ORDER =
       Comparator.comparing(ActorHost::node).thenComparingLong(ActorHost::incarnation);
 
-  /** Returns the host of the actors that this process has released, until the primary moves them. */
+  /** Returns the placeholder host of the actors that this process has released and that have not been moved yet. */
   public ActorHost released() {
     return new ActorHost(node, RELEASED);
   }
 
-  /** Returns whether this host stands for released actors of the node, and not for a process. */
+  /** Returns whether this host has the reserved incarnation {@link #RELEASED}. */
   public boolean isReleased() {
     return incarnation == RELEASED;
   }

@@ -1,7 +1,7 @@
 package dev.rollcall;
 
 /**
- * The name of an actor. At most one process of a cluster runs an actor at a time. Immutable.
+ * The name of an actor. An actor is placed on at most one process of a cluster at a time. Immutable.
  *
  * <p>TLA+: {@code Actors}.
  *
@@ -9,7 +9,11 @@ package dev.rollcall;
  */
 public record ActorId(String value) implements Comparable<ActorId> {
 
-  /** @throws IllegalArgumentException if the value does not have the allowed form */
+  /**
+   * Creates an actor id.
+   *
+   * @throws IllegalArgumentException if the value is not a valid name
+   */
   public ActorId {
     Names.require("actor id", value);
   }

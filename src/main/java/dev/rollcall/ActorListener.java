@@ -1,33 +1,40 @@
 package dev.rollcall;
 
 /**
- * Is told which actors a member runs. Calls come in the order of the events, one at a time, together with the calls of
- * {@link MembershipListener}, and under the same rules. With {@link ClusterMember.Builder#actorExecutor}, calls for
- * different actors come at the same time. A call is news, not a permission: only the member and the actor's fence can
- * tell whether the actor may act now.
+ * Receives callbacks when actors start and stop on a member.
+ *
+ * <p>By default, callbacks are invoked one at a time in event order, on the same executor and under the same rules as
+ * those of {@link MembershipListener}. With {@link ClusterMember.Builder#actorExecutor}, callbacks for different actors
+ * run concurrently.
+ *
+ * <p>A callback is a notification and may be stale by the time it runs. Use {@link Actors#runs} to check whether the
+ * actor may act now, and {@link Actors#fence} to protect its writes. An expired lease does not by itself cause a call
+ * of {@link #deactivated}, so suspend the actors' work in {@link MembershipListener#leaseLost}, or use an
+ * {@link ActorFactory} instead.
  */
 public interface ActorListener {
-  /** Ignores all events. */
+  /** A listener that ignores all events. */
   ActorListener SILENT = new ActorListener() {};
 
   /**
-   * The member runs the actor: it was activated here or moved here. The call begins only under a valid lease; after
-   * {@link MembershipListener#leaseLost} it waits until the lease is regained. If this method throws, the actor does
-   * not run here. The primary then moves it to another member, or this member tries again later. {@link #deactivated}
-   * is not called for an activation that failed.
+   * Invoked when the actor starts on this member, because it was activated, placed or moved here. The callback begins
+   * only while the lease is valid; after {@link MembershipListener#leaseLost} it is deferred until the lease is
+   * regained.
    *
-   * @param epoch the number of this activation, higher than the number of any earlier activation of the actor
+   * <p>If this method throws, the actor does not run on this member and {@link #deactivated} is not invoked. The
+   * primary then moves the actor to another member, or this member retries later.
+   *
+   * @param epoch the epoch of this activation, higher than that of any earlier activation of the actor
    */
   default void activated(ActorId actor, long epoch) {}
 
   /**
-   * The member no longer runs the actor; it stopped before this call. The actor must end all its work before the call
-   * returns. A member that leaves waits for these calls before it releases its actors, but at most for {@code
-   * drainTimeout}.
+   * Invoked when this member no longer runs the actor. All work for the actor must end before this method returns. A
+   * leaving member waits up to {@code drainTimeout} for the callback before it releases the actor.
    *
-   * <p>After {@code drainTimeout}, or when the lease is over or the node was failed, another member may receive {@link
-   * #activated} while this call still runs. So put work that must not happen twice behind the actor's {@link
-   * Actors#fence fence}, which always holds.
+   * <p>If {@code drainTimeout} elapses, the lease expires or the node is marked as failed, {@link #activated} may be
+   * invoked on another member while this callback is still running. Protect work that must not run twice with the
+   * actor's {@linkplain Actors#fence fence}, which is safe in all of these cases.
    */
   default void deactivated(ActorId actor, long epoch) {}
 }

@@ -1,9 +1,9 @@
 package dev.rollcall;
 
 /**
- * Where an actor runs, as a {@link ClusterObserver} has found it. Immutable.
+ * The location of an actor, as seen by a {@link ClusterObserver}. Immutable.
  *
- * @param host the member where the actor is placed
- * @param epoch rises by one whenever the actor gets another host, and never falls
+ * @param host the member on which the actor is placed
+ * @param epoch increases by one each time the actor gets a new host, and never decreases
  */
 public record ActorLocation(ActorId actor, MemberInfo host, long epoch) {}

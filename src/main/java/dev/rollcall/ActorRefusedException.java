@@ -1,6 +1,6 @@
 package dev.rollcall;
 
-/** An actor was not activated, deactivated or placed. Nothing was changed. */
+/** Thrown when a request to activate, deactivate, place or move an actor is refused. The request had no effect. */
 public final class ActorRefusedException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 
@@ -11,6 +11,7 @@ public final class ActorRefusedException extends IllegalStateException {
     this.reason = reason;
   }
 
+  /** Returns the reason why the request was refused. */
   public Refusal reason() {
     return reason;
   }

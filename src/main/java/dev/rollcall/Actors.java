@@ -6,14 +6,15 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Runs actors at a {@link ClusterMember}, and finds the hosts of other actors. An actor runs at one member at a time,
- * and only under the live lease of that member. When the member fails or leaves, the primary moves the actor to another
- * member. Thread-safe.
+ * Runs actors on a {@link ClusterMember} and locates actors on other members. An actor runs on at most one member at a
+ * time, and only while that member's lease is valid. A member that leaves gracefully hands its actors over to other
+ * members. If a member fails, the primary moves its actors. Thread-safe.
  *
- * <p>Calls of {@link #activate}, {@link #place}, {@link #deactivate} and {@link #move} for one actor take effect in the
- * order in which they were made.
+ * <p>Calls to {@link #activate}, {@link #place}, {@link #deactivate} and {@link #move} for the same actor take effect
+ * in the order in which they were made.
  *
- * <p>Futures complete on the threads that wait for the store. They complete exceptionally
+ * <p>Futures normally complete on the member's {@linkplain ClusterMember.Builder#workers worker threads}. They complete
+ * exceptionally
  *
  * <ul>
  *   <li>with {@link dev.rollcall.store.StoreUnavailableException} or {@link DamagedValueException} if the store cannot
@@ -22,87 +23,99 @@ import java.util.concurrent.CompletableFuture;
  *   <li>with any other exception that the store throws.
  * </ul>
  *
- * <p>A caller that no longer waits may cancel the future. Then the member drops a call of {@link #activate}, {@link
- * #place} or {@link #locate} that it has not begun.
+ * <p>Cancelling the future of {@link #activate}, {@link #place} or {@link #locate} discards the request if the member
+ * has not started to process it. See {@code docs/guides/actors.md} for examples.
  */
 public interface Actors {
 
   /**
-   * Runs the actor here, if it has no host or is already here. This may take several tries.
+   * Activates the actor on this member, provided that it has no host or is already placed here. The member retries
+   * transient failures.
    *
-   * @return completes with the epoch in which the actor runs here. Completes exceptionally with {@link
-   *     ActorRefusedException} if the actor does not run here. The reason is {@code PLACED_ELSEWHERE} if the actor has
-   *     another host, even a dead one: the primary will move the actor. It is {@code NOT_IN_THIS_STATE} if this member
-   *     has not joined, or is leaving. Completes exceptionally with {@link
-   *     dev.rollcall.store.OutcomeUnknownException} if it is not known whether the store committed; the member then
-   *     keeps trying until it knows. It also does so after an unexpected error of the store, with which the future then
-   *     completes, so the actor may still start here
+   * <p>The future completes exceptionally with
+   *
+   * <ul>
+   *   <li>{@link ActorRefusedException} if the actor was not activated. The reason is {@code PLACED_ELSEWHERE} if it
+   *       has another host, even a dead one, from which the primary will move it. The reason is
+   *       {@code NOT_IN_THIS_STATE} if this member has not joined or is leaving.
+   *   <li>{@link dev.rollcall.store.OutcomeUnknownException} if the outcome of the commit is unknown, or the store's
+   *       own exception after an unexpected store error. In both cases the member keeps retrying until it knows the
+   *       outcome, so the actor may still start here.
+   *   <li>{@link IllegalStateException} if the member was built with {@code hostsActors(false)}.
+   * </ul>
+   *
+   * @return a future that completes with the epoch in which the actor runs on this member
    */
   CompletableFuture<Long> activate(ActorId actor);
 
   /**
-   * Makes sure that the actor has a host. If it has none, the {@link PlacementStrategy} of this member chooses one
-   * among the members that take actors, this one or another, which then starts to run the actor. This member itself
-   * need not take any. An actor that has a host stays there.
+   * Ensures that the actor has a host. An actor that already has one stays there. Otherwise this member's
+   * {@link PlacementStrategy} chooses one of the members that accept actors, and that member starts the actor. The
+   * calling member does not have to accept actors itself.
    *
-   * @return completes with the actor's placement, as {@link #locate} returns it; the host may not have started the
-   *     actor yet. Completes exceptionally as the future of {@link #activate} does, with the reason {@code
-   *     TARGET_NOT_ACTIVE} if no member takes the actor now, and with any exception that the strategy throws
-   * @throws UnsupportedOperationException if these are not the actors of a {@link ClusterMember} that comes from {@link
-   *     ClusterMember#builder}, and cannot place any
+   * @return a future that completes with the actor's placement, as returned by {@link #locate}; the host may not have
+   *     started the actor yet. It fails like the future of {@link #activate}, with the reason {@code TARGET_NOT_ACTIVE}
+   *     if no member currently accepts the actor, or with any exception that the strategy throws
+   * @throws UnsupportedOperationException in the default implementation; members created by
+   *     {@link ClusterMember#builder} support this method
    */
   default CompletableFuture<Placement> place(ActorId actor) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot place actors");
   }
 
   /**
-   * Stops the actor and removes its host, once {@link ActorListener#deactivated} has returned, or after the {@code
-   * drainTimeout}. So the actor does not start elsewhere before its work here has ended.
+   * Stops the actor and removes its placement. The placement is removed once {@link ActorListener#deactivated} has
+   * returned or {@code drainTimeout} has elapsed. Within that timeout, the actor cannot start elsewhere before its work
+   * on this member has ended.
    *
-   * <p>A callback may wait for the future. If it is a callback of this actor, the host is removed without waiting for
-   * it. Any other callback invokes {@code deactivated} itself meanwhile, if that would be queued behind it. Wait for
-   * each future separately there: one that combines several cannot do so, and completes only after the {@code
-   * drainTimeout}.
+   * <p>A callback may wait for the returned future. If the callback belongs to this actor, the placement is removed
+   * without waiting for the callback to return. In any other callback, the waiting thread invokes {@code deactivated}
+   * itself if that call would be queued behind it. Inside a callback, wait for each future individually: a combined
+   * future, such as that of {@code allOf}, cannot invoke queued callbacks and completes only after
+   * {@code drainTimeout}.
    *
-   * @return completes when the actor has no host. Completes exceptionally as the future of {@link #activate} does;
-   *     after an unknown outcome the member keeps trying to remove the host
+   * @return a future that completes when the actor has no host. It fails like the future of {@link #activate}; after an
+   *     unknown outcome, the member keeps trying to remove the placement
    */
   CompletableFuture<Void> deactivate(ActorId actor);
 
   /**
-   * Moves an actor that runs here to another node. It stops here first, as with {@link #deactivate}. Call this at the
-   * member that runs the actor, see {@link #locate}.
+   * Moves an actor from this member to another node. The actor is stopped first, as in {@link #deactivate}. Call this
+   * method on the member that runs the actor; {@link #locate} finds that member. If the store fails after the actor has
+   * stopped, the primary moves the actor instead.
    *
-   * @return completes with the new place, where the actor starts soon. Completes exceptionally with {@link
-   *     ActorRefusedException}: the reason is {@code NOT_PLACED_HERE} if it does not run here, and {@code
-   *     TARGET_NOT_ACTIVE} if the other node is this one, is no Active member, or takes no actors. If the store fails
-   *     later, the primary moves the actor
+   * @return a future that completes with the new placement; the new host may not have started the actor yet. It fails
+   *     with {@link ActorRefusedException} and the reason {@code NOT_PLACED_HERE} if the actor does not run here, or
+   *     {@code TARGET_NOT_ACTIVE} if the target is this node, is not Active, or does not accept actors
    */
   default CompletableFuture<Placement> move(ActorId actor, NodeId node) {
     throw new UnsupportedOperationException(getClass().getName() + " cannot move actors");
   }
 
   /**
-   * Returns where the actor is placed. While the actor waits to be moved, this is a process that is gone or has
-   * released it.
+   * Reads the actor's placement from the store. While the actor is waiting to be moved, the placement names a process
+   * that has terminated or has released the actor.
+   *
+   * @return a future that completes with the placement, or with an empty result if the actor has no host
    */
   CompletableFuture<Optional<Placement>> locate(ActorId actor);
 
-  /** Returns whether this member runs the actor now: the actor is placed here and the lease holds. */
+  /** Returns whether this member currently runs the actor: the actor is placed here and the lease is valid. */
   boolean runs(ActorId actor);
 
   /**
-   * Returns a copy of the actors that this member runs, each with its epoch. Empty if the lease has expired. An actor
-   * whose start has had to wait for the lease is included once {@link ActorListener#activated} has begun.
+   * Returns a snapshot of the actors that this member runs, with their epochs, or an empty map if the lease has
+   * expired. An actor whose start was deferred until the lease was regained is included once
+   * {@link ActorListener#activated} has begun.
    */
   SortedMap<ActorId, Long> running();
 
-  /** Returns how many actors this member runs. Zero if the lease is over. */
+  /** Returns the number of actors that this member runs, or zero if the lease has expired. */
   int count();
 
   /**
-   * Returns a fence for the actor's writes. Checked in the transaction that writes, it holds whatever happens in
-   * between. Empty if the actor does not run here, see {@link #runs}; never throws. If the actor stops after this call,
+   * Returns a fence for the actor's writes, or an empty result if this member does not {@linkplain #runs run} the
+   * actor. Check the fence in the transaction that writes: if the actor has been released or moved in the meantime,
    * {@link Fence#check} throws {@link StaleFenceException}.
    */
   Optional<Fence> fence(ActorId actor);

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A lock that is exclusive among the threads of all members. The threads of one member get it in the order of their
- * calls, and members take turns. It is not reentrant. Thread-safe.
+ * A lock that is exclusive among the threads of all members. The threads of one member acquire it in FIFO order, and
+ * members take turns. It is not reentrant. Thread-safe.
  *
  * <pre>{@code
  * try (ClusterLock.Held held = member.lock("invoices").acquire(Duration.ofSeconds(30))) {
@@ -14,27 +14,28 @@ import java.util.concurrent.TimeoutException;
  * }
  * }</pre>
  *
- * <p>A holder can lose the lock, and a process may pause right after any answer. So put writes that need the lock
- * behind {@link Held#fence}. If the block does not use {@code held}, {@code javac -Xlint:try} warns; {@code
- * SuppressWarnings("try")} turns that off.
+ * <p>A holder can lose the lock, and a process can pause immediately after any check. Protect writes that need the lock
+ * with {@link Held#fence}. If the block does not use {@code held}, {@code javac -Xlint:try} warns;
+ * {@code SuppressWarnings("try")} turns that off.
  *
- * <p>The lock {@code x} is the {@link Election} {@code lock-x}, and each holder has a term of its own. It has nothing
- * to do with the election {@code x}.
+ * <p>The lock {@code x} is the {@link Election} {@code lock-x}, and each holder has a term of its own. It is unrelated
+ * to the election {@code x}.
  */
 public interface ClusterLock {
+  /** Returns the name of this lock. */
   String name();
 
   /**
-   * Waits until the caller holds the lock, also while the member has not joined or the store is unavailable. If it
-   * throws, the caller neither holds the lock nor waits for it.
+   * Waits until the caller holds the lock. The call keeps waiting while the member has not joined or the store is
+   * unavailable. If it throws, the caller neither holds the lock nor remains queued for it.
    *
-   * @param timeout must allow for a few transactions, which even a free lock takes
-   * @throws IllegalStateException if this thread has acquired the lock and it is not closed yet; or if the member is
-   *     closed or in a terminal state, see {@link MemberHealth#needsRestart}, also if that happens during the wait
+   * @param timeout the maximum time to wait; even a free lock takes a few transactions to acquire
+   * @throws IllegalStateException if this thread has already acquired the lock and not closed it, or if the member is
+   *     closed or in a {@linkplain MemberHealth#needsRestart terminal state}, before or during the wait
    */
   Held acquire(Duration timeout) throws InterruptedException, TimeoutException;
 
-  /** As {@link #acquire(Duration)}, without a time limit. */
+  /** Acquires the lock like {@link #acquire(Duration)}, but without a timeout. */
   Held acquire() throws InterruptedException;
 
   /** One acquisition of a lock. Thread-safe. */
@@ -45,14 +46,16 @@ public interface ClusterLock {
     /** Returns the fencing token: higher than that of any earlier holder, also of the same member. */
     long term();
 
-    /** Returns whether the lock is neither closed nor lost, and the member's lease is valid. Reads no store. */
+    /**
+     * Returns whether the lock is neither closed nor lost, and the member's lease is valid. Does not read the store.
+     */
     boolean isHeld();
 
     /**
      * Returns a stage that completes if the lock is lost before it is closed: the lease expired, or the member leaves
-     * or is closed. The holder is not interrupted. It must stop and call {@link #close}; no other thread of this member
-     * gets the lock before. A member that leaves waits for that, at most for the {@code drainTimeout}. A member that
-     * lost its lease cannot make others wait.
+     * or is closed. The holder is not interrupted. It must stop and call {@link #close}; until then, no other thread of
+     * this member acquires the lock. A leaving member waits up to {@code drainTimeout} for that call. If the lease has
+     * expired, other members do not wait for it.
      */
     CompletionStage<Void> lost();
 

@@ -15,8 +15,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * A member of a cluster. It runs by itself: it joins, renews its lease, watches other members, follows the view, is
- * elected and resigns. Every step is a step of the specified protocol. Thread-safe.
+ * A member of a cluster. Once asked to {@link #join}, it runs the membership protocol in the background: it renews its
+ * lease, monitors other members, tracks the view and takes part in the election of the primary. Every step it takes is
+ * an action of the TLA+ specification. Thread-safe.
  *
  * <pre>{@code
  * try (ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store).start()) {
@@ -26,65 +27,76 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>A member has one thread for the steps of the protocol, which wait for the store, and one for timers. It starts
- * other threads when it has work for them. docs/concepts/guarantees.md says which code runs on which thread, may block, and may
- * call the member.
+ * <p>A member has one thread for protocol steps, which block on the store, and one for timers. It starts other threads
+ * on demand. {@code docs/concepts/guarantees.md} lists the thread on which each kind of application code runs, and
+ * whether that code may block or call the member.
  *
- * <p>The member survives outages of the store, pauses of its process, suspended machines, and steps of unknown outcome.
- * Unless a method says otherwise, it answers from the member's own clocks and memory, without the store. A process may
- * pause right after an answer. So put writes that only the primary may do behind {@link #fence}.
+ * <p>A member tolerates store outages, process pauses, suspended machines and commits with an unknown outcome. Unless
+ * documented otherwise, methods use only local state and clocks and do not access the store. A process can pause
+ * immediately after any check, so protect writes that only the primary may perform with {@link #fence}.
  *
- * <p>A member that is closed without leaving looks dead to the others: they fail its node after the failure timeout.
- * {@link Builder#leaveOnClose} makes it leave.
+ * <p>To its peers, a member that is closed without leaving looks like a crashed process: they mark its node as failed
+ * after the failure timeout. Call {@link #leave} or use {@link Builder#leaveOnClose} for a graceful shutdown.
  */
 public interface ClusterMember extends AutoCloseable {
 
   /**
-   * Returns a builder of a member.
+   * Returns a builder for a member.
    *
-   * @param cluster name of the cluster: 1 to 128 letters, digits, {@code . _ : -}
-   * @param node the id of this process, unique in the cluster and kept across restarts
-   * @param store shared by all members; not closed with the member
+   * @param cluster the name of the cluster: 1 to 128 letters, digits, {@code . _ : -}
+   * @param node the id of this node, unique in the cluster and stable across restarts
+   * @param store the store that all members share; closing the member does not close it
    */
   static Builder builder(String cluster, NodeId node, Store store) {
     return new MemberBuilder(cluster, node, store);
   }
 
   /**
-   * Joins the cluster, and stays a member until {@link #leave}. A member that was failed joins again, unless the
-   * settings say otherwise. If the member is leaving, it first leaves and then joins.
+   * Joins the cluster and remains a member until {@link #leave} is called. If the node is marked as failed, the member
+   * rejoins automatically unless {@link MemberSettings#rejoin} is disabled. If the member is leaving, it finishes
+   * leaving and then joins.
    *
-   * <p>The join waits while there is no quorum, while the store cannot be reached, while another process runs as this
-   * node, and while the node is delayed because it failed repeatedly. {@link #health} says which.
+   * <p>The join waits while there is no quorum, while the store is unavailable, while another process is running with
+   * this node id, and during the backoff after repeated failures of this node. {@link MemberHealth#waitingFor} reports
+   * the reason.
    *
-   * @return completes with the first view that contains this node. Completes exceptionally with {@link
-   *     CancellationException} if the member is closed or leaves first; with {@link IllegalStateException} if the
-   *     member is failed or superseded first and does not join again; with {@link
-   *     dev.rollcall.UnsupportedFormatException} or {@link dev.rollcall.DamagedValueException} if the member cannot
-   *     read the cluster's data: the message names the key, and the member has given up joining. A member that joins
-   *     again after it was failed keeps trying instead. The future completes where the listener is called, so waiting
-   *     for it in a listener throws {@link IllegalStateException} at once
+   * <p>The future completes exceptionally with
+   *
+   * <ul>
+   *   <li>{@link CancellationException} if the member is closed or leaves first,
+   *   <li>{@link IllegalStateException} if the member is marked as failed or superseded first and does not rejoin,
+   *   <li>{@link UnsupportedFormatException} or {@link DamagedValueException} if the member cannot read the cluster's
+   *       data. The message names the key, and the join is abandoned. An automatic rejoin keeps retrying instead.
+   * </ul>
+   *
+   * <p>The future completes on the listener's executor, so waiting for it in a listener callback immediately throws
+   * {@link IllegalStateException}.
+   *
+   * @return a future that completes with the first view that contains this node
    */
   CompletableFuture<MembershipView> join();
 
   /**
-   * Resigns, drains and leaves. This waits while the store cannot be reached, and while a key that it needs is damaged;
-   * {@link #health} says which. It gives up the elections that it leads, but stands for them again if it joins again.
+   * Leaves the cluster gracefully: resigns as primary, drains, hands over its actors and removes the node from the
+   * view. The member also resigns from the elections that it leads, and re-enters them if it joins again. Leaving waits
+   * while the store is unavailable or a required key is damaged; {@link #health} reports the reason.
    *
-   * @return completes when the node is no longer a member; at once if it is not a member. Completes exceptionally with
-   *     {@link CancellationException} if the member is closed first. Waiting for it in a listener or in the job of an
-   *     election throws, as with {@link #join}
+   * <p>Waiting for the future in a listener callback or in an election job throws {@link IllegalStateException}.
+   *
+   * @return a future that completes when the node is no longer a member, or immediately if it is not one. It fails with
+   *     {@link CancellationException} if the member is closed first
    */
   CompletableFuture<Void> leave();
 
   /**
-   * Gives up the office of primary, and stays a member. Another member takes the office if one can. This one does not
-   * stand for it again for the time of a lease. If this member is not primary, nothing changes: it may still be
-   * elected.
+   * Steps down as primary but remains a member. Another member becomes primary if one is able to, and this member is
+   * not a candidate for one lease duration. If this member is not primary, the call has no effect and the member may
+   * still be elected.
    *
-   * @return completes when this member is no longer primary; at once if it is not. Completes exceptionally with {@link
-   *     CancellationException} if the member is closed first. Waiting for it in a listener throws, as with {@link
-   *     #join}
+   * <p>Waiting for the future in a listener callback throws {@link IllegalStateException}.
+   *
+   * @return a future that completes when this member is no longer primary, or immediately if it is not primary. It
+   *     fails with {@link CancellationException} if the member is closed first
    */
   default CompletableFuture<Void> resign() {
     throw new UnsupportedOperationException("this member cannot resign");
@@ -93,22 +105,23 @@ public interface ClusterMember extends AutoCloseable {
   /** Returns the name of the cluster. */
   String cluster();
 
+  /** Returns the id of this member's node. */
   NodeId node();
 
-  /** Returns the settings that all members share. */
+  /** Returns the cluster-wide settings of this member. */
   MembershipConfig config();
 
   /**
-   * Returns the state of this node's record, as last known to this member. It is {@link NodeState#FAILED} once the
-   * member was closed without leaving or its thread has died, because the others will fail the node.
+   * Returns the last known state of this node's record. If the member was closed without leaving or its thread has
+   * died, returns {@link NodeState#FAILED}, because its peers will mark the node as failed.
    */
   NodeState state();
 
-  /** Returns the view that this member last adopted; {@link MembershipView#NONE} if it is not a member. */
+  /** Returns the latest view that this member has adopted, or {@link MembershipView#NONE} if it is not a member. */
   MembershipView view();
 
   /**
-   * Reads the records of all members from the store: addresses, tags, leases. Runs on the calling thread.
+   * Reads the address, tags and lease duration of every member from the store. Blocks the calling thread.
    *
    * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached
    * @throws dev.rollcall.DamagedValueException if a value in the store cannot be read
@@ -116,247 +129,264 @@ public interface ClusterMember extends AutoCloseable {
   SortedMap<NodeId, NodeDetails> details();
 
   /**
-   * Reads the record of one node from the store; empty if it has none. Runs on the calling thread.
+   * Reads the record of one node from the store, or returns an empty result if it has none. Blocks the calling thread.
    *
    * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached
    * @throws dev.rollcall.DamagedValueException if a value in the store cannot be read
    */
   Optional<NodeDetails> details(NodeId node);
 
-  /** Returns the primary, as last known to this member; empty if there was none, or if this is not a member. */
+  /** Returns the last known primary, or an empty result if there is none or this node is not a member. */
   Optional<PrimaryInfo> primary();
 
-  /** Returns whether this member is primary now: it was elected, has not resigned, and its lease holds. */
+  /** Returns whether this member is currently primary: it was elected, has not resigned, and its lease is valid. */
   boolean isPrimary();
 
   /**
-   * Returns a fence for the writes of the primary. Checked in the transaction that writes, it holds whatever happens in
-   * between. Empty if {@link #isPrimary} is false.
+   * Returns a fence for the primary's writes, or an empty result if {@link #isPrimary} is false. A transaction that
+   * checks the fence commits only if this member's term is still current, however long the process pauses.
    */
   Optional<Fence> fence();
 
-  /** Returns how long the lease still holds; zero if it is over. */
+  /** Returns the time remaining on the lease, or zero if it has expired. */
   Duration leaseLeft();
 
-  /** Returns the actors of this member. */
+  /** Returns the interface for running and locating actors through this member. */
   Actors actors();
 
   /**
-   * Returns the election of a leader for one job, see {@link Election}. The same object for the same name.
+   * Returns the {@link Election} with the given name. Calls with the same name return the same object.
    *
    * @param name 1 to 128 letters, digits, {@code . _ : -}
-   * @throws IllegalArgumentException if the name does not have that form
+   * @throws IllegalArgumentException if the name is invalid
    */
   default Election election(String name) {
     throw new UnsupportedOperationException("this member cannot stand for elections");
   }
 
-  /** Returns the names of the elections that this member leads now, in ascending order. Does not read the store. */
+  /** Returns the names of the elections that this member currently leads, in ascending order. */
   default List<String> ledElections() {
     return List.of();
   }
 
   /**
-   * Returns a lock that is exclusive among the threads of all members, see {@link ClusterLock}. All objects for one
-   * name are the same lock.
+   * Returns the {@link ClusterLock} with the given name, which is exclusive among the threads of all members. All
+   * objects with the same name represent the same lock.
    *
    * @param name 1 to 123 letters, digits, {@code . _ : -}
-   * @throws IllegalArgumentException if the name does not have that form
+   * @throws IllegalArgumentException if the name is invalid
    */
   default ClusterLock lock(String name) {
     throw new UnsupportedOperationException("this member has no locks");
   }
 
-  /** Returns the health of this member, for a health endpoint. */
+  /** Returns a snapshot of this member's health, for example for a health endpoint. */
   MemberHealth health();
 
   /**
-   * Stops at once, in any state and without leaving: the others will fail this node. From now on this member is neither
-   * primary nor host of actors. With {@link Builder#leaveOnClose}, the member leaves first. Without, it first resigns
-   * from its elections, so that others can lead them.
+   * Stops this member, whatever its state. Afterwards it is not primary and runs no actors. By default it resigns from
+   * its elections, so that other members can lead them, but does not leave the cluster: its peers will mark the node as
+   * failed. With {@link Builder#leaveOnClose}, it leaves gracefully first.
    *
-   * <p>Tells the listeners the end of all that they were told to have begun: {@code deactivated} for each actor, {@code
-   * leaseLost} and {@code primaryLost}. They hear nothing afterwards. Then completes all open futures of the member
-   * exceptionally.
+   * <p>Listeners receive the callbacks that end whatever is still in progress: {@code deactivated} for each started
+   * actor, {@code leaseLost} and {@code primaryLost}. No callbacks follow these. All pending futures of the member then
+   * complete exceptionally.
    *
-   * <p>Waits for the resignations, for the member's thread, and until the listeners were told, each for at most the
-   * time of one step. An interrupt does not shorten the wait; the thread stays interrupted. If a listener calls this
-   * method, the listeners are told after that call. An election whose callback or job has not returned by then, such as
-   * that of the caller, is handed over when it has, with one try. Closing again does nothing.
+   * <p>This method waits for the resignations, for the member's thread to end and for the final callbacks, each for at
+   * most {@link MembershipConfig#stepTimeout}. An interrupt does not shorten the wait, and the interrupt status is
+   * preserved. If a callback calls this method, the final callbacks are invoked after it returns. If a callback or job
+   * of an election is still running when the wait ends, for example because it is the caller, the member makes one
+   * attempt to hand over that election after it returns. Closing a closed member has no effect.
    */
   @Override
   void close();
 
-  /** Collects the settings of a member and starts it. Not thread-safe. */
+  /**
+   * Configures and starts a member. Not thread-safe.
+   *
+   * <p>The default methods of this interface throw {@link UnsupportedOperationException}. The builder that
+   * {@link ClusterMember#builder} returns supports all of them.
+   */
   interface Builder {
     /**
-     * Sets where peers find this node, for example {@code host:port}; empty by default. The protocol does not read it.
+     * Sets the address at which peers can reach this node, such as {@code host:port}. The default is empty. The address
+     * is published in the node's record and passed to {@link PeerProbes}; the protocol does not interpret it.
      */
     Builder address(String address);
 
     /**
-     * Adds a tag that others can read, see {@link ClusterMember#details}. It replaces an earlier tag of the same name.
-     * The node's record has it from the next join on. Do not call a tag {@code rollcall}: the record states there which
-     * votes and drift the node has, and other nodes could no longer check them.
+     * Adds a tag that other processes can read with {@link ClusterMember#details}, replacing any tag with the same
+     * name. Tags are written to the node's record when it joins. Do not use the name {@code rollcall}: the record
+     * stores the node's {@code votes} and {@code maxDrift} under it, and overriding it prevents other nodes from
+     * checking them.
      *
-     * @throws IllegalArgumentException if the name or value is null, or all tags together take more than {@link
-     *     Tags#MAX_BYTES}
+     * @throws IllegalArgumentException if the name or value is null, or if the total size of the tags exceeds
+     *     {@link Tags#MAX_BYTES}
      */
     Builder tag(String name, String value);
 
-    /** Sets the settings that all members of the cluster share; {@link MembershipConfig#DEFAULT} by default. */
+    /** Sets the cluster-wide settings. The default is {@link MembershipConfig#DEFAULT}. */
     Builder config(MembershipConfig config);
 
-    /** Sets the intervals of this member; {@link MemberSettings#of} the shared settings by default. */
+    /**
+     * Sets this member's intervals and timeouts. By default {@link MemberSettings#of} derives them from the
+     * cluster-wide settings.
+     */
     Builder settings(MemberSettings settings);
 
+    /** Sets the listener for membership, primary and lease events. By default there is none. */
     Builder listener(MembershipListener listener);
 
     /**
-     * Sets who hears which actors run here. Without a listener, actors are moved here only while no other member takes
-     * them, and then stay, see {@link #hostsActors}.
+     * Sets the listener that is invoked when actors start and stop on this member. See {@link #hostsActors} for the
+     * behavior of a member without one.
      */
     Builder actorListener(ActorListener listener);
 
     /**
-     * Sets what opens a worker for each actor, which is then open while the actor runs here under a valid lease. Up to
-     * 16 threads of the member open workers, and up to 64 others close them, unless there is an {@link #actorExecutor}.
-     * A factory takes the place of an {@link #actorListener}: with both, {@link #start} throws {@link
-     * IllegalStateException}.
+     * Sets the factory that opens a worker for each actor. A worker stays open while its actor runs on this member and
+     * the lease is valid. Unless an {@link #actorExecutor} is set, the member opens workers on up to 16 threads and
+     * closes them on up to 64 others. A factory replaces the {@link #actorListener}: if both are set, {@link #start}
+     * throws {@link IllegalStateException}.
      *
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
-     *     cannot
+     * @throws UnsupportedOperationException in the default implementation
      */
     default Builder actorFactory(ActorFactory factory) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot open workers for actors");
     }
 
     /**
-     * Sets whether this member takes actors; by default, whether it has an {@link #actorListener} or an {@link
-     * #actorFactory}. A member that takes none cannot activate any either.
+     * Sets whether this member accepts actors. With {@code false}, it cannot activate actors either. By default, a
+     * member with an {@link #actorListener} or an {@link #actorFactory} accepts actors. A member with neither is a host
+     * of last resort: actors are moved to it only while no other member accepts them, and then stay there.
      *
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
-     *     cannot
+     * @throws UnsupportedOperationException in the default implementation
      */
     default Builder hostsActors(boolean hosts) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot choose whether to host actors");
     }
 
     /**
-     * Sets where this member moves actors, while it is primary and when it leaves, and where it places them on request;
-     * by default at the members with the fewest actors.
+     * Sets the strategy that chooses hosts for actors. The member uses it when it moves actors as primary, hands over
+     * or rebalances its own actors, and serves {@link Actors#place}. The default is {@link LeastLoaded}.
      */
     Builder placement(PlacementStrategy placement);
 
     /**
-     * Sets whether this member gives actors to members that have fewer, as its {@link #placement} strategy says: by
-     * default only with the strategies of this library. Actors begin to move when no member has come or gone for two
-     * leases, and each member moves at most a sixteenth of its actors, and at most 100, ten times in a lease. Actors
-     * that were {@linkplain Actors#activate activated} here stay.
+     * Sets whether this member moves actors to less loaded members, as chosen by its {@link #placement} strategy. By
+     * default, rebalancing is enabled only for {@link LeastLoaded} strategies. It starts once the membership has been
+     * stable for two lease durations. A member runs up to ten rounds per lease duration, and in each round moves at
+     * most a sixteenth of its actors and at most 100. Actors that were {@linkplain Actors#activate activated} on this
+     * member are not moved.
      *
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
-     *     cannot
+     * @throws UnsupportedOperationException in the default implementation
      */
     default Builder rebalance(boolean moves) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot choose whether to move actors");
     }
 
     /**
-     * Sets how this member finds out which peers it reaches. By default it sends no probes, and every peer that is not
-     * silent counts as reached. Closed with the member.
+     * Sets the probes with which this member determines which peers are reachable. By default it sends no probes, and
+     * considers a peer reachable unless its heartbeats have stopped. The probes are closed with the member.
      */
     Builder probes(PeerProbes probes);
 
     /**
-     * Sets the receiver of this member's metrics; none by default. {@code dev.rollcall.metrics} has meters for
-     * Micrometer.
+     * Sets the receiver of this member's metrics. By default none are recorded. The package
+     * {@code dev.rollcall.metrics} has an implementation for Micrometer.
      */
     Builder metrics(MemberMetrics metrics);
 
     /**
-     * Sets the executor that calls the listener and completes futures, one task at a time; by default a thread of the
-     * member. Any thread may call the executor. It must not block, and must not run the task on the calling thread. The
-     * member runs a task that the executor refuses on threads of its own, and submits a task that it loses again. Both
-     * show in the member's health.
+     * Sets the executor that invokes listener callbacks and completes the futures of {@code join}, {@code leave} and
+     * {@code resign}, one task at a time. The default is a dedicated thread.
+     *
+     * <p>Any thread may call {@code execute}, which must neither block nor run the task on the calling thread. The
+     * member runs rejected tasks on its own threads, and resubmits tasks that the executor accepts but does not start.
+     * Its health reports both conditions.
      */
     Builder executor(Executor executor);
 
     /**
-     * Sets the executor that calls the {@link #actorListener}, for different actors at the same time and for each actor
-     * in order. By default these calls come one at a time, in order with those of the other listener, so slow ones
-     * delay all that follow. The rules of {@link #executor} apply, but the calls may block. With an {@link
-     * #actorFactory}, it opens and closes the workers, so opens that occupy all its threads delay the closes.
+     * Sets the executor that invokes the {@link #actorListener}: concurrently for different actors, and in order for
+     * each actor. By default, actor callbacks are serialized with those of the membership listener, so a slow callback
+     * delays all later ones. The requirements of {@link #executor} apply, but the callbacks may block.
      *
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
-     *     cannot
+     * <p>With an {@link #actorFactory}, this executor both opens and closes workers, so closes are delayed while opens
+     * occupy all of its threads.
+     *
+     * @throws UnsupportedOperationException in the default implementation
      */
     default Builder actorExecutor(Executor executor) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot call an actor listener elsewhere");
     }
 
     /**
-     * Sets the executor for the application's requests, which wait for the store, and for the placement strategy when
-     * it serves one; by default a few threads of the member. Elections and hand-overs do not use it. The rules of
-     * {@link #executor} apply.
+     * Sets the executor for application requests that block on the store: those of {@link Actors}, including the
+     * placement strategy for {@link Actors#place}, and {@link Election#leader}. The default is a pool of up to four
+     * threads. Campaigns and handovers do not use it. The requirements of {@link #executor} apply.
      */
     Builder workers(Executor workers);
 
     /**
-     * Makes this member's steps write events to the journal in the store; off by default. See docs/operating/inspecting.md.
+     * Enables the journal: this member's steps append events to a log in the store. It is disabled by default. See
+     * {@code docs/operating/inspecting.md}.
      *
-     * @param retention how long an event is kept at least, as far as wall clocks agree
-     * @throws IllegalArgumentException if it is shorter than a millisecond or longer than 10,000 days
+     * @param retention the minimum time for which an event is kept, subject to wall-clock skew
+     * @throws IllegalArgumentException if the retention is shorter than a millisecond or longer than 10,000 days
      */
     Builder journal(Duration retention);
 
     /**
-     * Sets what to drain when the member leaves. The supplier is called where the listener is, under the same rules.
-     * The member leaves when the stage has completed, normally or not, or after {@link MemberSettings#drainTimeout}.
+     * Sets a hook that drains the application's work when the member leaves. The supplier is invoked like a listener
+     * callback, on the same executor. The member leaves once the returned stage has completed, normally or
+     * exceptionally, or {@link MemberSettings#drainTimeout} has elapsed.
      */
     Builder drain(Supplier<CompletionStage<?>> drain);
 
     /**
-     * Makes {@link ClusterMember#close} leave first, as {@link ClusterMember#leave} does, so that the others need not
-     * fail this node. By default, or with zero, it does not leave. If a listener calls {@code close}, that call returns
-     * at once, and the member leaves and closes afterwards. docs/guides/shutdown.md says how to choose the time.
+     * Makes {@link ClusterMember#close} {@linkplain ClusterMember#leave leave} gracefully first, so that peers do not
+     * have to detect a failure. If a callback calls {@code close}, the call returns immediately and the member leaves
+     * and closes in the background. {@code docs/guides/shutdown.md} explains how to choose the timeout.
      *
-     * @param atMost after this time, the member is closed although it has not left
-     * @throws IllegalArgumentException if the time is negative
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
-     *     cannot
+     * @param atMost the time after which the member closes even if it has not left; zero, the default, closes without
+     *     leaving
+     * @throws IllegalArgumentException if the timeout is null or negative
+     * @throws UnsupportedOperationException in the default implementation
      */
     default Builder leaveOnClose(Duration atMost) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot leave on close");
     }
 
     /**
-     * Sets whether starting this member warms up the JVM; true by default. Once in a process, a background thread then
-     * runs hand-overs between two members in memory for a few seconds, so that the first real one runs compiled code.
+     * Sets whether starting this member warms up the JVM. The default is true. Once per process, a background thread
+     * runs handovers between two in-memory members for a few seconds, so that the first real handover runs JIT-compiled
+     * code.
      *
-     * @throws UnsupportedOperationException if this builder does not come from {@link ClusterMember#builder}, and
-     *     cannot
+     * @throws UnsupportedOperationException in the default implementation
      */
     default Builder warmUp(boolean warmsUp) {
       throw new UnsupportedOperationException(getClass().getName() + " cannot choose whether to warm up");
     }
 
     /**
-     * Sets the monotonic clock, in nanoseconds; {@link System#nanoTime} by default. Any thread may call it; it must not
-     * block.
+     * Sets the monotonic clock, in nanoseconds. The default is {@link System#nanoTime}. Any thread may call the clock,
+     * also while it holds an internal lock, so the clock must neither block nor call the member.
      */
     Builder clock(LongSupplier clock);
 
     /**
-     * Sets the wall clock; the system's by default. The lease ends as soon as this clock or the monotonic one shows
-     * that it is over. Otherwise only people read its times. Any thread may call it; it must not block.
+     * Sets the wall clock. The default is the system clock. The lease expires as soon as it has run out on either this
+     * clock or the monotonic clock; other wall-clock times are informational. The requirements of {@link #clock} apply.
      */
     Builder wallClock(InstantSource wallClock);
 
     /**
-     * Starts the member's thread. The member does nothing before {@link ClusterMember#join}.
+     * Creates the member and starts its threads. The member is idle until {@link ClusterMember#join} is called.
      *
-     * @throws IllegalArgumentException if the settings do not fit each other
-     * @throws RuntimeException any exception of {@link MemberMetrics#started}
+     * @throws IllegalArgumentException if the settings are inconsistent
+     * @throws RuntimeException if {@link MemberMetrics#started} throws it
+     * @throws IllegalStateException if both an actor listener and an actor factory are set
      */
     ClusterMember start();
   }

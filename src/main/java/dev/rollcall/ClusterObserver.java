@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Follows a cluster without being a member: its members, their addresses and tags, and the primary. It also finds
- * actors. It never writes to the store, and no member knows of it. Thread-safe.
+ * A read-only client that tracks a cluster without joining it. It reports the members, their addresses and tags, and
+ * the primary, and it locates actors and election leaders. It never writes to the store and is invisible to members.
+ * Thread-safe.
  *
  * <pre>{@code
  * try (ClusterObserver observer = ClusterObserver.open(store, "orders", listener)) {
@@ -16,31 +17,30 @@ import java.util.SortedMap;
  * }
  * }</pre>
  *
- * <p>The listener is first told the current state: {@code viewChanged}, {@code changed} and {@code joined} for each
- * member, and {@code primaryElected} if there is a primary. Then it is told each change once, in order, as the listener
- * of a member is; see {@link MembershipListener}. The events about a member's own lease and end do not occur. The
- * listener is called on the observer's thread. If it blocks, the observer learns nothing meanwhile, and continues
- * without a loss.
+ * <p>The listener first receives the current state: {@code viewChanged}, then {@code changed} and {@code joined} for
+ * each member, and {@code primaryElected} if there is a primary. After that it receives each change once, in order, as
+ * described in {@link MembershipListener}. Events about a member's own lease and lifecycle do not occur. Callbacks run
+ * on the observer's thread. While a callback blocks, the observer is not updated; it catches up afterwards.
  *
- * <p>Answers come from the observer's memory, unless a method says otherwise. A watch of the store reports changes, so
- * answers are normally current. They may be out of date for up to ten seconds if a watch is lost, and for longer while
- * {@link #isCurrent} is false. After an outage of the store, the observer continues where it was.
+ * <p>Unless documented otherwise, methods return cached state. A watch on the store normally keeps that state current.
+ * It can be stale for up to ten seconds if a watch is lost, and for longer while {@link #isCurrent} is false. After a
+ * store outage, the observer resumes from the last change that it saw.
  */
 public interface ClusterObserver extends AutoCloseable {
 
-  /** Observes a cluster without a listener. */
+  /** Opens an observer without a listener; see {@link #open(Store, String, MembershipListener)}. */
   static ClusterObserver open(Store store, String cluster) {
     return open(store, cluster, MembershipListener.SILENT);
   }
 
   /**
-   * Observes a cluster. Reads its current state before it returns. If the store cannot be reached in time, returns an
-   * observer that knows nothing yet, and keeps trying. If there is no cluster of this name, there are no members until
+   * Opens an observer and reads the cluster's current state before returning. If the store does not respond in time,
+   * the observer starts empty and keeps retrying. If the cluster does not exist, the observer reports no members until
    * the first one joins.
    *
-   * @param store not closed with the observer
-   * @throws IllegalArgumentException if this is not a valid name of a cluster
-   * @throws UnsupportedFormatException if this release does not know the format of the cluster's data
+   * @param store the cluster's store; closing the observer does not close it
+   * @throws IllegalArgumentException if the cluster name is invalid
+   * @throws UnsupportedFormatException if this release does not support the format of the cluster's data
    */
   static ClusterObserver open(Store store, String cluster, MembershipListener listener) {
     return RunningObserver.open(store, cluster, listener);
@@ -49,44 +49,46 @@ public interface ClusterObserver extends AutoCloseable {
   /** Returns the name of the cluster. */
   String cluster();
 
-  /** Returns the current view; {@link MembershipView#NONE} if there was none. */
+  /** Returns the latest known view, or {@link MembershipView#NONE} if there is none. */
   MembershipView view();
 
   /** Returns the members of the current view, with their addresses and tags. */
   SortedMap<NodeId, MemberInfo> members();
 
-  /** Returns the primary; empty if there is none. */
+  /** Returns the primary, or an empty result if there is none. */
   Optional<PrimaryInfo> primary();
 
   /**
-   * Returns where an actor runs; empty if it has no host, or waits to be moved. The observer caches up to 65,536
-   * locations, each for at most ten seconds, and watches up to 256 of them for changes. So a request may reach a former
-   * host. That host does not run the actor: let it refuse the request, and call {@link #locateAgain}.
+   * Returns the location of an actor, or an empty result if it has no host or is waiting to be moved. The observer
+   * caches up to 65,536 locations for at most ten seconds each, watches up to 256 of them for changes, and reads the
+   * store on a cache miss. A request can therefore reach a former host. That host should reject the request, and the
+   * caller should then use {@link #locateAgain}.
    *
-   * <p>While the store is unavailable, returns the last known answer, however old, and {@link #isCurrent} is false.
+   * <p>While the store is unavailable, this method returns the last known location, however old, and {@link #isCurrent}
+   * is false.
    *
-   * @throws dev.rollcall.store.StoreUnavailableException if the store is unavailable, and no answer is cached
+   * @throws dev.rollcall.store.StoreUnavailableException if the store is unavailable and no location is cached
    * @throws DamagedValueException if a value in the store cannot be read
    */
   Optional<ActorLocation> locate(ActorId actor);
 
   /**
-   * Returns where an actor runs that was not found at this location. Reads the store, unless the observer has learned
-   * of a later location since.
+   * Looks up an actor again after it was not found at the given location. Reads the store, unless the observer already
+   * knows a newer location.
    *
-   * @return this location again if the actor is still placed there and may not have started yet, or if the store is
-   *     unavailable: wait a little
+   * @return the current location. If it is unchanged, the actor may not have started there yet or the store is
+   *     unavailable, so back off before retrying
    * @throws dev.rollcall.store.StoreUnavailableException as {@link #locate} does
    * @throws DamagedValueException as {@link #locate} does
    */
   Optional<ActorLocation> locateAgain(ActorLocation wrong);
 
   /**
-   * Returns the leader of an {@link Election}; empty if no member leads. Leaders are cached as {@link #locate} caches
-   * actors, also during an outage of the store, and a watch reports the resignation of any of them. A request may still
-   * reach a former leader: let a member that does not lead refuse it, and call {@link #leaderAgain}.
+   * Returns the leader of an {@link Election}, or an empty result if it has none. Leaders are cached like the locations
+   * of {@link #locate}, including during a store outage, and a watch reports resignations. A request can still reach a
+   * former leader. That member should reject the request, and the caller should then use {@link #leaderAgain}.
    *
-   * @throws dev.rollcall.store.StoreUnavailableException if the store is unavailable, and no answer is cached
+   * @throws dev.rollcall.store.StoreUnavailableException if the store is unavailable and no leader is cached
    * @throws DamagedValueException if a value in the store cannot be read
    */
   default Optional<LeaderInfo> leader(String election) {
@@ -94,10 +96,11 @@ public interface ClusterObserver extends AutoCloseable {
   }
 
   /**
-   * Returns the leader of an election after this one has refused a request. Reads the store, unless the observer has
-   * learned of a later term since.
+   * Looks up the leader of an election again after the given leader has rejected a request. Reads the store, unless the
+   * observer already knows a later term.
    *
-   * @return this leader again if the store still names it, or is unavailable: wait a little
+   * @return the current leader. If it is unchanged, the store still names it or is unavailable, so back off before
+   *     retrying
    * @throws dev.rollcall.store.StoreUnavailableException as {@link #leader} does
    * @throws DamagedValueException as {@link #leader} does
    */
@@ -106,18 +109,18 @@ public interface ClusterObserver extends AutoCloseable {
   }
 
   /**
-   * Returns whether the observer knows the current state. This is false before it has read the store for the first
-   * time, while it cannot read the store, while its listener blocks for long, and after it was closed.
+   * Returns whether the observer's state is up to date. This is false before the first successful read, while the store
+   * cannot be read, while the listener blocks for a long time, and after the observer is closed.
    */
   boolean isCurrent();
 
-  /** Returns why the latest read of the store failed, or why changes are seen late; empty if all is well. */
+  /** Returns the current health issue, if any: why the latest read failed, or why changes are seen late. */
   Optional<Complaint> complaint();
 
   /**
-   * Stops. The other methods then return what was known last. The listener hears nothing afterwards. Waits for a call
-   * of the listener that is under way, for at most five seconds, unless the listener itself closes the observer.
-   * Closing again does nothing.
+   * Stops the observer. Afterwards the listener is not invoked, and the other methods return the last known state.
+   * Waits up to five seconds for a running callback, unless that callback is the caller. Closing a closed observer has
+   * no effect.
    */
   @Override
   void close();

@@ -1,75 +1,79 @@
 package dev.rollcall;
 
 /**
- * A current problem of a member. Immutable.
+ * A health issue that a member or an observer currently reports. Immutable.
  *
- * @param code the kind of problem; stable, for alerts and programs
- * @param text the details, for people; may change between releases
+ * @param code the kind of issue; stable across releases, for use in alerts and programs
+ * @param text a human-readable description, which may change between releases
  */
 public record Complaint(Code code, String text) {
 
-  /** The kinds of problems, the worst first. docs/guides/health-and-metrics.md says what to do about each. */
+  /**
+   * The kinds of health issues, most severe first. {@code docs/guides/health-and-metrics.md} describes how to resolve
+   * each.
+   */
   public enum Code {
-    /** The member's thread has ended although the member was not closed: the member does nothing any more. */
+    /** The member's thread has terminated although the member was not closed. The member no longer works. */
     THREAD_DEAD,
-    /** Another process runs as this node now. This one stays out until it is asked to join again. */
+    /** Another process has taken over this node id. This member does not rejoin until {@code join()} is called. */
     SUPERSEDED,
-    /** An operator asked this node to leave. It leaves, and stays out until it is asked to join again. */
+    /** An operator has evicted this node. It leaves, and does not rejoin until {@code join()} is called. */
     EVICTED,
-    /** The node was failed, and stays out because {@link MemberSettings#rejoin} is off. */
+    /** The node was marked as failed and does not rejoin, because {@link MemberSettings#rejoin} is disabled. */
     REJOIN_OFF,
-    /** The member has given up its join because it cannot read the cluster's data, or because a step failed. */
+    /** The member has abandoned its join because it cannot read the cluster's data, or because a step failed. */
     JOIN_FAILED,
-    /** The store did not answer the latest step or a later read. */
+    /** The store did not respond to the latest step or to a later read. */
     STORE_UNREACHABLE,
-    /**
-     * The latest step ended with an exception, for example because the store is closed. It is not known whether the
-     * step took effect.
-     */
+    /** The latest step threw an exception, for example because the store is closed. Its outcome is unknown. */
     STEP_FAILED,
-    /** It is not known whether the latest step took effect. */
+    /** The outcome of the latest step is not known yet. */
     STEP_UNSETTLED,
-    /** The node has joined, but its lease is over: it may not act. */
+    /** The node has joined, but its lease has expired, so it holds no role. */
     LEASE_OVER,
-    /** A join waits for the store, for another process of the same node, or for a quorum. */
+    /** A join is waiting; {@link MemberHealth#waitingFor} has the reason. */
     JOIN_WAITING,
-    /** The member ran too late: its process or its machine paused. */
+    /** The member ran later than scheduled, because its process or machine paused. */
     PAUSED,
-    /** A heartbeat came too late. */
+    /** A heartbeat was sent late. */
     HEARTBEAT_LATE,
-    /** The store took too long for a heartbeat. */
+    /** The store took too long to process a heartbeat. */
     STORE_SLOW,
-    /** For more than a poll interval there has been no primary, or it is silent and no other was elected. */
+    /**
+     * There has been no primary for more than a poll interval, or its heartbeats have stopped and no successor has been
+     * elected.
+     */
     NO_PRIMARY,
-    /** This member is primary and reaches only half of the living nodes. */
+    /** This member is primary but reaches only half of the live nodes. */
     NO_QUORUM,
-    /** A value in the store cannot be read. Steps that need it wait until it is repaired. */
+    /** A value in the store cannot be decoded. Steps that need it wait until it is repaired. */
     DAMAGED_KEY,
-    /** A watch of the store failed: the member notices changes late. */
+    /** A watch on the store has failed, so the member detects changes late. */
     WATCH_FAILED,
-    /** An executor refuses tasks. */
+    /** An executor is rejecting tasks. */
     EXECUTOR_REFUSING,
     /** An executor accepts tasks, but has not started one for more than a poll interval. */
     EXECUTOR_STALLED,
-    /** Code of the application, in a listener or in a dependent stage of a future, has run for longer than a lease. */
+    /** A listener callback or a dependent stage of a future has been running for longer than a lease duration. */
     LISTENER_BLOCKED,
-    /** The placement strategy has not answered for longer than a lease. The actors that have to move wait. */
+    /** The placement strategy has not returned for longer than a lease duration. Actors that need a host wait. */
     PLACEMENT_BLOCKED,
-    /** The placement strategy throws. The actors that have to move wait. */
+    /** The placement strategy threw an exception. Actors that need a host wait. */
     PLACEMENT_FAILED,
     /** Actors have waited too long to be moved to a node, or to be activated at this node. */
     MIGRATION_STUCK,
-    /**
-     * {@code ActorListener.activated} threw. The actor does not run there; it is tried again at another node, or later.
-     */
+    /** {@code ActorListener.activated} or the actor factory threw. The start is retried on another node, or later. */
     ACTOR_START_FAILED,
-    /** Peers cannot be probed, or their hosts cannot be looked up. */
+    /** Peers cannot be probed, or their host names cannot be resolved. */
     PROBES_FAILING,
-    /** The job of an {@link Election} threw, or its service could not be opened. The member lets others lead. */
+    /** The job of an {@link Election} threw, or its service could not be opened. The member gives up leadership. */
     JOB_FAILED,
-    /** This node keeps failing to start actors that start elsewhere. It gets only trials until a start succeeds. */
+    /**
+     * This node repeatedly fails to start actors that other nodes can start. It receives only trial placements until a
+     * start succeeds.
+     */
     HOST_FAILING,
-    /** This member is primary, actors have to move, and no node takes any. They wait for a host. */
+    /** This member is primary and actors need a new host, but no node accepts actors. */
     NO_HOST
   }
 

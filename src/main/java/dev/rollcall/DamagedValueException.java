@@ -3,8 +3,8 @@ package dev.rollcall;
 import dev.rollcall.store.Bytes;
 
 /**
- * A value in the store does not have the format that its key requires. Nothing was changed; a person has to check the
- * key.
+ * Thrown when a value in the store does not have the format that its key requires. The operation had no effect. An
+ * operator has to inspect the key; see {@code docs/operating/damaged-data.md}.
  */
 public final class DamagedValueException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
@@ -13,8 +13,10 @@ public final class DamagedValueException extends IllegalStateException {
   private final String problem;
 
   /**
-   * @param keyText the key in readable form
-   * @param problem what is wrong with the value, without its key and without advice
+   * Creates an exception for the given key.
+   *
+   * @param keyText the key in human-readable form
+   * @param problem what is wrong with the value, without the key or a remedy
    */
   public DamagedValueException(Bytes key, String keyText, String problem) {
     super("value of key '" + keyText + "': " + problem
@@ -28,7 +30,7 @@ public final class DamagedValueException extends IllegalStateException {
     return key;
   }
 
-  /** Returns what is wrong with the value, without its key and without advice. */
+  /** Returns what is wrong with the value, without the key or a remedy. */
   public String problem() {
     return problem;
   }

@@ -6,8 +6,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The election of a leader for one job, among the members that stand for it. At most one member leads at a time, under
- * its live lease. When it resigns, leaves or fails, another member that stands takes its place. A member may stand for
+ * A named leader election among the members that campaign in it. At most one member leads at a time, and only while its
+ * lease is valid. When the leader resigns, leaves or fails, another candidate takes over. A member can campaign in
  * thousands of elections. Thread-safe.
  *
  * <pre>{@code
@@ -15,87 +15,97 @@ import java.util.concurrent.CompletableFuture;
  * reports.whileLeading(() -> {
  *   while (true) {
  *     reports.fence().ifPresent(writeReport);
- *     TimeUnit.MINUTES.sleep(1); // Throws when the lead is over.
+ *     TimeUnit.MINUTES.sleep(1); // Interrupted when the term ends.
  *   }
  * });
  * }</pre>
  *
- * <p>A member can lead once it has {@linkplain ClusterMember#join joined}. It stands until it resigns. If it loses the
- * lead because its lease was over, it stands again by itself, also after it had to join again. So does a member that
- * has left and joins again. A process may pause right after any answer. So put writes that only the leader may do
- * behind {@link #fence}.
+ * <p>A member can be elected once it has {@linkplain ClusterMember#join joined}, and remains a candidate until it
+ * resigns. It re-enters the election automatically after its lease has expired, and after it has rejoined following a
+ * failure or a graceful leave. A process can pause immediately after any check, so protect writes that only the leader
+ * may perform with {@link #fence}.
  *
- * <p>Futures complete exceptionally with {@link CancellationException} if the member is closed first.
+ * <p>Futures complete exceptionally with {@link CancellationException} if the member is closed first. See
+ * {@code docs/guides/elections.md} for examples.
  */
 public interface Election {
 
+  /** Returns the name of this election. */
   String name();
 
   /**
-   * Stands for this election, from now until {@link #resign}.
+   * Makes this member a candidate until {@link #resign} is called. Cancelling the returned future withdraws the
+   * candidacy, unless this member has already been elected or has another pending campaign, a job or a service in this
+   * election.
    *
-   * @return completes with the term when this member leads; at once if it does. Cancel it to no longer stand, unless
-   *     this member leads already, or has another reason to stand. If this member resigns first, it is cancelled.
-   *     Completes exceptionally with {@link IllegalStateException} while the member is in a terminal state, see {@link
-   *     MemberHealth#needsRestart}
+   * @return a future that completes with the term when this member becomes leader, or immediately if it is the leader.
+   *     It is cancelled if this member resigns first, and fails with {@link IllegalStateException} if the member is in
+   *     a {@linkplain MemberHealth#needsRestart terminal state}
    */
   CompletableFuture<Long> campaign();
 
-  /** Returns whether this member leads now: it was elected, has not resigned, and its lease holds. */
+  /** Returns whether this member is currently the leader: it was elected, has not resigned, and its lease is valid. */
   boolean isLeader();
 
   /**
-   * Returns a fence for the writes of the leader. Checked in the transaction that writes, it holds whatever happens in
-   * between. Empty if {@link #isLeader} is false.
+   * Returns a fence for the leader's writes, or an empty result if {@link #isLeader} is false. A transaction that
+   * checks the fence commits only if this member's term is still current, however long the process pauses.
    */
   Optional<Fence> fence();
 
   /**
-   * Gives up the lead, if this member has it, and no longer stands. {@link #isLeader} is false when this method
-   * returns. Another member is elected only after all listeners have returned from {@link ElectionListener#lost}, and
-   * services have ended, or after the {@code drainTimeout}. These services are not started again; listeners stay.
+   * Gives up leadership, if this member has it, and withdraws its candidacy. {@link #isLeader} is false when this
+   * method returns. Another member is elected only after all listeners have returned from {@link ElectionListener#lost}
+   * and all jobs and services have ended, or after {@code drainTimeout}. Jobs and services are unregistered; listeners
+   * remain registered.
    *
-   * @return completes when this member no longer leads. A listener or a job of this election must not wait for it
+   * @return a future that completes when this member is no longer the leader. Waiting for it in a listener or job of
+   *     this election throws {@link IllegalStateException}
    */
   CompletableFuture<Void> resign();
 
   /**
-   * Reads the leader from the store. One that has just died is returned until another one leads, or its node is failed.
+   * Reads the current leader from the store. A leader that has crashed is still returned until a successor is elected
+   * or its node is marked as failed.
    *
-   * @return completes with the leader; empty if no member leads. Completes exceptionally with {@link
-   *     dev.rollcall.store.StoreUnavailableException} or {@link DamagedValueException} if the store cannot be read
+   * @return a future that completes with the leader, or with an empty result if there is none. It fails with
+   *     {@link dev.rollcall.store.StoreUnavailableException} or {@link DamagedValueException} if the store cannot be
+   *     read
    */
   CompletableFuture<Optional<LeaderInfo>> leader();
 
   /**
-   * Tells the listener whenever this member gains or loses the lead. If it leads now, the listener hears that first.
+   * Registers a listener that is invoked whenever this member gains or loses leadership. If this member is already the
+   * leader, {@link ElectionListener#gained} is invoked first. Registering a listener does not start a campaign.
    */
   void listen(ElectionListener listener);
 
   /**
-   * Stands for this election, and runs a job on a thread of its own whenever this member leads. When the lead is over,
-   * the thread is interrupted. If the member resigns or leaves, no other member is elected before the job has returned,
-   * or until the {@code drainTimeout} is over. If the member was paused or cut off for longer than its lease, another
-   * member may lead while the job still runs: only the {@link #fence} keeps the old one from writing.
+   * Campaigns in this election and runs the job on a dedicated thread whenever this member is the leader. The thread is
+   * interrupted when the term ends. If the member resigns or leaves, no successor is elected until the job has returned
+   * or {@code drainTimeout} has elapsed. If the member is paused or partitioned for longer than its lease, a successor
+   * may be elected while the job is still running; only the {@link #fence} then stops the job's writes.
    *
-   * <p>A job that returns earlier is not run again until this member is elected again. If it throws, the member lets
-   * others lead, and stands again after the time of a lease.
+   * <p>A job that returns during a term is not run again until this member is re-elected. If the job throws, the member
+   * gives up leadership and re-enters the election after one lease duration.
    */
   void whileLeading(Job job);
 
   /**
-   * Stands for this election, and has a service open whenever this member leads; otherwise as {@link #whileLeading}.
+   * Campaigns in this election and keeps a service open whenever this member is the leader. Handover and failures are
+   * treated as in {@link #whileLeading}.
    *
-   * @param open opens the service, and returns soon; the service is closed when the lead is over
+   * @param open opens the service and must return promptly; the service is closed when the term ends
    */
   void openWhileLeading(Callable<? extends AutoCloseable> open);
 
-  /** The work of a leader. */
+  /** The work that a leader performs during its term. */
   interface Job {
     /**
-     * Does the work, until it is done or the thread is interrupted.
+     * Performs the work until it is finished or the thread is interrupted.
      *
-     * @throws Exception an {@link InterruptedException} when the lead is over ends the job as a return does
+     * @throws Exception if the job fails; an {@link InterruptedException} after the term has ended counts as a normal
+     *     return
      */
     void run() throws Exception;
   }

@@ -1,18 +1,23 @@
 package dev.rollcall;
 
 /**
- * Is told when this member gains and loses the lead in an {@link Election}. The calls about one election come in order,
- * one at a time; those about others may come at the same time. A call may block, but not forever: see {@link #lost}.
+ * Receives callbacks when this member gains or loses leadership in an {@link Election}. Callbacks for one election are
+ * invoked in order, one at a time; callbacks for different elections may run concurrently. A callback may block, but
+ * doing so delays a handover; see {@link #lost}.
  */
 public interface ElectionListener {
 
-  /** @param term the number of this leader, higher than that of any earlier one, also of this same member */
+  /**
+   * Invoked when this member becomes the leader.
+   *
+   * @param term the new term, higher than that of any earlier leader, including this member
+   */
   default void gained(long term) {}
 
   /**
-   * The lead is over, and the jobs have been interrupted. All work for it must end before the call returns. A member
-   * that resigns or leaves waits for this before another can be elected, at most for the {@code drainTimeout}. A member
-   * that lost its lease cannot make others wait.
+   * Invoked when this member's term has ended, after its jobs have been interrupted. All work for the term must end
+   * before this method returns. If the member resigns or leaves, it waits up to {@code drainTimeout} for this callback
+   * before a successor can be elected. If its lease has expired, other members do not wait.
    */
   default void lost(long term) {}
 }

@@ -10,20 +10,20 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Decides which nodes can fail a node, and which nodes form a quorum. Immutable.
+ * The voting and quorum rules, applied to the nodes and suspicions of a cluster at one point in time. Immutable.
  *
- * <p>A quorum matters when the network splits but all sides still reach the store. Doomed nodes do not count: the
- * suspicions in the store show that their leases are over, so they cannot form another side of the network. Failed
- * nodes do not count for the same reason.
+ * <p>A quorum matters when the network is partitioned but all sides can still reach the store. Nodes with enough
+ * failure votes (<em>doomed</em> nodes) do not count towards the quorum: the suspicions in the store show that their
+ * leases have expired, so they cannot form another side of a partition. Failed nodes are excluded for the same reason.
  *
- * <p>TLA+: {@code Active}, {@code Voters}, {@code VotesNeeded}, {@code Doomed}, {@code Living}, {@code Council}, {@code
- * HasQuorum}, {@code MayStay}.
+ * <p>TLA+: {@code Active}, {@code Voters}, {@code VotesNeeded}, {@code Doomed}, {@code Living}, {@code Council},
+ * {@code HasQuorum}, {@code MayStay}.
  *
  * @param active the nodes whose record is Active
- * @param joining the nodes whose record is Joining: they may suspect others, but do not count for a quorum
- * @param suspicions for each suspected node the nodes whose suspicion of it counts now; nodes without suspicions are
- *     left out
- * @param votes the configured number of suspicions that it takes to fail a node
+ * @param joining the nodes whose record is Joining; they may suspect others, but do not count towards a quorum
+ * @param suspicions for each suspected node, the voters whose suspicion is currently valid; nodes that are not
+ *     suspected are omitted
+ * @param votes the configured number of suspicions required to mark a node as failed
  */
 public record Electorate(
     SortedSet<NodeId> active, SortedSet<NodeId> joining, SortedMap<NodeId, SortedSet<NodeId>> suspicions, int votes) {
@@ -51,31 +51,31 @@ public record Electorate(
     this(NodeSet.of(active), NodeSet.of(joining), suspicions, votes);
   }
 
-  /** Returns how many nodes may suspect others. */
+  /** Returns the number of nodes that may suspect others. */
   public int voters() {
     return active.size() + joining.size();
   }
 
   /**
-   * Returns how many suspicions it takes to fail a node: the configured number, or half of the voters, rounded up, if
-   * that is less.
+   * Returns the number of suspicions required to mark a node as failed: the configured number or half of the voters,
+   * rounded up, whichever is smaller.
    */
   public int votesNeeded() {
     return Math.min(votes, (voters() + 1) / 2);
   }
 
-  /** Returns whether enough suspicions of the node count. */
+  /** Returns whether the node has enough valid suspicions to be marked as failed. */
   public boolean isDoomed(NodeId node) {
     SortedSet<NodeId> against = suspicions.get(node);
     return (against == null ? 0 : against.size()) >= votesNeeded();
   }
 
-  /** Returns the nodes with enough suspicions, in any state. */
+  /** Returns the nodes, in any state, that have enough valid suspicions to be marked as failed. */
   public SortedSet<NodeId> doomed() {
     return NodeSet.of(suspicions.keySet().stream().filter(this::isDoomed).toList());
   }
 
-  /** Returns the nodes that this voter suspects, as far as its suspicions count. */
+  /** Returns the nodes against which the given voter has a valid suspicion. */
   public SortedSet<NodeId> suspectedBy(NodeId voter) {
     SortedSet<NodeId> suspected = new TreeSet<>();
     suspicions.forEach((target, voters) -> {
@@ -86,12 +86,14 @@ public record Electorate(
     return suspected;
   }
 
-  /** Returns the active nodes that are not doomed. */
+  /** Returns the Active nodes that are not {@linkplain #isDoomed doomed}. */
   public SortedSet<NodeId> living() {
     return suspicions.isEmpty() ? active : NodeSet.of(active.stream().filter(node -> !isDoomed(node)).toList());
   }
 
-  /** Returns the living nodes and this node. This node needs to reach most of them. */
+  /**
+   * Returns the nodes of which the given node must reach a majority: the {@linkplain #living living} nodes and itself.
+   */
   public SortedSet<NodeId> council(NodeId self) {
     SortedSet<NodeId> living = living();
     if (living.contains(self)) {
@@ -102,12 +104,14 @@ public record Electorate(
     return NodeSet.of(council);
   }
 
-  /** Returns how many living nodes a living node has to reach for a quorum, itself included. */
+  /** Returns the number of living nodes, including itself, that a living node must reach for a quorum. */
   public int quorumSize() {
     return majority(living());
   }
 
-  /** Returns how many nodes of its council this node has to reach for a quorum, itself included. */
+  /**
+   * Returns the number of nodes of its {@link #council}, including itself, that the given node must reach for a quorum.
+   */
   public int quorumSize(NodeId self) {
     return majority(council(self));
   }
@@ -116,9 +120,7 @@ public record Electorate(
     return council.size() / 2 + 1;
   }
 
-  /**
-   * Returns this electorate after the node's record is gone: suspicions of the node and by the node no longer count.
-   */
+  /** Returns a copy without the given node, and without the suspicions by it or against it. */
   public Electorate without(NodeId node) {
     SortedMap<NodeId, SortedSet<NodeId>> rest = new TreeMap<>();
     NodeSet gone = NodeSet.of(List.of(node));
@@ -132,9 +134,9 @@ public record Electorate(
   }
 
   /**
-   * Returns whether this node has a quorum: it reaches more than half of its council.
+   * Returns whether the given node has a quorum, that is, reaches more than half of its {@link #council}.
    *
-   * @param reached whether this node reaches another; not called for the node itself
+   * @param reached tests whether the node reaches a peer; not called for the node itself
    */
   public boolean isQuorum(NodeId self, Predicate<NodeId> reached) {
     SortedSet<NodeId> council = council(self);
@@ -142,10 +144,10 @@ public record Electorate(
   }
 
   /**
-   * Returns whether this node stays primary, if it is: it reaches at least half of its council. So after an even split
-   * neither half elects a primary, and the half that has the primary keeps it.
+   * Returns whether the given node may remain primary, that is, reaches at least half of its {@link #council}. After an
+   * even split, neither half can elect a primary, and the half that has the primary keeps it.
    *
-   * @param reached whether this node reaches another; not called for the node itself
+   * @param reached tests whether the node reaches a peer; not called for the node itself
    */
   public boolean mayStay(NodeId self, Predicate<NodeId> reached) {
     SortedSet<NodeId> council = council(self);

@@ -1,6 +1,6 @@
 package dev.rollcall;
 
-/** A node's record was about to change in a way that the protocol does not allow. This is a bug, not a refusal. */
+/** Thrown on an attempt to change a node's state in a way that the protocol does not allow. This indicates a bug. */
 public final class IllegalTransitionException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 

@@ -3,6 +3,6 @@ package dev.rollcall;
 /**
  * The leader of an {@link Election}. Immutable.
  *
- * @param term rises by one with each leader, and never falls
+ * @param term increases by one with each new leader, and never decreases
  */
 public record LeaderInfo(MemberInfo member, long term) {}

@@ -15,8 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each actor to the node with the fewest actors: in total, for its capacity, or in the zone with the fewest. An
- * actor that could not be started at some nodes goes to another node, if one has room. Immutable and thread-safe.
+ * A placement strategy that assigns each actor to the least loaded node: by number of actors, relative to capacity, or
+ * within the least loaded zone. It avoids nodes on which the actor has failed to start, if another node has room.
+ * Immutable and thread-safe.
  */
 public final class LeastLoaded implements PlacementStrategy {
   private static final Comparator<Share> FULLNESS =
@@ -28,13 +29,15 @@ public final class LeastLoaded implements PlacementStrategy {
   private final ToDoubleFunction<NodeLoad> capacity;
   private final Function<NodeLoad, String> zone;
 
-  /** Creates a strategy without a limit for the actors of a node. */
+  /** Creates a strategy with no limit on the number of actors per node. */
   public LeastLoaded() {
     this(Long.MAX_VALUE);
   }
 
   /**
-   * @param capacity the most actors of one node, at least 1; see {@link #limit}
+   * Creates a strategy that limits the number of actors per node.
+   *
+   * @param capacity the maximum number of actors per node; see {@link #limit}
    * @throws IllegalArgumentException if the capacity is below 1
    */
   public LeastLoaded(long capacity) {
@@ -51,19 +54,20 @@ public final class LeastLoaded implements PlacementStrategy {
   }
 
   /**
-   * Returns a strategy that gives a node with twice the capacity twice as many actors.
+   * Returns a strategy that assigns actors in proportion to each node's capacity.
    *
-   * @param tag the name of the tag in which each node states its capacity, a positive number; 1 without it
+   * @param tag the name of the tag that holds a node's capacity, a positive number; a missing or invalid value counts
+   *     as 1
    */
   public static LeastLoaded byCapacity(String tag) {
     return new LeastLoaded(Long.MAX_VALUE, node -> number(node.tags().values().get(tag)), node -> "");
   }
 
   /**
-   * Returns a strategy that gives all zones the same number of actors, and then all nodes of a zone. So a zone that fails
-   * takes no more than its share along.
+   * Returns a strategy that spreads actors evenly across zones, and then across the nodes of each zone. The failure of
+   * a zone then affects only its share of the actors.
    *
-   * @param tag the name of the tag in which each node states its zone; nodes without it are one zone
+   * @param tag the name of the tag that holds a node's zone; nodes without the tag form one zone
    */
   public static LeastLoaded acrossZones(String tag) {
     return new LeastLoaded(Long.MAX_VALUE, node -> 1, node -> node.tags().values().getOrDefault(tag, ""));

@@ -7,15 +7,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The health of a member, for a health endpoint. Immutable.
+ * A snapshot of a member's health, for example for a health endpoint. Immutable.
  *
- * @param state the state of its node, as last known to the member
- * @param leaseLeft how long its lease still holds; zero if it is over
- * @param storeReachable whether the store answered the last request, and has not kept the current one waiting for
- *     longer than a step may take
+ * @param state the last known state of the member's node
+ * @param leaseLeft the time remaining on the lease, or zero if it has expired
+ * @param storeReachable whether the store responded to the latest request, and the current request has not exceeded the
+ *     step timeout
  * @param settled whether the outcome of every step is known
- * @param complaints the current problems, the worst first
- * @param leaving whether it was asked to leave and has not left yet. Its node stays Active while it stops its actors
+ * @param complaints the current health issues, most severe first
+ * @param leaving whether the member was asked to leave and has not left yet. Its node remains Active while it stops its
+ *     actors
  */
 public record MemberHealth(
     NodeState state, Duration leaseLeft, boolean storeReachable, boolean settled, List<Complaint> complaints,
@@ -28,45 +29,46 @@ public record MemberHealth(
     complaints = List.copyOf(complaints);
   }
 
-  /** Creates the health of a member that was not asked to leave. */
+  /** Creates a snapshot for a member that is not leaving. */
   public MemberHealth(
       NodeState state, Duration leaseLeft, boolean storeReachable, boolean settled, List<Complaint> complaints) {
     this(state, leaseLeft, storeReachable, settled, complaints, false);
   }
 
   /**
-   * Returns whether the member is Active without a complaint: it has a lease, reaches the store, and knows the outcome
-   * of its steps.
+   * Returns whether the member is Active and reports no health issues. This implies that its lease is valid, the store
+   * is reachable and the outcome of every step is known.
    */
   public boolean isHealthy() {
     return state == NodeState.ACTIVE && complaints.isEmpty();
   }
 
   /**
-   * Returns whether the node is a member and may act, for a readiness probe: it is Active under a valid lease, and was
-   * not asked to leave. Other problems, such as a missing primary, do not matter here.
+   * Returns whether the member is ready for requests: it is Active, its lease is valid, and it has not been asked to
+   * leave. Other issues, such as a missing primary, are ignored. Intended for a readiness probe.
    */
   public boolean isReady() {
     return state == NodeState.ACTIVE && !leaseLeft.isZero() && !leaving;
   }
 
   /**
-   * Returns whether the member is out for good although the application did not ask it to leave, for a liveness probe.
-   * It becomes ready again only after a restart of the process, or after another call of {@link ClusterMember#join}. A
-   * store that is away needs no restart.
+   * Returns whether the member is in a terminal state that the application did not request. It then becomes ready only
+   * after the process restarts or {@link ClusterMember#join} is called again. A store outage never causes this state.
+   * Intended for a liveness probe.
    */
   public boolean needsRestart() {
     return !state.isAlive() && complaints.stream().anyMatch(complaint -> FOR_GOOD.contains(complaint.code()));
   }
 
-  /** Returns whether the member has this problem now. */
+  /** Returns whether the member reports a health issue with the given code. */
   public boolean complainsOf(Code code) {
     return complaints.stream().anyMatch(complaint -> complaint.code() == code);
   }
 
   /**
-   * Returns what the join waits for, for people: the store, another process of the same node and the earliest takeover
-   * from it, or a quorum and the nodes that do not answer. Empty if no join waits.
+   * Returns a human-readable description of what a pending join is waiting for, or an empty result if no join is
+   * waiting. A join can wait for the store, for matching settings, for another process with the same node id, for the
+   * end of its rejoin delay, or for a quorum. {@code docs/guides/health-and-metrics.md} lists how each text begins.
    */
   public Optional<String> waitingFor() {
     return complaints.stream().filter(complaint -> complaint.code() == Code.JOIN_WAITING).map(Complaint::text)

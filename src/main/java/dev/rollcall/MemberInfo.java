@@ -1,10 +1,10 @@
 package dev.rollcall;
 
 /**
- * A member of a cluster, as a {@link ClusterObserver} knows it. Immutable.
+ * A member of a cluster, as recorded in the store. Immutable.
  *
- * @param incarnation the member's process. A later process of the node has a higher one
- * @param address where peers find the node
- * @param tags what the application says about its node
+ * @param incarnation identifies the member's process; a later process of the same node has a higher incarnation
+ * @param address the address at which peers can reach the node
+ * @param tags the application-defined tags of the node
  */
 public record MemberInfo(NodeId node, long incarnation, String address, Tags tags) {}

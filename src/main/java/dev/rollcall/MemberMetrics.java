@@ -3,12 +3,12 @@ package dev.rollcall;
 import java.time.Duration;
 
 /**
- * Receives what a member does, to count and time it. Unless a method says otherwise, the member calls it on its own
- * thread, and the heartbeat waits for it: it must not block. It may call methods of the member that do not wait.
- * Exceptions are logged and do no harm.
+ * Receives a member's activity, for counters and timers. Unless documented otherwise, methods are invoked on the
+ * member's thread, which also sends heartbeats, so they must not block. They may call non-blocking methods of the
+ * member. Exceptions are logged and otherwise ignored.
  */
 public interface MemberMetrics {
-  /** Ignores everything. */
+  /** An implementation that records nothing. */
   MemberMetrics NONE = new MemberMetrics() {
     @Override
     public boolean isThreadSafe() {
@@ -17,54 +17,57 @@ public interface MemberMetrics {
   };
 
   /**
-   * The member was built and is about to run. Called on the thread that starts the member; an exception goes to the
-   * caller of {@code start()}.
+   * Invoked when the member has been built and is about to run, on the thread that calls {@code start()}. An exception
+   * propagates to that caller.
    */
   default void started(ClusterMember member) {}
 
-  /** The member was closed. */
+  /** Invoked when the member has been closed. */
   default void closed() {}
 
   /**
-   * The member tried an action once. Other threads take the steps on actors and elections, so these are reported a
-   * little later, unless {@link #isThreadSafe} is true. At most 65,536 wait for the member's thread; more are dropped.
+   * Invoked after each attempt of an action. Steps on actors and elections run on other threads. Unless
+   * {@link #isThreadSafe} returns true, they are queued and reported later on the member's thread; the queue holds
+   * 65,536 steps and drops the excess.
    *
-   * @param action its name in the specification
+   * @param action the name of the action in the specification
    * @param result {@code performed}, {@code unknown}, or the reason for the refusal in lower case
-   * @param took from before the transaction until after it
+   * @param took the duration of the attempt, including its transaction
    */
   default void step(String action, String result, Duration took) {}
 
   /**
-   * An event was passed on to a listener. The name is the name of the listener's method. Called on any thread of the
-   * member.
+   * Invoked for each listener event, on any of the member's threads.
+   *
+   * @param name the name of the listener method
    */
   default void event(String name) {}
 
   /**
-   * The member moved actors to other hosts. Called as {@link #step} is. A move with an unknown outcome is not reported.
+   * Invoked when the member has moved actors to other hosts, on the same threads as {@link #step}. Moves with an
+   * unknown outcome are not reported.
    *
    * @param action {@code HandOverActors} for its own actors, {@code MigrateActors} for those that it moved as primary
    */
   default void moved(String action, int actors) {}
 
-  /** The start of an actor threw. Called on any thread of the member. */
+  /** Invoked when the start of an actor has thrown, on any of the member's threads. */
   default void startFailed(ActorId actor) {}
 
-  /** The member began a term as the leader of an election. Called on any thread of the member. */
+  /** Invoked when the member becomes the leader of an election, on any of the member's threads. */
   default void elected(String election) {}
 
-  /** A job or the start of a service threw, so the member gives up its term. Called on any thread of the member. */
+  /** Invoked when the member gives up a term because a job or the start of a service threw, on any of its threads. */
   default void jobFailed(String election) {}
 
   /**
-   * Returns whether {@link #step} and {@link #moved} may be called on any thread, and on several at once. Called once,
-   * on the thread that starts the member.
+   * Returns whether {@link #step} and {@link #moved} may be invoked concurrently from any thread. Invoked once, on the
+   * thread that starts the member.
    */
   default boolean isThreadSafe() {
     return false;
   }
 
-  /** The member ran this much later than planned: its process or the machine paused. */
+  /** Invoked when the member ran later than scheduled by the given time, because its process or machine paused. */
   default void paused(Duration late) {}
 }

@@ -3,36 +3,40 @@ package dev.rollcall;
 import java.time.Duration;
 
 /**
- * The intervals and limits of one member. Members of a cluster may differ in these settings, unlike in {@link
- * MembershipConfig}: they decide how soon something happens, never whether it is safe. Immutable.
+ * The intervals and timeouts of one member. Unlike {@link MembershipConfig}, these settings affect only timing, never
+ * the safety of the protocol, and may differ between members. See {@code docs/reference/settings.md}. Immutable.
  *
- * @param heartbeatInterval from one heartbeat to the next
- * @param pollInterval from one poll of the other members' heartbeats to the next
- * @param refreshInterval how long a lost watch may hide a change of the view or the primary
- * @param electionSlot how long each candidate waits for every candidate before it in the order of succession
- * @param drainTimeout how long a member that leaves waits for its drain
- * @param rejoin whether a failed member joins again, as a new incarnation; otherwise it stays out until {@code join()}
- *     is called
- * @param forgetAfter how long a primary keeps the record of a node that it has seen Failed, the remaining keys of a
- *     node that has left, and the placement of an actor without a host
- * @param rejoinDelay the longest time that a node waits before it joins again; zero for no delay. The delay starts when
- *     a node has failed more than three times, each time within twice this setting after the last. It is one failure
- *     timeout at first and doubles each time
+ * @param heartbeatInterval the time between heartbeats
+ * @param pollInterval the time between polls of the other members' heartbeats
+ * @param refreshInterval the longest time for which a lost watch can hide a change of the view or the primary
+ * @param electionSlot how long a candidate waits for each candidate ahead of it in the order of succession
+ * @param drainTimeout the longest time that a member waits for the application to stop its work when it leaves, resigns
+ *     from an election or releases an actor
+ * @param rejoin whether a member that was marked as failed rejoins automatically as a new incarnation; otherwise it
+ *     waits for a call of {@code join()}
+ * @param forgetAfter how long the primary retains the record of a Failed node, the remaining keys of a node that has
+ *     left, and the placement record of an actor without a host
+ * @param rejoinDelay the maximum backoff before a node rejoins, or zero for none. The backoff applies once a node has
+ *     failed more than three times, each time within twice this duration of the previous failure. It starts at one
+ *     failure timeout and doubles with each failure
  */
 public record MemberSettings(
     Duration heartbeatInterval, Duration pollInterval, Duration refreshInterval, Duration electionSlot,
     Duration drainTimeout, boolean rejoin, Duration forgetAfter, Duration rejoinDelay) {
-  /** How many nodes a process watches at first if many nodes may be dead. */
+  /** The number of nodes that a process initially monitors when it suspects that many nodes are dead. */
   public static final int MANY_WATCHED = 64;
 
-  /** The factor by which a process watches more nodes after a poll interval, if most of the watched nodes are dead. */
+  /** The factor by which the number of monitored nodes grows per poll interval while most of them are dead. */
   public static final int WATCHED_GROWTH = 8;
 
   private static final Duration LONGEST = Duration.ofNanos(Long.MAX_VALUE);
 
   /**
-   * @throws IllegalArgumentException if a duration is null, not positive, or if one of those that repeat or delay
-   *     something is too long to count in nanoseconds. The message names the setting and its value
+   * Validates the settings.
+   *
+   * @throws IllegalArgumentException if a duration is null or not positive ({@code rejoinDelay} may be zero), or if
+   *     {@code heartbeatInterval}, {@code pollInterval}, {@code electionSlot} or {@code rejoinDelay} overflows a
+   *     {@code long} in nanoseconds. The message names the setting and its value
    */
   public MemberSettings {
     requireCountable("heartbeatInterval", heartbeatInterval);
@@ -47,9 +51,17 @@ public record MemberSettings(
   }
 
   /**
-   * Returns settings that suit a cluster: four heartbeats and four polls in each lease, a new read of the view after
-   * each lease, election slots of a hundredth of a lease, a minute to drain, at most five minutes until a failed node
-   * joins again, and a day until a Failed node is forgotten.
+   * Returns the default settings for the given cluster-wide settings:
+   *
+   * <ul>
+   *   <li>{@code heartbeatInterval}: a quarter of the lease duration
+   *   <li>{@code pollInterval}: a quarter of the lease duration, but at most half of {@code pollGap}
+   *   <li>{@code refreshInterval}: the lease duration
+   *   <li>{@code electionSlot}: a hundredth of the lease duration
+   *   <li>{@code drainTimeout}: one minute
+   *   <li>{@code rejoin}: enabled, with a {@code rejoinDelay} of five minutes
+   *   <li>{@code forgetAfter}: one day
+   * </ul>
    */
   public static MemberSettings of(MembershipConfig config) {
     Duration lease = config.leaseDuration();
@@ -60,10 +72,10 @@ public record MemberSettings(
   }
 
   /**
-   * Returns these settings, if they fit the settings of the cluster.
+   * Checks that these settings are compatible with the cluster-wide settings, and returns them.
    *
-   * @throws IllegalArgumentException if a member with these settings would lose its lease, or its watch of others,
-   *     without a fault
+   * @throws IllegalArgumentException if {@code heartbeatInterval} exceeds half of {@code leaseDuration}, or
+   *     {@code pollInterval} exceeds half of {@code pollGap}
    */
   public MemberSettings checkedAgainst(MembershipConfig config) {
     if (heartbeatInterval.multipliedBy(2).compareTo(config.leaseDuration()) > 0) {
@@ -80,54 +92,68 @@ public record MemberSettings(
   }
 
   /**
-   * Returns how long a cluster can be without a primary after the primary's process was killed.
+   * Returns an upper bound on the time that a cluster is without a primary after the primary's process is killed. The
+   * bound is the lease duration, adjusted for clock drift, plus one poll interval and four election slots.
    *
-   * <p>A poll sees the primary's last heartbeat at most one poll interval after it. The watch runs from the end of that
-   * poll. When the primary's lease is over on any clock, the process polls again and finds the node silent. It suspects
-   * the node, and stands for election. All processes whose votes are needed poll within one poll interval, and the last
-   * of them succeeds. So this takes one poll interval, for any number of votes.
+   * <p>A monitoring node sees the primary's last heartbeat at most one poll interval after it was sent, and measures
+   * the silence from the end of that poll. Once the primary's lease has expired on every clock, the node polls again,
+   * records a suspicion and campaigns. All nodes whose votes are needed poll within the same interval, and the last of
+   * them succeeds, so one poll interval suffices for any number of votes.
    *
-   * <p>The rest is counted in slots. Each step takes at most a quarter of a slot: the last heartbeat, which may be in
-   * flight when the process is killed; two polls; suspicion and election; and steps or late wake-ups that delay them.
+   * <p>The slots cover the steps involved, at up to a quarter of a slot each: the last heartbeat, which may be in
+   * flight when the process is killed; two polls; the suspicion and the election; and other steps or late wake-ups that
+   * delay them.
    *
-   * <p>The bound holds if no step takes longer than a quarter of a slot, no watch is lost, no lease is longer than the
-   * lease of this member, the cluster keeps its quorum, and the watching nodes and the first successor live, hold their
-   * leases and have no complaints. The watching nodes are the members before the primary on the ring of ids, as many as
-   * {@code successors} says. If too few of them live, the others suspect the primary up to three polls later. While a
-   * member of an earlier build lives, the failure timeout takes the place of the lease in this sum.
+   * <p>The bound assumes that
+   *
+   * <ul>
+   *   <li>no step takes longer than a quarter of a slot, and no watch is lost;
+   *   <li>no lease is longer than this member's, and the cluster keeps its quorum;
+   *   <li>the monitoring nodes and the first successor are running, have valid leases and report no health issues.
+   * </ul>
+   *
+   * <p>The monitoring nodes are the {@code successors} members that precede the primary on the ring of node ids. If too
+   * few of them are running, the other members suspect the primary up to three polls later. While a member of an
+   * earlier release is running, the failure timeout replaces the lease duration in the bound.
    */
   public Duration failoverBound(MembershipConfig config) {
     return config.silenceAfter(config.leaseDuration()).plus(pollInterval).plus(electionSlot.multipliedBy(4));
   }
 
   /**
-   * Returns how long a cluster can take to recover once the network and the store work again. A recovered cluster has
-   * one primary under a live lease, no running process is Joining or Leaving, no dead node is in the view, and every
-   * placed actor runs. Any number of processes may be dead forever, if as many processes run as votes are needed.
+   * Returns an upper bound on the recovery time of a cluster once the network and the store are healthy again. A
+   * cluster has recovered when it has one primary with a valid lease, no running process is Joining or Leaving, no dead
+   * node is in the view, and every placed actor is running. Any number of processes may be permanently dead, provided
+   * that enough are running to supply the required votes.
    *
-   * <p>Recovery takes two failure timeouts, one after the other. In the first, a restarted process watches the record
-   * of its earlier process. It sees the latest heartbeat within a poll interval. When the timeout is over, it takes
-   * over the record and joins.
+   * <p>The bound is two failure timeouts, two poll intervals, the longest backoff and the four slots of
+   * {@link #failoverBound}. A process initially monitors the next 64 nodes. If more are dead, it monitors eight times
+   * as many after each further poll interval, and the bound includes those intervals.
    *
-   * <p>In the second, the restarted process watches all other nodes, from its first poll on. A process that ran all the
-   * time watches fewer nodes. It begins to watch the others when the first timeout shows that too many of the watched
-   * nodes are dead. So after the second timeout enough processes have watched each dead node: all dead nodes are
-   * doomed, and the running processes are the council.
+   * <p>During the first failure timeout, a restarted process monitors the record of its predecessor, whose latest
+   * heartbeat it sees within a poll interval. It then takes over the record and joins.
    *
-   * <p>The processes that found the dead nodes silent fail them at once. If there is no primary, one is elected, as in
-   * {@link #failoverBound}, and moves actors at once. An earlier primary moves them within a poll interval. Within that
-   * interval a leaving process also sees that its actors have moved. A step that conflicts with another is tried again
-   * after a backoff.
+   * <p>During the second, the restarted process monitors all other nodes, starting with its first poll. A process that
+   * kept running monitors fewer nodes, and extends that set when the first timeout shows that too many of them are
+   * dead. After the second timeout, every dead node therefore has enough failure votes, and only running processes
+   * count towards the quorum.
    *
-   * <p>The sum is two failure timeouts, two poll intervals, the longest backoff, and the slots of {@link
-   * #failoverBound}. A process first watches the next 64 nodes. If more are dead, it watches eight times as many after
-   * another poll interval, and so on. The bound holds if no step takes longer than a quarter of a slot, no watch is
-   * lost, and members have the same settings, and at least {@code votes} of the processes are not leaving. Each leaving
-   * node that is first in the order of succession costs one more slot. If {@code successors} nodes in a row are leaving,
-   * add three poll intervals, because others leave a dead primary to them. With probes, add the interval and the timeout
-   * of a probe.
+   * <p>The processes that detected the dead nodes immediately mark them as failed. If there is no primary, one is
+   * elected as in {@link #failoverBound} and moves the actors immediately; an existing primary moves them within a poll
+   * interval. A leaving process sees within the same interval that its actors have moved. A step that conflicts is
+   * retried after a backoff.
    *
-   * @param dead how many nodes are dead and not failed yet
+   * <p>The bound assumes that no step takes longer than a quarter of a slot, no watch is lost, all members have the
+   * same settings, and at least {@code votes} processes are not leaving. Add
+   *
+   * <ul>
+   *   <li>one slot for each leaving node at the head of the order of succession;
+   *   <li>three poll intervals if {@code successors} consecutive nodes are leaving, because the other nodes rely on
+   *       them to detect a dead primary;
+   *   <li>the probe interval and the probe timeout if probes are enabled.
+   * </ul>
+   *
+   * @param dead the number of dead nodes that have not been marked as failed yet
    */
   public Duration recoveryBound(MembershipConfig config, int dead) {
     return config.failureTimeout().plus(pollInterval).multipliedBy(2)

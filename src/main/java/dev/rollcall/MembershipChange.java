@@ -3,25 +3,25 @@ package dev.rollcall;
 import java.util.Objects;
 
 /**
- * One change of the members, which leads from one view to the next. Immutable.
+ * A single membership change, which leads from one view to the next. Immutable.
  *
  * @param viewNumber the number of the view after the change. If the store no longer has the changes between two views,
- *     all of them have the number of the later view
- * @param incarnation the process that joined, or that has ended. Each process of a cluster has another one, and later
+ *     all of them carry the number of the later view
+ * @param incarnation the process that joined, left or failed. Incarnations are unique within a cluster, and later
  *     processes of a node have higher ones
- * @param address where peers find a node that joined; empty for one that left or failed
- * @param tags the tags of a node that joined; none for one that left or failed
+ * @param address the address of a node that joined; empty if it left or failed
+ * @param tags the tags of a node that joined; empty if it left or failed
  */
 public record MembershipChange(
     long viewNumber, NodeId node, Kind kind, long incarnation, String address, Tags tags) {
 
   /** What happened to a node. */
   public enum Kind {
-    /** The node is a member now, with a new process. */
+    /** The node became a member, with a new process. */
     JOINED,
-    /** The node's process left, and was not failed before it began to leave. */
+    /** The node's process left, and had not been marked as failed when it began to leave. */
     LEFT,
-    /** The node was failed. */
+    /** The node was marked as failed. */
     FAILED
   }
 

@@ -6,39 +6,44 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that decide what is safe. Nodes of a cluster may differ in their lease duration: each node watches
- * another for as long as the other node's own lease requires. Immutable.
+ * The cluster-wide settings on which safety depends. All members must have the same {@code votes} and {@code maxDrift}.
+ * Lease durations may differ, because each node is monitored for as long as its own lease requires. See
+ * {@code docs/reference/settings.md}. Immutable.
  *
- * @param leaseDuration how long a node may act after a successful heartbeat, on its own clocks, counted from before the
- *     heartbeat began
- * @param failureTimeout how long a node must at least see the heartbeat counter of another node unchanged before it
- *     fails that node. The office of primary passes sooner: when the lease is over
- * @param maxDrift how much faster one clock may run than another, as a fraction: 0.01 is one percent
- * @param pollGap the longest pause between two polls of a heartbeat counter in one watch, for a process without a
- *     lease. The watch of a process with a lease lasts as long as it renews the lease in time
- * @param votes the number of suspicions that it takes to fail a node; half of the Active and Joining nodes are enough
- *     if that is less
- * @param successors how many other living nodes each node watches: the next ones on the ring of ids. Each node also
- *     watches the primary
+ * @param leaseDuration how long a node may act after a successful heartbeat, measured on its own clocks from just
+ *     before the heartbeat began
+ * @param failureTimeout the minimum time for which a node must see a peer's heartbeat counter unchanged before it marks
+ *     the peer as failed. The primary role fails over sooner, when the primary's lease has expired
+ * @param maxDrift the maximum rate by which one clock may run faster than another, as a fraction: 0.01 is one percent
+ * @param pollGap the longest gap between two polls of a heartbeat counter that still counts as continuous monitoring,
+ *     for a process without a lease. A process with a lease monitors continuously as long as it renews the lease in
+ *     time
+ * @param votes the number of suspicions required to mark a node as failed; half of the Active and Joining nodes suffice
+ *     if that is fewer
+ * @param successors the number of live nodes that each node monitors: those that follow it on the ring of node ids.
+ *     Each node also monitors the primary
  */
 public record MembershipConfig(
     Duration leaseDuration, Duration failureTimeout, double maxDrift, Duration pollGap, int votes, int successors) {
 
   /**
-   * The tolerance for inexact clock readings. Three clocks count: two of the watched node, and the monotonic clock of
-   * the watcher. The time between two readings of one clock is less than a millisecond off, because wall clocks show
-   * milliseconds and monotonic clocks have at least that resolution.
+   * The allowance for clock resolution. Three clocks are involved: both clocks of the monitored node, and the monotonic
+   * clock of the monitoring node. An interval measured on any of them is off by less than a millisecond, because wall
+   * clocks have millisecond resolution and monotonic clocks have at least that.
    */
   public static final Duration MARGIN = Duration.ofMillis(3);
 
   private static final Duration LONGEST_TOLERANCE = Duration.ofSeconds(1);
 
-  /** Lease of 10 s, failure timeout of 15 s, clocks that drift by at most 1 %, one vote, four watched nodes. */
+  /** The defaults: a lease of 10 s, a failure timeout of 15 s, at most 1% clock drift, one vote and four successors. */
   public static final MembershipConfig DEFAULT = builder().build();
 
   /**
-   * @throws IllegalArgumentException if a silent node could still have a live lease, or if a dead node could lack votes
-   *     forever. The message names the setting, its value and the bound
+   * Validates the settings.
+   *
+   * @throws IllegalArgumentException if a setting is out of range, if a node could be marked as failed while its lease
+   *     is valid, or if a dead node might never get enough votes. The message names the setting, its value and the
+   *     bound
    */
   public MembershipConfig {
     MemberSettings.requireCountable("leaseDuration", leaseDuration);
@@ -57,24 +62,24 @@ public record MembershipConfig(
   }
 
   /**
-   * Returns how long one transaction of the protocol may take: a third of a lease, at least a millisecond. So when the
-   * first transaction of a heartbeat hangs, another try fits into the lease.
+   * Returns the timeout of one protocol transaction: a third of the lease duration, but at least a millisecond. If a
+   * heartbeat transaction hangs, this leaves time for a retry before the lease expires.
    */
   public Duration stepTimeout() {
     return Duration.ofNanos(Math.max(1_000_000, leaseDuration.toNanos() / 3));
   }
 
-  /** Returns the longest pause before a step is tried again after a conflict with another step: a tenth of a lease. */
+  /** Returns the maximum backoff before a step is retried after a conflict: a tenth of the lease duration. */
   public Duration longestBackoff() {
     return leaseDuration.dividedBy(10);
   }
 
   /**
-   * Returns how long a node must be watched before it counts as silent: until its lease is over on any clock. At most
-   * the longest time that nanoseconds can count.
+   * Returns how long a node's heartbeat must remain unchanged before its lease has expired on every clock. The result
+   * is capped at {@code Long.MAX_VALUE} nanoseconds.
    *
-   * @param lease the lease duration of the watched node, on its own clock
-   * @throws IllegalArgumentException if the lease is null, not positive, or too long to count in nanoseconds
+   * @param lease the lease duration of the monitored node, on its own clock
+   * @throws IllegalArgumentException if the lease is null, is not positive, or overflows a {@code long} in nanoseconds
    */
   public Duration silenceAfter(Duration lease) {
     MemberSettings.requireCountable("the watched node's leaseDuration", lease);
@@ -82,8 +87,8 @@ public record MembershipConfig(
   }
 
   /**
-   * Returns for how long a node of an earlier release may be suspended during its lease: a second, or a tenth of the
-   * lease if that is less. Watchers wait that much longer for such a node.
+   * Returns how long a node of an earlier release may be suspended during its lease: one second or a tenth of the lease
+   * duration, whichever is shorter. Monitoring nodes wait that much longer for such a node.
    */
   public static Duration suspensionTolerance(Duration leaseDuration) {
     Duration tenth = leaseDuration.dividedBy(10);
@@ -97,17 +102,17 @@ public record MembershipConfig(
   }
 
   /**
-   * Returns a builder, to change several settings at once. Other settings are as in {@link #DEFAULT}, or follow from
-   * the lease.
+   * Returns a builder, for changing several settings at once. Unset values are taken from {@link #DEFAULT} or derived
+   * from the other settings.
    */
   public static Builder builder() {
     return new Builder();
   }
 
   /**
-   * Returns a copy with another lease duration. Each {@code with…} method changes one setting, and throws {@link
-   * IllegalArgumentException} if it does not fit the others. Use {@link #builder} to change settings that depend on
-   * each other.
+   * Returns a copy with the given lease duration. Each {@code with…} method changes one setting, and throws
+   * {@link IllegalArgumentException} if the result is inconsistent. Use {@link #builder} to change settings that depend
+   * on each other.
    */
   public MembershipConfig withLeaseDuration(Duration lease) {
     return new MembershipConfig(lease, failureTimeout, maxDrift, pollGap, votes, successors);
@@ -143,7 +148,7 @@ public record MembershipConfig(
     }
   }
 
-  /** Collects settings; {@link #build} checks them. Not thread-safe. */
+  /** A builder whose settings are validated together in {@link #build}. Not thread-safe. */
   public static final class Builder {
     private Duration leaseDuration = Duration.ofSeconds(10);
     private @Nullable Duration failureTimeout;
@@ -154,42 +159,49 @@ public record MembershipConfig(
 
     private Builder() {}
 
+    /** Sets the lease duration. The default is 10 seconds. */
     public Builder leaseDuration(Duration lease) {
       this.leaseDuration = lease;
       return this;
     }
 
-    /** Sets the failure timeout. By default one and a half leases, or the shortest safe timeout if that is longer. */
+    /** Sets the failure timeout. The default is 1.5 lease durations, or the shortest safe timeout if that is longer. */
     public Builder failureTimeout(Duration timeout) {
       this.failureTimeout = timeout;
       return this;
     }
 
+    /** Sets the maximum clock drift, as a fraction. The default is 0.01. */
     public Builder maxDrift(double drift) {
       this.maxDrift = drift;
       return this;
     }
 
-    /** Sets the longest pause between two polls; one lease by default. */
+    /** Sets the longest gap between two polls. The default is one lease duration. */
     public Builder pollGap(Duration gap) {
       this.pollGap = gap;
       return this;
     }
 
+    /** Sets the number of suspicions required to mark a node as failed. The default is one. */
     public Builder votes(int wanted) {
       this.votes = wanted;
       return this;
     }
 
-    /** Sets how many nodes each node watches; by default four, or the number of votes if that is higher. */
+    /**
+     * Sets the number of nodes that each node monitors. The default is four, or the number of votes if that is higher.
+     */
     public Builder successors(int watched) {
       this.successors = watched;
       return this;
     }
 
     /**
-     * @throws IllegalArgumentException if the settings do not fit each other, see the constructor of {@link
-     *     MembershipConfig}
+     * Validates the settings and returns them.
+     *
+     * @throws IllegalArgumentException if the settings are inconsistent; see the constructor of
+     *     {@link MembershipConfig}
      */
     public MembershipConfig build() {
       MemberSettings.requireCountable("leaseDuration", leaseDuration);

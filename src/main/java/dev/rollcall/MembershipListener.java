@@ -1,108 +1,119 @@
 package dev.rollcall;
 
 /**
- * Is told what happens to a member and its cluster, as far as the member knows.
+ * Receives callbacks about a member and its cluster, as seen by that member.
  *
- * <p>Calls come in the order of the events, one at a time. They delay neither heartbeats nor other steps of the member,
- * and the member holds no lock during a call. An exception is logged and affects only its own call. A slow listener
- * receives events late; by then the member may know more.
+ * <p>Callbacks are invoked one at a time, in event order. They do not delay heartbeats or other protocol steps, and the
+ * member holds no lock while it invokes them. An exception is logged and does not affect later callbacks. A slow
+ * listener receives events late, so the member's state may be newer than the event.
  *
- * <p>A call may block, and may call the member. But waiting in a call for the future of {@code join()}, {@code leave()}
- * or {@code resign()} throws {@link IllegalStateException} at once, because these complete only after the call has
- * returned. A call that takes longer than a lease shows in the member's health.
+ * <p>A callback may block and may call the member. However, waiting in a callback for the future of {@code join()},
+ * {@code leave()} or {@code resign()} immediately throws {@link IllegalStateException}, because those futures complete
+ * only after the callback has returned. A callback that runs for longer than a lease duration is reported in the
+ * member's health.
  *
- * <p>Each change of the members is told once, in order, with the view right after it: {@link #viewChanged}, then {@link
- * #changed}, then {@link #joined}, {@link #left} or {@link #failed}. What the application keeps for a process that has
- * ended, such as a connection, is void then, even if the node is in the view again.
+ * <p>Each membership change is delivered once, in order, with the resulting view: first {@link #viewChanged}, then
+ * {@link #changed}, then {@link #joined}, {@link #left} or {@link #failed}. When a process has left or failed, discard
+ * any state kept for it, such as a connection, even if its node is back in the view.
  *
- * <p>The store keeps the latest 1,000 changes, and those of members of earlier releases are missing. Where a change is
- * missing, this member compares the views before and after: then several changes are told with the later view, and a
- * node that came back several times is told once. A process of an earlier release may be told as failed although it
- * left, if its node failed within the last day.
+ * <p>The store retains the latest 1,000 changes, and members of earlier releases do not record theirs. If changes are
+ * missing, the member derives them by comparing views. Several changes are then delivered with the later view, and a
+ * node that restarted several times is reported once. A process of an earlier release that left gracefully may be
+ * reported as failed if its node failed within the last day.
  *
- * <p>While this node is not a member, it is told nothing of others. To find out which of them have a new process,
- * compare the views before and after with {@link MembershipView#restartedSince}.
+ * <p>While this node is not a member, it receives no events about other nodes. To find the nodes that restarted in the
+ * meantime, compare the views before and after with {@link MembershipView#restartedSince}.
  *
- * <p>An event is news, not a permission: only {@code isPrimary()} and the fence can tell whether the member may act as
- * primary now.
+ * <p>A callback is a notification and may be stale by the time it runs. Use {@link ClusterMember#isPrimary} to check
+ * whether the member may act as primary now, and {@link ClusterMember#fence} to protect its writes.
  */
 public interface MembershipListener {
-  /** Ignores all events. */
+  /** A listener that ignores all events. */
   MembershipListener SILENT = new MembershipListener() {};
 
   /**
-   * The node is a member now: this node itself, or a node in a newer view. It has a new process, even if it was in the
-   * view before.
+   * Invoked when a node, possibly this one, has become a member. The node has a new process, even if it was also in the
+   * previous view.
    */
   default void joined(NodeId node, MembershipView view) {}
 
   /**
-   * The node's process left, and was not failed before it began to leave. Also called when this node gave up joining.
+   * Invoked when a node's process has left without having been marked as failed before it began to leave. Also invoked
+   * when this node abandons its join.
    */
   default void left(NodeId node, MembershipView view) {}
 
-  /** This member found the node silent, and recorded its suspicion in the store. */
+  /**
+   * Invoked when this member has found that a node's heartbeats have stopped, and has recorded a suspicion in the
+   * store.
+   */
   default void suspected(NodeId node) {}
 
-  /** The node was failed: this node itself, or another one. The node may be in the view again, with a new process. */
+  /**
+   * Invoked when a node, possibly this one, has been marked as failed. The node may already be back in the view with a
+   * new process.
+   */
   default void failed(NodeId node, MembershipView view) {}
 
   /**
-   * There is a newer view. It is the next one, unless changes are missing in the store. Before this node's first view
-   * there is {@link MembershipView#NONE}.
+   * Invoked when there is a newer view. It is the next view in sequence, unless changes are missing from the store. For
+   * this node's first view, {@code before} is {@link MembershipView#NONE}.
    */
   default void viewChanged(MembershipView before, MembershipView after) {}
 
   /**
-   * A node joined, left or was failed. This is the same news as {@link #joined}, {@link #left} or {@link #failed}, with
-   * the incarnation of the process, and the address and tags of a node that joined. That this node has left or was
-   * failed is told only by those.
+   * Invoked when a node has joined, left or been marked as failed. This reports the same event as {@link #joined},
+   * {@link #left} or {@link #failed}, and adds the incarnation of the process and, for a join, the node's address and
+   * tags. It is not invoked when this node itself leaves or is marked as failed.
    */
   default void changed(MembershipChange change, MembershipView view) {}
 
-  /** There is a new primary: this node itself, or another. The member may have skipped elections in between. */
+  /** Invoked when there is a new primary, possibly this node. Intermediate terms may be skipped. */
   default void primaryElected(PrimaryInfo primary) {}
 
   /**
-   * This node, or another one, is no longer primary; {@code former} says which. Comes before the next {@link
-   * #primaryElected}.
+   * Invoked when {@code former}, possibly this node, is no longer primary. Precedes the next {@link #primaryElected}.
    */
   default void primaryLost(PrimaryInfo former) {}
 
   /**
-   * This member's lease has expired: it may not act until the lease is renewed. Every expiry is reported, however
-   * short. The event is never dropped, and overtakes queued calls of the {@link ActorListener}.
+   * Invoked when this member's lease has expired. The member holds no role until the lease is renewed. Every expiry is
+   * reported, however brief. This event is never dropped, and is delivered ahead of queued {@link ActorListener}
+   * callbacks.
    */
   default void leaseLost() {}
 
   /**
-   * This member has a lease again. Called once after each {@link #leaseLost} and before the next one, even if the node
-   * was failed, or left and joined again, in between.
+   * Invoked when this member has a valid lease again: at most once after each {@link #leaseLost}, and always before the
+   * next one, even if the node failed or left and rejoined in between.
    */
   default void leaseRegained() {}
 
   /**
-   * This member found a value in the store that it cannot read. It continues without the value where that is safe.
-   * Steps that need the value wait until the key is repaired. Called once for each key, and again only if the key is
-   * damaged again.
+   * Invoked when this member finds a value in the store that it cannot decode. The member continues without the value
+   * where that is safe; steps that need it wait until the key is repaired. Invoked once per key, and again only if the
+   * key is damaged again after a repair.
    *
-   * @param key the key as {@code scripts/rollcall doctor} names it
+   * @param key the key, in the notation of {@code scripts/rollcall doctor}
    * @param problem what is wrong with the value
    */
   default void damaged(String key, String problem) {}
 
-  /** Another process runs as this node now. This process no longer takes part. */
+  /** Invoked when another process has taken over this node id. This process no longer takes part in the cluster. */
   default void superseded() {}
 
   /**
-   * An operator asked this node to leave, for example by {@code scripts/rollcall evict}. The node drains, leaves, and
-   * stays out.
+   * Invoked when an operator has evicted this node, for example with {@code scripts/rollcall evict}. The node drains,
+   * leaves, and does not rejoin automatically.
    */
   default void evicted() {}
 
   /**
-   * This many events were dropped, because more than 1,000 calls waited for a listener that blocks. Earlier events may
-   * be out of date: ask the member for its view and its primary. Events of the lease and of actors are never dropped.
+   * Invoked after events were dropped because 1,000 callbacks were queued behind a blocked listener. State derived from
+   * earlier events may be stale, so query the member for its view and primary. Lease and actor events are never
+   * dropped.
+   *
+   * @param events the number of dropped events
    */
   default void missed(int events) {}
 }

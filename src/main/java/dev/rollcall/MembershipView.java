@@ -9,7 +9,7 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
- * The members of the cluster at one point of its history. Views are totally ordered by number, and two views with the
+ * The members of the cluster at one point in its history. Views are totally ordered by number, and two views with the
  * same number have the same members. Immutable.
  *
  * <p>TLA+: {@code membershipView} and {@code viewNum} of a process.
@@ -36,10 +36,10 @@ public record MembershipView(long number, SortedSet<NodeId> members) {
   }
 
   /**
-   * Creates a view that also knows the processes of its members, for {@link #restartedSince}. It is equal to one that
-   * does not.
+   * Creates a view that also records the incarnations of its members, for {@link #restartedSince}. Incarnations do not
+   * affect equality.
    *
-   * @param incarnation returns a number for each member that differs between the processes of the node
+   * @param incarnation maps each member to a number that distinguishes the processes of that node
    */
   public MembershipView(long number, Collection<NodeId> members, ToLongFunction<NodeId> incarnation) {
     this(number, NodeSet.of(members, incarnation));
@@ -64,24 +64,24 @@ public record MembershipView(long number, SortedSet<NodeId> members) {
   }
 
   /**
-   * Returns the members of both views that have another process in this one: the former process left or failed, and the
-   * node joined again in between. Takes linear time. Empty if one of the views does not know the processes; those that
-   * a member adopts do.
+   * Returns the nodes that are in both views with different incarnations, because they left or failed and then
+   * rejoined. The result is empty if either view has no incarnations; views obtained from a member always have them.
+   * Takes linear time.
    */
   public SortedSet<NodeId> restartedSince(MembershipView before) {
     return NodeSet.of(members).restartedSince(NodeSet.of(before.members));
   }
 
   /**
-   * Returns the incarnation of a member's process; 0 if the node is not a member, or if the view does not know the
-   * processes. Those that a member adopts do.
+   * Returns the incarnation of a member's process, or 0 if the node is not a member or this view has no incarnations.
+   * Views obtained from a member always have them.
    */
   public long incarnation(NodeId node) {
     return NodeSet.of(members).incarnation(node);
   }
 
   /**
-   * Returns the view after these changes, which follow this view one by one. Takes linear time.
+   * Returns the view that results from applying the given consecutive changes to this view. Takes linear time.
    *
    * @throws IllegalArgumentException if a change is missing, or out of order
    */

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The details of a node, from its record. Immutable.
+ * The contents of a node's record. Immutable.
  *
  * @param state the state of the node
- * @param address where peers find the node; the protocol does not read it
+ * @param address the address at which peers can reach the node; the protocol does not interpret it
  * @param leaseDuration the lease duration of the process that owns the record; empty if an earlier release wrote the
  *     record
- * @param tags what the application says about its node
+ * @param tags the application-defined tags of the node
  */
 public record NodeDetails(NodeState state, String address, Optional<Duration> leaseDuration, Tags tags) {}

@@ -1,13 +1,17 @@
 package dev.rollcall;
 
 /**
- * The name of a node, unique in its cluster and kept across restarts. Immutable.
+ * The name of a node, unique in its cluster and stable across restarts. Immutable.
  *
  * @param value 1 to 128 letters, digits, {@code . _ : -}
  */
 public record NodeId(String value) implements Comparable<NodeId> {
 
-  /** @throws IllegalArgumentException if the value does not have the allowed form */
+  /**
+   * Creates a node id.
+   *
+   * @throws IllegalArgumentException if the value is not a valid name
+   */
   public NodeId {
     Names.require("node id", value);
   }

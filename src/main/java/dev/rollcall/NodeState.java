@@ -4,7 +4,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * The state of a node's record, and which state may follow which.
+ * The state of a node's record, and the allowed transitions.
  *
  * <pre>
  * Left → Joining → Active → Leaving → Left      Left → Active: the first node of a cluster
@@ -16,15 +16,15 @@ import java.util.Set;
 public enum NodeState {
   /** Not part of the cluster; the store has no record of the node. */
   LEFT("Left"),
-  /** Wants to become a member. It watches and suspects others, but does not count for a quorum. */
+  /** Joining the cluster. The node monitors and suspects others, but does not count towards a quorum. */
   JOINING("Joining"),
-  /** A member that votes and counts for a quorum. */
+  /** A member that votes and counts towards a quorum. */
   ACTIVE("Active"),
-  /** A member that drains and no longer votes. */
+  /** A member that is draining and no longer votes. */
   LEAVING("Leaving"),
   /**
-   * Declared dead by others; does not count. The record is kept until the node's process finds it, or until it is
-   * forgotten.
+   * Marked as failed by its peers; the node neither votes nor counts towards a quorum. The record is retained until a
+   * process of the node recovers it or it is forgotten.
    */
   FAILED("Failed");
 
@@ -49,7 +49,7 @@ public enum NodeState {
     return this == ACTIVE || this == LEAVING;
   }
 
-  /** Returns whether a node in this state may suspect others and fail them. TLA+: {@code Voters}. */
+  /** Returns whether a node in this state may suspect others and mark them as failed. TLA+: {@code Voters}. */
   public boolean isVoter() {
     return this == ACTIVE || this == JOINING;
   }
@@ -65,9 +65,9 @@ public enum NodeState {
   }
 
   /**
-   * Returns the next state, if it may follow this one.
+   * Validates a transition from this state and returns {@code next}.
    *
-   * @throws IllegalTransitionException if it may not follow
+   * @throws IllegalTransitionException if the transition is not allowed
    */
   public NodeState to(NodeState next) {
     if (!successors().contains(next)) {

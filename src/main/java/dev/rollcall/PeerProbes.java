@@ -4,18 +4,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Probes peers to find out which ones answer, and answers the probes of peers. Thread-safe. The member calls it on its
- * own thread, also while a step evaluates its guards. So no method may wait for a peer or block otherwise.
+ * Probes peers to determine which are reachable, and answers their probes. Implementations must be thread-safe. The
+ * member calls these methods on its own thread, including while a step evaluates its guards, so they must not block.
  *
- * <p>A member reaches a peer if the peer answered and also receives answers. If that is not known, the member reaches
- * the peer while the peer is not silent: {@code reaches(m) = answered(m).orElse(!isSilent(m))}. The answer is as old as
- * the latest probe. A wrong answer may cost a quorum, or provide one for a while, but members never disagree because of
- * it: the store decides.
+ * <p>A peer is reachable if it answered the latest probe and also receives this member's answers. Without a probe
+ * result, a peer is reachable unless its heartbeats have stopped: {@code reaches(m) =
+ * answered(m).orElse(!isSilent(m))}. A result is only as recent as the latest probe. A wrong result can temporarily
+ * deny or grant a quorum, but cannot make members disagree, because the store arbitrates every decision.
  *
  * <p>TLA+: {@code Reaches}.
  */
 public interface PeerProbes extends AutoCloseable {
-  /** Sends no probes: every peer that is not silent counts as reached. */
+  /** An implementation that sends no probes. A peer is then reachable unless its heartbeats have stopped. */
   PeerProbes NONE = new PeerProbes() {
     @Override
     public boolean asks() {
@@ -38,18 +38,18 @@ public interface PeerProbes extends AutoCloseable {
   };
 
   /**
-   * Returns whether this member probes peers at all. If so, a candidate for primary counts only the peers that
-   * answered, so {@link #answered} must have a result for each probed peer in the end. If not, it counts the peers that
-   * are not silent.
+   * Returns whether this member sends probes. If so, a candidate for primary counts only peers that have answered, so
+   * {@link #answered} must eventually have a result for every probed peer. If not, it counts the peers whose heartbeats
+   * have not stopped.
    */
   default boolean asks() {
     return true;
   }
 
   /**
-   * Sets the incarnation that this process gives in its answers.
+   * Sets the incarnation that this process reports in its answers.
    *
-   * @param incarnation 0 if the process has not joined; it then answers no probes
+   * @param incarnation the incarnation, or 0 if the process has not joined, in which case it answers no probes
    * @throws IllegalArgumentException if the incarnation is negative
    */
   void become(long incarnation);
@@ -63,19 +63,19 @@ public interface PeerProbes extends AutoCloseable {
   void probe(Map<NodeId, String> peers);
 
   /**
-   * Returns whether a process that has joined answered the latest probe of this peer in time, and receives answers from
-   * this process. A peer that does not probe this process, or does not say, counts as receiving them. Implementations
-   * may probe a peer again before they report that it receives none. Empty if the peer is not probed, or if its present
-   * address has no result yet.
+   * Returns whether the peer has joined, answered its latest probe in time, and receives this process's answers. A peer
+   * that does not probe this process, or does not report on it, is assumed to receive them. An implementation may probe
+   * a peer again before it reports one-way connectivity. The result is empty if the peer is not being probed or there
+   * is no result for its current address yet.
    */
   Optional<Boolean> answered(NodeId peer);
 
-  /** Returns, for people, why probes may fail although the peers are well; empty if there is no such problem. */
+  /** Returns a human-readable description of a local problem that may make probes of healthy peers fail, if any. */
   default Optional<String> complaint() {
     return Optional.empty();
   }
 
-  /** Stops all probes and answers, whatever is called later. May be called at any time, and more than once. */
+  /** Permanently stops sending and answering probes. May be called at any time, and more than once. */
   @Override
   void close();
 }

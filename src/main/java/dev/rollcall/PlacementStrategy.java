@@ -8,30 +8,39 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Chooses the nodes for actors that have to move, or have no host yet. The primary calls it on a worker thread, one call
- * at a time. The call may take long, and may call the member; its actors wait meanwhile. A call that takes longer than a
- * lease, or throws, shows in the member's health. After an exception, the primary calls again at the next poll.
+ * Chooses hosts for actors that have to move or have no host yet.
  *
- * <p>A member that leaves calls it too. If it throws then, or takes longer than a poll interval, the primary moves the
- * actors. {@link Actors#place} calls it at its own member. If it throws then, the future completes with that exception.
+ * <p>A member never invokes its strategy concurrently, and does not invoke it on the thread that sends heartbeats. A
+ * call may block and may call the member; the affected actors wait in the meantime. A call that throws or runs for
+ * longer than a lease duration is reported in the member's health. The strategy is invoked by
+ *
+ * <ul>
+ *   <li>the primary, for actors whose host has failed or has released them. After an exception, the primary retries at
+ *       its next poll.
+ *   <li>a leaving member, for its own actors. If the call throws or takes longer than a poll interval, the primary
+ *       moves the actors instead.
+ *   <li>a member that {@linkplain ClusterMember.Builder#rebalance rebalances} its actors.
+ *   <li>the member on which {@link Actors#place} is called. If the call throws, the future fails with that exception.
+ * </ul>
  */
 @FunctionalInterface
 public interface PlacementStrategy {
 
   /**
-   * Chooses a node for each actor. Leave out actors that no node can take now. A late answer still counts for the
-   * actors that still have to move, if the member is still primary in the same term.
+   * Chooses a node for each actor. Omit actors that no node can currently accept. A late result is still applied to the
+   * actors that need to move, provided that the member is still primary in the same term.
    *
-   * @param candidates the actors that need a node; at least one
-   * @param loads the nodes that take actors, each with the number of its actors; may be empty
-   * @return the new node of each actor that is to move; other actors stay where they are
+   * @param candidates the actors that need a host; never empty
+   * @param loads the nodes that accept actors, each with its number of actors; may be empty
+   * @return the new node for each actor to move; omitted actors stay where they are
    */
   Map<ActorId, NodeId> choose(List<MigrationCandidate> candidates, SortedMap<NodeId, Long> loads);
 
   /**
-   * Chooses as the other method does, for a strategy that also depends on the tags of nodes. Members call this method.
+   * Chooses a node for each actor, with access to the nodes' tags. This is the method that members invoke; by default
+   * it delegates to {@link #choose}.
    *
-   * @param nodes the nodes that take actors; may be empty
+   * @param nodes the nodes that accept actors; may be empty
    */
   default Map<ActorId, NodeId> chooseAmong(List<MigrationCandidate> candidates, Collection<NodeLoad> nodes) {
     SortedMap<NodeId, Long> loads = new TreeMap<>();
@@ -40,13 +49,14 @@ public interface PlacementStrategy {
   }
 
   /**
-   * Returns the most actors that a node may have; empty, the default, for no limit. Several members choose at the same
-   * time, each from numbers that may be out of date. So a strategy cannot keep a limit by its choices alone. The
-   * transaction that writes a choice checks this limit, and the strategy is asked again if the node has become full.
-   * Actors that are chosen for a node beyond its limit are treated as if they had been left out.
+   * Returns the maximum number of actors for a node. The default is empty, which means no limit.
    *
-   * <p>It is called after {@link #chooseAmong}, on the same thread, for each node that was chosen. {@link
-   * Actors#activate} and {@link Actors#move} ask no strategy, so they may exceed the limit.
+   * <p>Several members choose concurrently, from loads that may be stale, so a strategy cannot enforce a limit through
+   * its choices alone. The transaction that writes a placement checks this limit, and the strategy is invoked again if
+   * the node has become full. Actors assigned to a node beyond its limit are treated as omitted.
+   *
+   * <p>This method is invoked after {@link #chooseAmong}, on the same thread, for each chosen node.
+   * {@link Actors#activate} and {@link Actors#move} bypass the strategy, so they can exceed the limit.
    */
   default OptionalLong limit(NodeLoad node) {
     return OptionalLong.empty();

@@ -9,7 +9,7 @@ import java.time.Instant;
  *
  * @param node the node that is primary
  * @param incarnation the incarnation of the node that was elected
- * @param term rises by one at each election and never falls
- * @param electedAt wall-clock time of the election on the clock of the primary; for people, never for decisions
+ * @param term increases by one with each election, and never decreases
+ * @param electedAt the time of the election on the primary's wall clock; informational only
  */
 public record PrimaryInfo(NodeId node, long incarnation, long term, Instant electedAt) {}

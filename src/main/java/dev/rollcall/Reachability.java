@@ -3,9 +3,9 @@ package dev.rollcall;
 import dev.rollcall.detector.HeartbeatHistory;
 
 /**
- * Tells whether this node reaches a peer: the peer answered the latest probe and receives answers too. Without probes,
- * every peer that is not {@linkplain HeartbeatHistory#silent silent} is reached. A step calls this while it evaluates
- * its guards, so it must answer at once. Implementations are thread-safe.
+ * Determines whether this node reaches a peer, that is, whether the peer answered the latest probe and also receives
+ * this node's answers. Without probes, a peer is reachable unless its heartbeats have stopped. Steps call this while
+ * they evaluate their guards, so implementations must be thread-safe and must not block.
  *
  * <p>TLA+: {@code Reaches}.
  */

@@ -1,16 +1,18 @@
 package dev.rollcall;
 
 /**
- * A process may not join, because its {@code votes} or {@code maxDrift} differ from those of the cluster's members.
- * Nothing was changed. The message has the values of both.
+ * Thrown when a process cannot join because its {@code votes} or {@code maxDrift} differ from those of the cluster's
+ * members. The join had no effect. The message contains both sets of values.
  */
 public final class SettingsMismatchException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * @param own the settings of the process, for people
-   * @param other a member with other settings
-   * @param others the settings of that member, for people
+   * Creates an exception for the given node.
+   *
+   * @param own the settings of the process, in human-readable form
+   * @param other a member with different settings
+   * @param others the settings of that member, in human-readable form
    */
   public SettingsMismatchException(NodeId node, String own, NodeId other, String others) {
     super(node + " may not join: it has " + own + ", but " + other + " has " + others

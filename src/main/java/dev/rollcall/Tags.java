@@ -7,28 +7,35 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Names with values that an application states about its node, for others to read. They are stored in the node's
- * record; the protocol does not read them. Immutable.
+ * Application-defined name-value pairs that describe a node. They are stored in the node's record for other processes
+ * to read; the protocol does not interpret them. Immutable.
  *
  * @param values the values, sorted by name
  */
 public record Tags(SortedMap<String, String> values) {
   /**
-   * The maximum size of all names and values together, in bytes of UTF-8. The limit exists because every quorum check
-   * reads all records.
+   * The maximum total size of all names and values, in UTF-8 bytes. The size is limited because every quorum check
+   * reads all node records.
    */
   public static final int MAX_BYTES = 1024;
 
   public static final Tags NONE = new Tags(Collections.emptySortedMap());
 
   /**
-   * @throws IllegalArgumentException if a name or value is null or not valid text, or if all tags together are too long
+   * Creates tags from a copy of the given map.
+   *
+   * @throws IllegalArgumentException if a name or value is null or cannot be encoded as UTF-8, or if the total size
+   *     exceeds {@link #MAX_BYTES}
    */
   public Tags {
     values = Collections.unmodifiableSortedMap(checked(values));
   }
 
-  /** @throws IllegalArgumentException as the constructor does */
+  /**
+   * Returns tags with the given names and values.
+   *
+   * @throws IllegalArgumentException as the constructor does
+   */
   public static Tags of(Map<String, String> values) {
     requireValues(values);
     // A sorted map may have its own order, and may refuse null with another exception.
@@ -38,7 +45,7 @@ public record Tags(SortedMap<String, String> values) {
   }
 
   /**
-   * Returns these tags with one more, which replaces a tag of the same name.
+   * Returns a copy with the given tag added, replacing any tag with the same name.
    *
    * @throws IllegalArgumentException as the constructor does
    */
@@ -69,7 +76,7 @@ public record Tags(SortedMap<String, String> values) {
     return checked;
   }
 
-  /** Returns the size of all names and values together, in bytes of UTF-8. */
+  /** Returns the total size of all names and values, in UTF-8 bytes. */
   public int bytes() {
     return bytes(values);
   }

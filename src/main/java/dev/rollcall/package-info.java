@@ -1,8 +1,10 @@
 /**
- * Cluster membership in which every step is a step of a model-checked specification.
+ * Cluster membership, leader election, actor placement and locks on FoundationDB, implemented from a model-checked TLA+
+ * specification.
  *
- * <p>Applications use this package: {@link dev.rollcall.ClusterMember}, its settings, listeners and actors. The stores
- * are in {@code store}, the steps of the protocol in {@code protocol}; {@code status} shows the state of a cluster.
+ * <p>Start with {@link dev.rollcall.ClusterMember} to join a cluster, or with {@link dev.rollcall.ClusterObserver} to
+ * track one without joining. Both need a {@link dev.rollcall.store.Store}. The package {@code dev.rollcall.status}
+ * reads the state of a cluster for operators, and {@code dev.rollcall.testkit} runs in-memory clusters in tests.
  */
 @NullMarked
 package dev.rollcall;

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records times, counts and the state of one member in Micrometer. Thread-safe.
+ * Publishes the timers, counters and gauges of one member to Micrometer. Thread-safe.
  *
  * <pre>{@code
  * MembershipMeters meters = new MembershipMeters();
@@ -22,12 +22,13 @@ import org.jspecify.annotations.Nullable;
  * meters.bindTo(registry);
  * }</pre>
  *
- * <p>Bind the meters before or after the member starts, and to any number of registries. Each registry counts from when
- * it was bound. All meters have the tags {@code cluster} and {@code node}; docs/guides/health-and-metrics.md lists them. When the member
- * is closed, its gauges are removed and its counters stay. Another member may then use these meters.
+ * <p>The meters can be bound to any number of registries, before or after the member starts. Each registry counts from
+ * the time it was bound. All meters have the tags {@code cluster} and {@code node};
+ * {@code docs/guides/health-and-metrics.md} lists the meters. When the member is closed, its gauges are removed, its
+ * counters remain, and another member may reuse this object.
  *
- * <p>If a process starts a new member of the same node before it closes the old one, give the new one meters of its own.
- * The gauges show the member that was started last, and when it is closed, the one before.
+ * <p>If a process starts a new member for the same node before it closes the old one, the new member needs its own
+ * instance. The gauges then show the most recently started member that is still open.
  */
 @SuppressWarnings("exports") // A caller that has a registry also has its module.
 public final class MembershipMeters implements MemberMetrics, MeterBinder {
@@ -35,7 +36,7 @@ public final class MembershipMeters implements MemberMetrics, MeterBinder {
   private @Nullable ClusterMember member;
   private volatile Tags tags = Tags.empty();
 
-  /** Creates the meters of one member. Pass them to its builder. */
+  /** Creates the meters for one member. Pass them to {@link ClusterMember.Builder#metrics}. */
   public MembershipMeters() {}
 
   @Override

@@ -1,5 +1,5 @@
 /**
- * The meters of a member in Micrometer. They need {@code io.micrometer:micrometer-core} on the class path; the rest of
+ * Micrometer meters for a member. They require {@code io.micrometer:micrometer-core} on the class path; the rest of
  * Rollcall does not.
  *
  * <p>Start with {@link dev.rollcall.metrics.MembershipMeters}.

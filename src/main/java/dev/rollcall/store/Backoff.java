@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.function.DoubleSupplier;
 
 /**
- * Calculates pauses between tries, for failures that may pass. The upper limit doubles with each failure. Each pause is
- * drawn at random between zero and that limit, so that transactions that conflicted once do not meet again. Not
- * thread-safe.
+ * Exponential backoff with full jitter, for transient failures. The upper limit doubles with each failure, and each
+ * delay is drawn at random between zero and that limit, so that conflicting transactions are unlikely to collide again.
+ * Not thread-safe.
  */
 public final class Backoff {
   private static final int ENOUGH_DOUBLING = 30;
@@ -17,8 +17,10 @@ public final class Backoff {
   private int failures;
 
   /**
-   * @param first the longest pause after the first failure
-   * @param longest the limit at which the doubling ends
+   * Creates a backoff.
+   *
+   * @param first the maximum delay after the first failure
+   * @param longest the maximum delay after any number of failures
    * @param random returns numbers from 0 (inclusive) to 1 (exclusive)
    */
   public Backoff(Duration first, Duration longest, DoubleSupplier random) {
@@ -27,14 +29,14 @@ public final class Backoff {
     this.random = random;
   }
 
-  /** Returns the pause after one more failure. */
+  /** Records a failure and returns the delay before the next attempt. */
   public Duration next() {
     double doubled = first.toNanos() * Math.pow(2, failures);
     failures = Math.min(failures + 1, ENOUGH_DOUBLING);
     return Duration.ofNanos((long) (Math.min(doubled, (double) longest.toNanos()) * random.getAsDouble()));
   }
 
-  /** Starts again with the first pause. */
+  /** Resets the upper limit to its initial value. */
   public void reset() {
     failures = 0;
   }

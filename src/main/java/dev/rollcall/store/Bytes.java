@@ -7,10 +7,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An immutable byte string. The order is the order of keys in a store: byte by byte, unsigned, a prefix before longer
- * strings. Thread-safe.
- */
+/** An immutable byte string, ordered like the keys of a store: lexicographically by unsigned byte. Thread-safe. */
 public final class Bytes implements Comparable<Bytes> {
 
   /** The byte string of length 0, the first in order. */
@@ -33,12 +30,12 @@ public final class Bytes implements Comparable<Bytes> {
     return new Bytes(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Returns {@code value} in 8 bytes, lowest byte first: the format of {@link Transaction#add}. */
+  /** Returns {@code value} as 8 little-endian bytes, the format of {@link Transaction#add}. */
   public static Bytes littleEndian(long value) {
     return new Bytes(ByteBuffer.allocate(Long.BYTES).order(ByteOrder.LITTLE_ENDIAN).putLong(value).array());
   }
 
-  /** Returns {@code value} in 8 bytes, highest byte first, so that keys made of non-negative numbers sort by number. */
+  /** Returns {@code value} as 8 big-endian bytes, so that keys made of non-negative numbers sort numerically. */
   public static Bytes bigEndian(long value) {
     return new Bytes(ByteBuffer.allocate(Long.BYTES).putLong(value).array());
   }
@@ -73,8 +70,8 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /**
-   * Returns the number in these bytes, lowest byte first. Missing high bytes are 0 and bytes after the eighth are
-   * ignored, as in the operand of FoundationDB's ADD.
+   * Decodes these bytes as a little-endian number. Missing high bytes are 0 and bytes after the eighth are ignored, as
+   * in the operand of FoundationDB's ADD.
    */
   public long littleEndianLong() {
     long value = 0;
@@ -85,7 +82,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /**
-   * Returns the number in the 8 bytes at {@code offset}, highest byte first, as {@link #bigEndian} writes it.
+   * Decodes the 8 bytes at {@code offset} as a big-endian number, as written by {@link #bigEndian}.
    *
    * @throws IndexOutOfBoundsException if there are fewer than 8 bytes
    */
@@ -128,7 +125,7 @@ public final class Bytes implements Comparable<Bytes> {
   }
 
   /**
-   * Returns the first byte string after all that begin with these bytes, known as {@code strinc}.
+   * Returns the first byte string that sorts after all strings with this prefix; FoundationDB's {@code strinc}.
    *
    * @throws IllegalArgumentException if there is no such byte string: these bytes are empty or all 0xFF
    */

@@ -1,8 +1,8 @@
 package dev.rollcall.store;
 
 /**
- * The outcome of a commit. All three outcomes are normal, so they are values. Only a store that was not reached at all
- * is an exception ({@link StoreUnavailableException}).
+ * The outcome of a commit. All three outcomes occur in normal operation, so they are returned as values. Only a store
+ * that could not be reached at all causes an exception, {@link StoreUnavailableException}.
  */
 public sealed interface CommitOutcome {
 
@@ -14,28 +14,28 @@ public sealed interface CommitOutcome {
   }
 
   /**
-   * Nothing was applied. Another transaction wrote something that this one had read, or this one was open for so long
-   * that the store can no longer tell. Run it again from the start. FoundationDB: 1020 (not committed), and 1007
-   * (transaction too old) from a commit.
+   * Nothing was applied. Another transaction wrote a key that this one had read, or this one is too old to be checked
+   * for conflicts. Retry it from the start. Corresponds to FoundationDB errors 1020 (not committed) and 1007
+   * (transaction too old) at commit.
    */
   record Conflict() implements CommitOutcome {
 
-    /** The only value of this class. */
+    /** The singleton instance. */
     public static final Conflict INSTANCE = new Conflict();
   }
 
   /**
-   * The transaction was applied as a whole or not at all, and it is not known which. The store does not apply it after
-   * another transaction of the same store has begun. So the caller can read what the transaction would have written,
-   * before it runs the transaction again.
+   * The transaction was either applied in full or not at all, and the store cannot determine which. It will not be
+   * applied after another transaction of the same store has begun, so the caller can read the affected keys to decide
+   * whether to retry.
    *
-   * <p>FoundationDB: 1021 (commit unknown result), and errors with which its client gives up a commit after sending it,
-   * such as 1031 (transaction timed out) and 1039 (cluster version changed). After those, the FoundationDB store itself
-   * ensures that nothing is applied later.
+   * <p>Corresponds to FoundationDB error 1021 (commit unknown result), and to errors with which the client abandons a
+   * commit that it has sent, such as 1031 (transaction timed out) and 1039 (cluster version changed). After the latter,
+   * {@code FdbStore} itself ensures that the commit is not applied later.
    */
   record Unknown() implements CommitOutcome {
 
-    /** The only value of this class. */
+    /** The singleton instance. */
     public static final Unknown INSTANCE = new Unknown();
   }
 }

@@ -1,8 +1,8 @@
 package dev.rollcall.store;
 
 /**
- * Nothing was applied, because another transaction wrote something that this one had read. Run it again from the start,
- * as {@link Store#run} does.
+ * Thrown when a commit fails because another transaction wrote a key that this one had read. Nothing was applied. Retry
+ * the transaction from the start, as {@link Store#run} does.
  */
 public final class ConflictException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from one consistent state. As thread-safe as the object that returned the view. */
+/** Read access to one consistent state of a store. A view is thread-safe only if the object that returned it is. */
 public interface ReadView {
 
   /** The limit of a range read that returns all entries. */
   int UNLIMITED = 0;
 
   /**
-   * Returns the value of {@code key}, or null if there is none. It is not an {@code Optional}, because protocol steps
-   * read several keys in every transaction, and checking them runs many millions of transactions.
+   * Returns the value of {@code key}, or null if the key does not exist. The result is not an {@code Optional} because
+   * this method is on the hot path of conformance checks, which run many millions of transactions.
    *
    * @throws StoreUnavailableException if the store cannot be reached
    */
@@ -20,8 +20,8 @@ public interface ReadView {
   Bytes get(Bytes key);
 
   /**
-   * Returns the values of all these keys, in their order, with null for a missing value. Equivalent to {@link #get} for
-   * each key, but a store may send all requests before it waits for the first answer.
+   * Returns the values of the given keys in the same order, with null for each missing key. Equivalent to calling
+   * {@link #get} for each key, but a store may issue the reads concurrently.
    *
    * @throws StoreUnavailableException if the store cannot be reached
    */
@@ -33,9 +33,9 @@ public interface ReadView {
 
   /**
    * Returns the first {@code limit} entries of {@code range} in key order. With {@code reverse}, returns the last
-   * entries, the last one first. The list is immutable.
+   * entries in descending order. The list is immutable.
    *
-   * @param limit the most entries to return; {@link #UNLIMITED} for all
+   * @param limit the maximum number of entries, or {@link #UNLIMITED} for all
    * @throws IllegalArgumentException if {@code limit} is negative
    * @throws StoreUnavailableException if the store cannot be reached
    */

@@ -6,8 +6,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A strictly serializable store of byte keys and values. Committed transactions take effect as if one after another, in
- * an order that agrees with real time and with their {@link Versionstamp}s.
+ * A strictly serializable key-value store with byte-string keys and values. Committed transactions appear to execute
+ * one at a time, in an order that is consistent with real time and with their {@link Versionstamp}s.
  *
  * <p>Stores are thread-safe. Each {@link Transaction} may be used by one thread at a time.
  */
@@ -17,35 +17,34 @@ public interface Store extends AutoCloseable {
    * Begins a transaction, which the caller must close. It sees every transaction whose commit returned before this
    * call.
    *
-   * @throws StoreUnavailableException if the store cannot be reached; a store may also throw this only from a later
-   *     call
+   * @throws StoreUnavailableException if the store cannot be reached; a store may defer this exception to a later call
    * @throws IllegalStateException if the store is closed
    */
   Transaction begin();
 
   /**
-   * Begins a transaction with a time limit. When the time is over, a store stops waiting: a call before the commit
-   * throws {@link StoreUnavailableException}, and the outcome of a commit in progress is {@linkplain
-   * CommitOutcome.Unknown unknown}. The default implementation has no limit.
+   * Begins a transaction with a timeout. Once it has elapsed, calls before the commit throw
+   * {@link StoreUnavailableException}, and a commit in progress has an {@linkplain CommitOutcome.Unknown unknown}
+   * outcome. The default implementation ignores the timeout.
    *
-   * @param timeout from now to the end of the commit; at least a millisecond
+   * @param timeout the time allowed from now until the end of the commit; at least a millisecond
    */
   default Transaction begin(Duration timeout) {
     return begin();
   }
 
   /**
-   * Runs work in a transaction and commits it. After a conflict, or while the store cannot be reached, runs all of it
-   * again in another transaction, for up to ten seconds, or until the thread is interrupted. So the work may run several
-   * times, and should change nothing except through its transaction. If the work commits another transaction, such as by
-   * a call of {@code run}, that transaction may be committed several times.
+   * Runs the given work in a transaction and commits it. After a conflict or while the store is unavailable, the work
+   * is retried in a new transaction, for up to ten seconds or until the thread is interrupted. The work may therefore
+   * run several times, and should have no side effects outside its transaction. In particular, a nested transaction,
+   * such as another call of {@code run}, may be committed several times.
    *
-   * @param work must neither commit nor close the transaction; an exception from it ends this call, and nothing is
-   *     applied
-   * @throws OutcomeUnknownException if it is not known whether the writes were applied; the work is not run again,
-   *     because it could be applied twice
-   * @throws ConflictException if every try until the time was over met a conflict; nothing was applied
-   * @throws StoreUnavailableException if the store could not be reached before the time was over; nothing was applied
+   * @param work must neither commit nor close the transaction. If it throws anything other than a conflict or an
+   *     unavailable store, the exception propagates and nothing is applied
+   * @throws OutcomeUnknownException if the outcome of the commit is unknown; the work is not retried, because it could
+   *     be applied twice
+   * @throws ConflictException if the last attempt conflicted; nothing was applied
+   * @throws StoreUnavailableException if the store was unavailable in the last attempt; nothing was applied
    */
   default void run(Consumer<Transaction> work) {
     this.<@Nullable Void>call(transaction -> {
@@ -55,7 +54,7 @@ public interface Store extends AutoCloseable {
   }
 
   /**
-   * Runs work that has a result, as {@link #run} does.
+   * Runs work that returns a result, with the same retries as {@link #run}.
    *
    * @return the result of the work in the transaction that was committed
    */
@@ -64,8 +63,8 @@ public interface Store extends AutoCloseable {
   }
 
   /**
-   * Frees the resources of the store. Open transactions can no longer be committed, and pending watches complete with
-   * {@link StoreUnavailableException}. Closing again does nothing.
+   * Releases the store's resources. Open transactions can no longer commit, and pending watches fail with
+   * {@link StoreUnavailableException}. Closing a closed store has no effect.
    */
   @Override
   void close();

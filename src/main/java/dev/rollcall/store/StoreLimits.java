@@ -3,8 +3,8 @@ package dev.rollcall.store;
 import java.time.Duration;
 
 /**
- * The limits of size, age and key space that all stores share. They are FoundationDB's limits, so that code runs on any
- * store.
+ * The limits on size, transaction age and key space that apply to all stores. They are FoundationDB's limits, so that
+ * code is portable between stores.
  */
 public final class StoreLimits {
 
@@ -20,7 +20,7 @@ public final class StoreLimits {
    */
   public static final int TRANSACTION_BYTES = 10_000_000;
 
-  /** How long after its beginning a transaction can read from the store and commit writes. */
+  /** The maximum age at which a transaction can still read or commit writes. */
   public static final Duration TRANSACTION_AGE = Duration.ofSeconds(5);
 
   private StoreLimits() {}
@@ -40,7 +40,7 @@ public final class StoreLimits {
   }
 
   /**
-   * Checks a key of any length, otherwise as {@link #checkKey}.
+   * Checks that {@code key} is outside the system key space, without checking its length.
    *
    * @throws IllegalArgumentException if it is in the system key space
    */

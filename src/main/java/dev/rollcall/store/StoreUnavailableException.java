@@ -1,11 +1,11 @@
 package dev.rollcall.store;
 
 /**
- * The store cannot be reached, and nothing of the transaction was applied. The transaction can no longer be used; it is
- * safe to try again with a new one.
+ * Thrown when the store cannot be reached. Nothing was applied. The transaction can no longer be used, and it is safe
+ * to retry with a new one.
  *
- * <p>After a commit was sent, a store may throw this only if the error proves that nothing was applied. Otherwise the
- * outcome is {@link CommitOutcome.Unknown}.
+ * <p>Once a commit has been sent, a store may throw this exception only if the error proves that nothing was applied.
+ * Otherwise the outcome is {@link CommitOutcome.Unknown}.
  */
 public class StoreUnavailableException extends RuntimeException {
 
@@ -22,8 +22,8 @@ public class StoreUnavailableException extends RuntimeException {
   }
 
   /**
-   * Creates an exception for a store that is cut off on purpose, millions of times. The stack trace would cost more
-   * than everything else.
+   * Creates an exception without a stack trace, for simulations that inject millions of store failures and would
+   * otherwise spend most of their time filling in stack traces.
    */
   public static StoreUnavailableException withoutStackTrace(String message) {
     return new StoreUnavailableException(message, false);

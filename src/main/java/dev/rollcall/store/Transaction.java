@@ -3,33 +3,36 @@ package dev.rollcall.store;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A transaction: reads from one consistent state, buffered writes, and an optimistic commit. It follows the rules of
- * FoundationDB:
+ * An optimistic transaction that reads from one consistent state and buffers its writes until the commit. It has the
+ * semantics of a FoundationDB transaction:
  *
  * <ul>
  *   <li>Reads see the transaction's own earlier writes.
  *   <li>A read adds a <em>read conflict</em> on the keys that it covered. If a limit ended the read, it covered the
- *       keys up to the last one returned. Keys that the transaction itself set or cleared before are excepted: their
- *       values do not depend on others. A read through {@link #snapshot()} adds no read conflict.
+ *       keys up to the last one returned. Keys that the transaction itself set or cleared before are excluded, because
+ *       their values do not depend on other transactions. A read through {@link #snapshot()} adds no read conflict.
  *   <li>A write adds a <em>write conflict</em>. The commit fails if another transaction committed after this one began
- *       and has a write conflict on a read conflict of this one. So a transaction that only writes, or only reads,
- *       never fails with a conflict.
+ *       and its write conflicts overlap this one's read conflicts. A write-only or read-only transaction therefore
+ *       never conflicts with another.
  * </ul>
  *
- * <p>Keys have at most {@value StoreLimits#KEY_BYTES} bytes and do not begin with 0xFF. Values have at most {@value
- * StoreLimits#VALUE_BYTES} bytes. Otherwise methods throw {@link IllegalArgumentException} (FoundationDB 2102, 2004,
- * 2103). So does the commit of a transaction that writes, if its written keys and values and both ends of its conflict
- * ranges have together more than {@value StoreLimits#TRANSACTION_BYTES} bytes (2101); nothing is applied then.
+ * <p>Keys have at most {@value StoreLimits#KEY_BYTES} bytes and do not begin with 0xFF. Values have at most
+ * {@value StoreLimits#VALUE_BYTES} bytes. Otherwise methods throw {@link IllegalArgumentException} (FoundationDB 2102,
+ * 2004, 2103). So does the commit of a transaction that writes, if its written keys and values and the bounds of its
+ * conflict ranges total more than {@value StoreLimits#TRANSACTION_BYTES} bytes (2101); nothing is applied then.
  *
- * <p>{@link StoreLimits#TRANSACTION_AGE} after its beginning, a transaction is too old: reads throw {@link
- * StoreUnavailableException}, and a commit that writes returns {@link CommitOutcome.Conflict} (1007).
+ * <p>Once a transaction is older than {@link StoreLimits#TRANSACTION_AGE}, reads throw
+ * {@link StoreUnavailableException}, and a commit that writes returns {@link CommitOutcome.Conflict} (1007).
  *
- * <p>Every method except {@link #close()} may throw {@link StoreUnavailableException}, and throws {@link
- * IllegalStateException} after {@link #tryCommit()} or {@link #close()} (FoundationDB 2017, 1025). Not thread-safe.
+ * <p>Every method except {@link #close()} may throw {@link StoreUnavailableException}, and throws
+ * {@link IllegalStateException} after {@link #tryCommit()} or {@link #close()} (FoundationDB 2017, 1025). Not
+ * thread-safe.
  */
 public interface Transaction extends ReadView, AutoCloseable {
 
-  /** Returns a view for reads without read conflicts. It shows the transaction's own writes too. */
+  /**
+   * Returns a view for snapshot reads, which add no read conflicts. The view includes this transaction's own writes.
+   */
   ReadView snapshot();
 
   /** Sets {@code key} to {@code value}. */
@@ -43,7 +46,7 @@ public interface Transaction extends ReadView, AutoCloseable {
 
   /**
    * Adds {@code delta} to the 8-byte little-endian number in {@code key} at commit, without a read conflict. The sum
-   * wraps around, and a missing key counts as 0. A value of another length is first cut or filled with zeros to 8
+   * wraps around, and a missing key counts as 0. A value of another length is first truncated or zero-padded to 8
    * bytes. FoundationDB's {@code ADD}.
    */
   void add(Bytes key, long delta);
@@ -53,9 +56,9 @@ public interface Transaction extends ReadView, AutoCloseable {
    * {@link Versionstamp}, 2 bytes that number the transaction's calls of this method from 0, and {@code suffix}. So
    * such keys sort by commit order, then call order. FoundationDB's {@code SET_VERSIONSTAMPED_KEY}.
    *
-   * <p>The transaction must not read a range that may contain the new key. Such a read throws {@link
-   * IllegalStateException}, and so does a commit after it (FoundationDB 1036). The new key may have any versionstamp from
-   * that of the latest commit that this transaction sees; keys with older ones can be read.
+   * <p>The transaction must not read a range that may contain the new key. Such a read throws
+   * {@link IllegalStateException}, and so does a commit after it (FoundationDB 1036). That range starts at the
+   * versionstamp of the latest commit visible to this transaction; keys with older versionstamps can be read.
    *
    * @throws IllegalStateException at the 65537th call in one transaction
    */
@@ -80,14 +83,14 @@ public interface Transaction extends ReadView, AutoCloseable {
    * read of {@code key}.
    *
    * <p>The future completes with {@link java.util.concurrent.CancellationException} if the transaction does not commit.
-   * After {@link CommitOutcome.Unknown} it may do either. Callers must cancel watches that they no longer need.
-   * Dependent actions may run on the thread that commits another transaction, so they must be short.
+   * After {@link CommitOutcome.Unknown} it may either fire or be cancelled. Callers must cancel watches that they no
+   * longer need. Dependent actions may run on the thread that commits another transaction, so they must be short.
    */
   CompletableFuture<Void> watch(Bytes key);
 
   /**
-   * Applies the writes, or throws. The transaction cannot be used afterwards. {@link Store#run} calls this, and tries
-   * again after a conflict.
+   * Commits the transaction, and throws unless it is known to have been applied. The transaction cannot be used
+   * afterwards. {@link Store#run} calls this method and retries after a conflict.
    *
    * @throws ConflictException if another transaction committed first; nothing was applied
    * @throws OutcomeUnknownException if it is not known whether the writes were applied
@@ -106,15 +109,15 @@ public interface Transaction extends ReadView, AutoCloseable {
   }
 
   /**
-   * Tries to apply the writes, and returns the outcome as a value, for callers that handle each outcome differently.
-   * The transaction cannot be used afterwards.
+   * Attempts to commit and returns the outcome as a value, for callers that handle each outcome differently. The
+   * transaction cannot be used afterwards.
    *
    * @throws StoreUnavailableException if the store cannot be reached and nothing was applied
    * @throws IllegalArgumentException if the transaction is too large; nothing was applied
    */
   CommitOutcome tryCommit();
 
-  /** Discards the transaction, unless it was committed. Closing again does nothing. */
+  /** Discards the transaction unless it was committed. Closing a closed transaction has no effect. */
   @Override
   void close();
 }

@@ -1,7 +1,7 @@
 /**
- * The interface of stores: strictly serializable transactions over ordered byte keys, as in FoundationDB. The protocol
- * uses only these types; the application chooses the store. The protocol has its own retry loops, because an unknown
- * outcome means something different for each action.
+ * The store abstraction: strictly serializable transactions over ordered byte keys, as in FoundationDB. The protocol
+ * depends only on these types, and the application chooses the implementation. The protocol has its own retry loops,
+ * because each action resolves an unknown commit outcome differently.
  */
 @NullMarked
 package dev.rollcall.store;

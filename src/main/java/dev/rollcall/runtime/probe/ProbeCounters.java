@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Counts the results of probes since the process began to listen. Thread-safe. */
+/** Counts the results of probes since the process started listening. Thread-safe. */
 public final class ProbeCounters {
   private final LongAdder accepted = new LongAdder();
   private final Map<ProbeRefusal, LongAdder> refused = new ConcurrentHashMap<>();
@@ -17,22 +17,24 @@ public final class ProbeCounters {
     return counters.computeIfAbsent(reason, first -> new LongAdder());
   }
 
-  /** Returns how many probes of peers were answered. */
+  /** Returns the number of incoming probes that were answered. */
   public long accepted() {
     return accepted.sum();
   }
 
-  /** Returns how many connections of peers were dropped for this reason. */
+  /** Returns the number of incoming connections that were dropped for the given reason. */
   public long refused(ProbeRefusal reason) {
     return of(reason, refused).sum();
   }
 
-  /** Returns how many own probes were answered in time by a peer that also gets answers, as far as it says. */
+  /**
+   * Returns the number of outgoing probes that were answered in time by a peer that reported no one-way connectivity.
+   */
   public long answered() {
     return answered.sum();
   }
 
-  /** Returns how many own probes failed for this reason. */
+  /** Returns the number of outgoing probes that failed for the given reason. */
   public long unanswered(ProbeRefusal reason) {
     return of(reason, unanswered).sum();
   }

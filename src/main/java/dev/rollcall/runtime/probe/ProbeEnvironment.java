@@ -8,23 +8,27 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The surroundings of probes, besides sockets. One thread uses all of it except the names.
+ * The clock, randomness and name resolver that probes use. All except the resolver are used by a single thread.
  *
- * @param clock monotonic nanoseconds
- * @param jitter spreads probes over time
- * @param nonces must be impossible to predict, or old answers could be made to fit new probes
- * @param names finds the addresses of hosts
+ * @param clock a monotonic clock, in nanoseconds
+ * @param jitter the source of jitter that spreads probes over time
+ * @param nonces the source of nonces, which must be unpredictable to prevent replay attacks
+ * @param names the host name resolver
  */
 public record ProbeEnvironment(LongSupplier clock, RandomGenerator jitter, RandomGenerator nonces, Names names) {
 
-  /** Finds the addresses of hosts. Thread-safe; may wait. */
+  /** Resolves host names. Implementations must be thread-safe and may block. */
   @FunctionalInterface
   public interface Names {
-    /** @throws UnknownHostException if the name has no address */
+    /**
+     * Returns the address of the given host.
+     *
+     * @throws UnknownHostException if the name cannot be resolved
+     */
     InetAddress lookUp(String host) throws UnknownHostException;
   }
 
-  /** Returns the clock, the randomness and the name lookup of this machine. */
+  /** Returns an environment with the system's clock, random number generators and name resolver. */
   public static ProbeEnvironment real() {
     return new ProbeEnvironment(
         System::nanoTime, new SplittableRandom(), new SecureRandom(), InetAddress::getByName);

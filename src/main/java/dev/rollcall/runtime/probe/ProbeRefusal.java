@@ -1,7 +1,7 @@
 package dev.rollcall.runtime.probe;
 
 /**
- * The reason why a peer's probe was not answered, or why an own probe counts as unanswered. Only the counters show it.
+ * The reason why an incoming probe was rejected or an outgoing probe failed. Reported only by {@link ProbeCounters}.
  */
 public enum ProbeRefusal {
   /** The frame, or the answer, did not arrive in time. */
@@ -10,23 +10,23 @@ public enum ProbeRefusal {
   CUT_OFF,
   /** Too many connections were open, and this one had been open longest. */
   TOO_MANY,
-  /** The bytes do not begin like a frame. */
+  /** The data does not start with a frame header. */
   NO_FRAME,
-  /** This release does not know the version of the frame. */
+  /** This release does not support the version of the frame. */
   OTHER_VERSION,
-  /** The frame claims to be longer than the longest valid frame. */
+  /** The declared length of the frame exceeds the maximum. */
   TOO_LONG,
-  /** The fields are invalid, although the MAC is right. */
+  /** The MAC is valid, but the fields are not. */
   MALFORMED,
-  /** The MAC was not made with the secret of this process. */
+  /** The MAC was not computed with this process's secret. */
   WRONG_MAC,
   /** The frame belongs to another cluster. */
   OTHER_CLUSTER,
-  /** The frame is meant for another node, or comes from another node than the one that was asked. */
+  /** The frame is addressed to another node, or comes from a node other than the one that was probed. */
   OTHER_NODE,
-  /** The frame answers another probe, perhaps an old one that was sent again. */
+  /** The frame answers a different probe, and may be a replay. */
   OTHER_PROBE,
-  /** The peer answered, but says that it gets no answers from this process. */
+  /** The peer answered, but reports that it receives no answers from this process. */
   ONE_WAY,
   /** This process, or the one that answered, has not joined. */
   NOT_JOINED,

@@ -6,7 +6,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
-/** The secret that the members of a cluster share. Immutable; never printed. */
+/** The shared secret with which the members of a cluster authenticate probes. Immutable; never printed. */
 public final class ProbeSecret {
   /** The key of members without a secret. It is public, so it only separates frames from random data. */
   static final ProbeSecret NONE =
@@ -22,10 +22,10 @@ public final class ProbeSecret {
   }
 
   /**
-   * Creates a secret.
+   * Creates a secret from a copy of the given bytes.
    *
-   * @param bytes at least 16, better 32, from a source of randomness; a copy is kept
-   * @throws IllegalArgumentException if there are fewer than 16
+   * @param bytes at least 16 random bytes; 32 are recommended
+   * @throws IllegalArgumentException if there are fewer than 16 bytes
    */
   public static ProbeSecret of(byte[] bytes) {
     if (bytes.length < MIN_BYTES) {
@@ -56,7 +56,7 @@ public final class ProbeSecret {
     return key.hashCode();
   }
 
-  /** Leaves out the secret. */
+  /** Returns a description that omits the secret. */
   @Override
   public String toString() {
     return "ProbeSecret";

@@ -5,22 +5,20 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How a process probes its peers and answers their probes. Immutable.
+ * The settings with which a process probes its peers and answers their probes. Immutable.
  *
- * @param bindHost where to listen: an address of this machine, or its name
- * @param port where to listen; 0 for any free port
- * @param advertised the address that peers use, {@code host:port}, where port 0 stands for the port of the listener;
- *     empty for the address of the listener
- * @param secret the secret that the members of the cluster share. A process without a secret does not start, unless it
- *     is unauthenticated
+ * @param bindHost the local address or host name to listen on
+ * @param port the port to listen on, or 0 for any free port
+ * @param advertised the {@code host:port} that peers connect to, in which port 0 means the listening port; empty to
+ *     advertise the listening address
+ * @param secret the shared secret of the cluster; required unless {@code unauthenticated} is set
  * @param unauthenticated whether to accept probes and answers without a secret
  * @param asks whether to probe peers; otherwise the process only answers
- * @param interval the longest time from the beginning of one probe of a peer to the next; the shortest is three
- *     quarters of it
- * @param timeout how long an answer may take, from before the connection is made; also how long a peer may take to send
+ * @param interval the maximum time between the starts of two probes of a peer; jitter shortens it by up to a quarter
+ * @param timeout the time allowed for an answer, including connection setup; also the time allowed for a peer to send
  *     its probe
- * @param maxConnections how many connections of peers may be open; the oldest is dropped if there are more
- * @param backlog how many connections the system may queue before they are accepted
+ * @param maxConnections the maximum number of open incoming connections; beyond it, the oldest is dropped
+ * @param backlog the length of the listening socket's accept queue
  */
 public record ProbeSettings(
     String bindHost, int port, Optional<String> advertised, Optional<ProbeSecret> secret, boolean unauthenticated,
@@ -30,8 +28,8 @@ public record ProbeSettings(
   private static final Duration LONGEST = Duration.ofHours(1);
 
   /**
-   * Returns settings with a probe every 2 s, answers within 1.5 s, 256 connections and a backlog of 128. Set a secret
-   * too.
+   * Returns settings for the given address, with an interval of 2 s, a timeout of 1.5 s, 256 connections and a backlog
+   * of 128. Call {@link #withSecret} or {@link #withoutAuthentication} on the result.
    */
   public static ProbeSettings at(String bindHost, int port) {
     return new ProbeSettings(bindHost, port, Optional.empty(), Optional.empty(), false, true,
@@ -64,15 +62,17 @@ public record ProbeSettings(
   }
 
   /**
-   * Accepts probes and answers from every process that can open a connection. Use this only in a network that you
-   * trust.
+   * Returns a copy that accepts probes and answers from any process that can connect. Use it only on a trusted network.
    */
   public ProbeSettings withoutAuthentication() {
     return new ProbeSettings(bindHost, port, advertised, secret, true, asks, interval, timeout, maxConnections,
         backlog);
   }
 
-  /** Answers peers without probing them. All members must do this before the first member may probe. */
+  /**
+   * Returns a copy that answers probes but sends none. When enabling probes in a running cluster, all members must
+   * answer probes before any member sends them.
+   */
   public ProbeSettings answeringOnly() {
     return new ProbeSettings(bindHost, port, advertised, secret, unauthenticated, false, interval, timeout,
         maxConnections, backlog);

@@ -13,16 +13,16 @@ import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes over TCP, in frames signed with the cluster's secret; docs/guides/probes.md describes them. It uses one thread for
- * all peers, and up to four more while it looks up host names. Thread-safe.
+ * {@link PeerProbes} over TCP, with frames authenticated by the cluster's secret; see {@code docs/guides/probes.md}. It
+ * uses one thread for all peers, and up to four more to resolve host names. Thread-safe.
  *
- * <p>Only the latest probe counts: after one lost probe, a peer is not reached until the next probe. Waiting for two
- * lost probes would also hide a partition for longer. If probes are lost, use a longer timeout: TCP itself sends lost
- * packets again. There is one exception. A peer that answers, but says that it gets no answers, is asked twice. After a
- * pause of this process all peers say this, until they have probed it again.
+ * <p>Only the latest probe counts: after a single failed probe, a peer is unreachable until a later probe succeeds.
+ * Tolerating more failures would delay the detection of a partition. On a lossy network, increase the timeout so that
+ * TCP can retransmit. As an exception, a peer that answers but reports that it receives no answers is probed a second
+ * time, because all peers report this after a pause of this process until they have probed it again.
  *
- * <p>After a failure of the thread, no peer counts as having answered, and all peers are probed again after a pause.
- * {@link #complaint} reports it meanwhile.
+ * <p>If the probe thread fails, all results are discarded and all peers are probed again after a delay.
+ * {@link #complaint} reports the failure in the meantime.
  */
 public final class TcpProbes implements PeerProbes {
   private final String address;
@@ -35,19 +35,21 @@ public final class TcpProbes implements PeerProbes {
   private volatile Map<NodeId, Peer> peers = Map.of();
 
   /**
-   * Listens from now on. Answers no probes until {@link #become} sets the incarnation.
+   * Starts listening. No probes are answered until {@link #become} sets the incarnation.
    *
    * @param self the node of this process
-   * @param cluster the name of its cluster, in the form of a node id
-   * @throws IllegalArgumentException if the name of the cluster is invalid, if there is no secret and the settings are
-   *     not unauthenticated, or if peers would not know where to connect
-   * @throws IOException if it cannot listen; the message says where and why
+   * @param cluster the name of the cluster, which has the same syntax as a node id
+   * @throws IllegalArgumentException if the cluster name is invalid, if there is no secret and authentication is not
+   *     disabled, or if {@code bindHost} is a wildcard address and no address is advertised
+   * @throws IOException if the address cannot be bound; the message names the address and the cause
    */
   public static TcpProbes open(NodeId self, String cluster, ProbeSettings settings) throws IOException {
     return open(self, cluster, settings, ProbeEnvironment.real());
   }
 
-  /** As {@link #open(NodeId, String, ProbeSettings)}, with a clock and randomness from the caller. */
+  /**
+   * Starts listening like {@link #open(NodeId, String, ProbeSettings)}, with the given clock, randomness and resolver.
+   */
   public static TcpProbes open(NodeId self, String cluster, ProbeSettings settings, ProbeEnvironment environment)
       throws IOException {
     ProbeSecret secret = settings.signing();
@@ -103,7 +105,7 @@ public final class TcpProbes implements PeerProbes {
     return (told.port() == 0 ? told.withPort(bound.getPort()) : told).toString();
   }
 
-  /** Returns where peers find this process, {@code host:port}. Use it as the address in the node's record. */
+  /** Returns the advertised {@code host:port} of this process. Use it as the member's address. */
   public String address() {
     return address;
   }

@@ -1,6 +1,6 @@
 /**
- * Probes over TCP, with one connection for each probe and one thread for all of them. docs/reference/formats.md shows the frames
- * byte for byte, and says what their MAC protects against.
+ * Peer probes over TCP, with one connection per probe and one thread for all of them. {@code docs/reference/formats.md}
+ * specifies the frames and what their MAC protects against.
  */
 @NullMarked
 package dev.rollcall.runtime.probe;

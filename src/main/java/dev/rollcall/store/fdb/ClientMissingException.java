@@ -1,6 +1,8 @@
 package dev.rollcall.store.fdb;
 
-/** This process cannot use FoundationDB, because a part of it is not installed. The message names the part. */
+/**
+ * Thrown when FoundationDB's Java binding or native client library cannot be loaded. The message says what to install.
+ */
 public final class ClientMissingException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 

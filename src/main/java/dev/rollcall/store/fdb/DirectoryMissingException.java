@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** The store's directory does not exist, and the options say not to create it. Nothing was changed. */
+/** Thrown when the store's directory does not exist and the options do not allow creating it. Nothing was changed. */
 public final class DirectoryMissingException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 

@@ -10,21 +10,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The settings of FoundationDB's client for the whole process. The client has one network thread, which starts with the
- * first store and cannot be restarted. The client also reads each of its network options from the environment: {@code
- * FDB_NETWORK_OPTION_} and the name of the option in capitals; a setting here takes precedence. Immutable.
+ * The process-wide settings of the FoundationDB client. The client has one network thread, which starts with the first
+ * store and cannot be restarted. The client also reads each of its network options from the environment:
+ * {@code FDB_NETWORK_OPTION_} and the name of the option in capitals; a setting here takes precedence. Immutable.
  *
  * <p>The client reads its TLS settings only when the network starts. If the application has opened a database before
- * the first store, the store logs a warning that {@code tls} is ignored, and refuses {@code externalClients}.
+ * the first store, the store logs a warning that {@code tls} is ignored, and rejects {@code externalClients}.
  *
  * @param apiVersion the version of the client's API; at most the version of the installed client
  * @param tls certificates, for a cluster whose coordinators are listed with {@code :tls}
  * @param traceDirectory where the client writes its own trace files; empty for no trace files
- * @param externalClients a directory with more client libraries. With them one process can use clusters of other
- *     versions, and keeps running during an upgrade
- * @param knobs internal settings of the client by name, for experts. If Rollcall starts the client, it lowers {@code
- *     future_version_retry_delay} to 0.002 so that watches fire sooner, unless that is set here or in {@code
- *     FDB_NETWORK_OPTION_KNOB}
+ * @param externalClients a directory of additional client libraries for the multi-version client, which lets a process
+ *     connect to clusters of other versions and keep running during an upgrade
+ * @param knobs client knobs by name, for expert use. If Rollcall starts the client, it lowers
+ *     {@code future_version_retry_delay} to 0.002 so that watches fire sooner, unless that is set here or in
+ *     {@code FDB_NETWORK_OPTION_KNOB}
  */
 public record FdbNetwork(
     int apiVersion, Optional<Tls> tls, Optional<Path> traceDirectory, Optional<Path> externalClients,
@@ -38,17 +38,16 @@ public record FdbNetwork(
   private static final int OLDEST_API = 610;
 
   /**
-   * Mutual TLS of FoundationDB. The client reads the files when it starts. Then it looks every 12 hours whether they
-   * have changed.
+   * The mutual TLS configuration of the FoundationDB client. The client reads the files at startup and checks them for
+   * changes every 12 hours.
    *
-   * @param certificate certificate chain of this process, PEM
-   * @param key private key of this process, PEM
-   * @param ca certificates of the authorities for the peers' certificates, PEM. The client trusts no others, not even
-   *     the system's. So if this is empty, it refuses every peer, unless the environment names the authorities ({@code
-   *     FDB_TLS_CA_FILE}) or {@code verifyPeers} says {@code Check.Valid=0}
-   * @param verifyPeers conditions for a peer's certificate, in FoundationDB's notation; empty if a valid chain is
-   *     enough
-   * @param password password of the key
+   * @param certificate the certificate chain of this process, in PEM format
+   * @param key the private key of this process, in PEM format
+   * @param ca the CA certificates for verifying peers, in PEM format. The client does not use the system's trust store.
+   *     If this is empty, it rejects every peer, unless {@code FDB_TLS_CA_FILE} is set in the environment or
+   *     {@code verifyPeers} contains {@code Check.Valid=0}
+   * @param verifyPeers the peer verification rules, in FoundationDB's syntax; empty to accept any valid chain
+   * @param password the password of the private key
    */
   public record Tls(
       Path certificate, Path key, Optional<Path> ca, Optional<String> verifyPeers, Optional<String> password) {
@@ -70,7 +69,7 @@ public record FdbNetwork(
           && Collections.disjoint(environment.keySet(), PEER_RULES);
     }
 
-    /** Leaves out the password. */
+    /** Returns a description that omits the password. */
     @Override
     public String toString() {
       return "Tls[certificate=" + certificate + ", key=" + key + ", ca=" + ca + ", verifyPeers=" + verifyPeers + "]";

@@ -8,24 +8,28 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * The FoundationDB cluster of a store, and the place of the store in it. Immutable.
+ * The options of an {@link FdbStore}: the FoundationDB cluster to connect to, and the part of its key space to use.
+ * Immutable.
  *
- * @param clusterFile the file that lists the coordinators. If empty, it is the first of these: the file that {@code
- *     FDB_CLUSTER_FILE} in the environment names, {@code fdb.cluster} in the working directory, and FoundationDB's
+ * @param clusterFile the file that lists the coordinators. If empty, the store uses the first of: the file named by the
+ *     environment variable {@code FDB_CLUSTER_FILE}, {@code fdb.cluster} in the working directory, and FoundationDB's
  *     default file, {@code /etc/foundationdb/fdb.cluster}. The store logs which one it uses
  * @param location the part of the key space that belongs to the store
- * @param timeout how long a transaction may take from its beginning to the end of its commit, unless {@link
- *     dev.rollcall.store.Store#begin(Duration)} sets another limit. FoundationDB itself limits a transaction to 5
- *     seconds after its first read or request for a read version
- * @param network the settings for the whole process
+ * @param timeout how long a transaction may take from its beginning to the end of its commit, unless
+ *     {@link dev.rollcall.store.Store#begin(Duration)} sets another limit. FoundationDB itself limits a transaction to
+ *     5 seconds after its first read or request for a read version
+ * @param network the process-wide client settings
  */
 public record FdbOptions(Optional<Path> clusterFile, Location location, Duration timeout, FdbNetwork network) {
 
-  /** The directory {@code rollcall}, the default cluster file, 5 seconds. */
+  /** The defaults: the directory {@code rollcall}, the default cluster file and a timeout of 5 seconds. */
   public static final FdbOptions DEFAULT =
       new FdbOptions(Optional.empty(), new Directory(List.of("rollcall")), Duration.ofSeconds(5), FdbNetwork.DEFAULT);
 
-  /** A part of the key space: all keys with one prefix. The store adds the prefix to its keys and removes it. */
+  /**
+   * A part of the key space, consisting of all keys with one prefix. The store adds and strips the prefix
+   * transparently.
+   */
   public sealed interface Location {}
 
   /**

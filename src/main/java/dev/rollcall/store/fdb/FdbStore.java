@@ -11,17 +11,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The store on FoundationDB. All its keys are below one prefix of a cluster's key space, and its transactions are
- * FoundationDB transactions. The stores of a process share the client, and the connection if they use the same cluster.
- * Any number of members may share a store. Thread-safe.
+ * A {@link Store} backed by FoundationDB. All of its keys share one prefix, and its transactions are FoundationDB
+ * transactions. The stores of a process share one client, and share a connection if they use the same FoundationDB
+ * cluster. Any number of members may share a store. Thread-safe.
  *
- * <p>Every wait of a transaction ends with its timeout. The store retries nothing except what FoundationDB's client
- * retries within a call. After a commit with unknown outcome, nothing of it is applied once another transaction of this
- * store has begun; see {@link PendingCommits}.
+ * <p>Every blocking call is bounded by the transaction's timeout. Transactions are not retried, apart from the retries
+ * that the FoundationDB client makes within a call. A commit with an unknown outcome is never applied after another
+ * transaction of this store has begun.
  *
- * <p>Shutdown hooks can use a store, for example so that members leave. If Rollcall has started FoundationDB's
- * client, it stops the client when the last store is closed, or if no store is used in the first 200 ms after the
- * process began to end. It never stops a client that the application has started.
+ * <p>Shutdown hooks may use a store, for example to let members leave gracefully. If Rollcall started the FoundationDB
+ * client, then during JVM shutdown it stops the client once the last store is closed, or if no store is used in the
+ * first 200 ms. It never stops a client that the application started.
  */
 public final class FdbStore implements Store {
   private final Connection connection;
@@ -40,14 +40,14 @@ public final class FdbStore implements Store {
   }
 
   /**
-   * Opens a store. With a {@link FdbOptions.Directory} this waits for the cluster, with a {@link FdbOptions.Prefix} it
-   * does not.
+   * Opens a store. With a {@link FdbOptions.Directory}, this method blocks until FoundationDB has resolved the
+   * directory. With a {@link FdbOptions.Prefix}, it does not wait for FoundationDB.
    *
    * @throws ClientMissingException if fdb-java or libfdb_c is not installed
-   * @throws IllegalStateException if the process started with other network settings
-   * @throws IllegalArgumentException if the client refuses a setting, or the cluster file cannot be read; if the file
-   *     has wrong contents, only the first transaction fails
-   * @throws DirectoryMissingException if the directory does not exist, and the options say not to create it
+   * @throws IllegalStateException if the client was already started with different network settings
+   * @throws IllegalArgumentException if the client rejects a setting or the cluster file cannot be read. Invalid
+   *     contents of the file are detected only by the first transaction
+   * @throws DirectoryMissingException if the directory does not exist and the options do not allow creating it
    * @throws dev.rollcall.store.StoreUnavailableException if the directory could not be opened in time
    */
   public static FdbStore open(FdbOptions options) {
@@ -55,18 +55,20 @@ public final class FdbStore implements Store {
   }
 
   /**
-   * Opens a store on the connection of your application, which stays yours: closing the store does not close it. The
-   * options give the location and the timeout. Otherwise as {@link #open(FdbOptions)}.
+   * Opens a store on a database that the application has opened. The application retains ownership: closing the store
+   * does not close the database. Only the location and the timeout are taken from the options. In other respects this
+   * method behaves like {@link #open(FdbOptions)}.
    *
-   * <p>If your application has started FoundationDB's client, Rollcall never stops it. It disables the client's
-   * shutdown hook, so that members can leave while the process ends: call {@code FDB.stopNetwork()} after your last
-   * work. If an earlier store has started the client, it stops when the last store is closed, so close this one after
-   * your last work.
+   * <p>If the application started the FoundationDB client, Rollcall never stops it. Rollcall disables the client's
+   * shutdown hook so that members can leave during JVM shutdown, so call {@code FDB.stopNetwork()} when you have
+   * finished. If an earlier store started the client, it stops during JVM shutdown once the last store is closed, so
+   * close this store only when you have finished using the database.
    *
-   * <p>The store does not use the database's executor, and sets the timeout and size limit of its transactions itself.
+   * <p>The store does not use the database's executor, and sets the timeout and size limit of its own transactions.
    *
-   * @param database open, and of API version 610 or newer
-   * @throws IllegalArgumentException if the options name a cluster file or network settings, which come too late here
+   * @param database an open database with API version 610 or later
+   * @throws IllegalArgumentException if the options specify a cluster file or network settings, which cannot be applied
+   *     to an open database
    */
   @SuppressWarnings("exports") // A caller that has a database also has its module.
   public static FdbStore open(Database database, FdbOptions options) {
@@ -111,8 +113,8 @@ public final class FdbStore implements Store {
   }
 
   /**
-   * Returns the contents of this store, as seen by your own FoundationDB transaction. A fence checked on this view is
-   * checked in that transaction. Errors are FoundationDB's own, so that a retry loop around the transaction handles
+   * Returns a view of this store within the application's own FoundationDB transaction. Checking a fence on this view
+   * fences that transaction. FoundationDB's errors are not translated, so that the application's retry loop can handle
    * them.
    *
    * @param transaction a transaction of a database that was opened with the same cluster file; only its read conflicts
@@ -124,21 +126,21 @@ public final class FdbStore implements Store {
   }
 
   /**
-   * Checks a fence and does your work in one FoundationDB transaction, which commits only if the fence holds until
-   * then:
+   * Checks a fence and runs the given work in one FoundationDB transaction, which commits only if the fence is still
+   * valid:
    *
    * <pre>{@code
    * long number = store.callFenced(fence::check, transaction -> append(transaction, "paid"));
    * }</pre>
    *
-   * <p>Runs both again after an error that allows it, as {@code Database.run} does. So the work may run several times,
-   * and after a commit of unknown outcome it may be applied twice. All tries together have the store's timeout; after
-   * that (1031) the last one may have been applied, or may still be.
+   * <p>Like {@code Database.run}, this method retries both after a retryable error. The work may therefore run several
+   * times, and may be applied twice after a commit with an unknown outcome. The store's timeout applies to all attempts
+   * together. After a timeout (error 1031), the last attempt may have been applied or may still be applied.
    *
-   * <p>Unlike {@code Database.run}, throws exceptions of the fence and of the work as they are, and FoundationDB's own
-   * as {@code FDBException}.
+   * <p>Unlike {@code Database.run}, this method propagates exceptions from the fence and the work unwrapped, and throws
+   * FoundationDB's errors as {@code FDBException}.
    *
-   * @param fence reads this store, such as {@code fence::check}
+   * @param fence a check that reads this store, such as {@code fence::check}
    * @param work must neither commit nor close the transaction
    * @return the result of the work in the transaction that was committed
    */

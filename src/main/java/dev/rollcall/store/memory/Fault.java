@@ -11,13 +11,13 @@ public record Fault(Kind kind, int call) {
 
   /** The possible faults. */
   public enum Kind {
-    /** No fault: the underlying store decides. */
+    /** No fault: the underlying store determines the outcome. */
     NONE,
-    /** The store is not reached; nothing is applied. */
+    /** The store is unavailable; nothing is applied. */
     UNAVAILABLE,
     /** The commit conflicts; nothing is applied. */
     CONFLICT,
-    /** The commit is tried. If it succeeds, its outcome is reported as unknown. */
+    /** The commit is attempted. If it succeeds, its outcome is reported as unknown. */
     UNKNOWN_COMMITTED,
     /** Nothing is applied, and the outcome is reported as unknown. */
     UNKNOWN_NOT_COMMITTED
@@ -44,7 +44,7 @@ public record Fault(Kind kind, int call) {
     }
   }
 
-  /** Returns a fault in which the store is not reached from this call on; see {@link #call}. */
+  /** Returns a fault that makes the store unavailable from the given call onwards; see {@link #call}. */
   public static Fault unavailableAt(int call) {
     return new Fault(Kind.UNAVAILABLE, call);
   }

@@ -9,15 +9,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The contents of a {@link MemoryStore} at one moment, to read, compare and restore. Immutable and thread-safe;
- * iteration is in key order.
+ * The contents of a {@link MemoryStore} at one point in time, which can be read, compared and restored. Iteration is in
+ * key order. Immutable and thread-safe.
  *
- * <p>Two snapshots are equal if they have the same keys and values, whichever transactions wrote them. The store's next
- * version does not count.
+ * <p>Two snapshots are equal if they have the same keys and values, regardless of their versions.
  */
 public final class MemorySnapshot implements ReadView, Iterable<KeyValue> {
 
-  /** No keys, and no version used. */
+  /** The snapshot of a new, empty store. */
   public static final MemorySnapshot EMPTY = new MemorySnapshot(SortedEntries.EMPTY, 0);
 
   final SortedEntries entries;

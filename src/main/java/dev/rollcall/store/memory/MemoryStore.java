@@ -10,19 +10,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The embedded store. It keeps its contents in memory, and is strictly serializable for any number of threads.
+ * An in-memory {@link Store} that is strictly serializable for any number of threads.
  *
- * <p>The contents are an immutable map behind one reference, so that transactions read without locks and a snapshot
- * costs nothing. Beginning and committing a transaction take one short lock. A commit compares its reads with the
- * writes of all commits since it began, and then installs a new map. The store drops versions at once when no open
- * transaction reads them, so transactions must be closed. A transaction that stays open over {@value #HISTORY} commits
- * is too old to be checked. Its commit conflicts if it both read and wrote.
+ * <p>The contents are an immutable map, so reads take no lock and snapshots take constant time. Beginning and
+ * committing a transaction each hold a lock briefly. A commit checks its reads against the writes committed since it
+ * began, and then installs a new map. Old versions are discarded as soon as no open transaction reads them, so
+ * transactions must be closed. A transaction that stays open for more than {@value #HISTORY} commits is too old to be
+ * checked, and its commit conflicts if it has both read and written.
  *
- * <p>The limits of size and age are FoundationDB's, see {@link dev.rollcall.store.StoreLimits}, unless the store is
- * {@linkplain #withoutLimits without limits}. So code that runs on this store also runs on FoundationDB.
+ * <p>The store enforces FoundationDB's {@linkplain dev.rollcall.store.StoreLimits limits} on size and age, unless it
+ * was created {@linkplain #withoutLimits without limits}, so that code tested on it also runs on FoundationDB.
  *
- * <p>This store never returns {@link CommitOutcome.Unknown} and is never unavailable; use {@link ScriptedStore} for
- * that.
+ * <p>This store never returns {@link CommitOutcome.Unknown} and has no outages. Use {@link ScriptedStore} to inject
+ * those faults.
  */
 public final class MemoryStore implements Store {
 
@@ -48,10 +48,10 @@ public final class MemoryStore implements Store {
   }
 
   /**
-   * Creates a store for a simulation, in which no outcome depends on the speed of the machine.
+   * Creates a store with the given clock, so that the outcomes of a simulation do not depend on the machine's speed.
    *
-   * @param nanoTime the clock for the age of transactions, in nanoseconds; it may stand still. Any thread that uses the
-   *     store calls it while the store is locked
+   * @param nanoTime the clock that measures the age of transactions, in nanoseconds; it need not advance. Any thread
+   *     that uses the store may call it while holding the store's lock
    */
   public MemoryStore(MemorySnapshot snapshot, LongSupplier nanoTime) {
     this(snapshot, nanoTime, true);
@@ -87,7 +87,7 @@ public final class MemoryStore implements Store {
   /**
    * Replaces the contents with {@code snapshot}, in constant time. This counts as a write of every key: open
    * transactions that read and write will conflict, and watches fire if their values change. Versionstamps continue
-   * from the snapshot, so the store repeats versionstamps that it gave out after the snapshot was taken.
+   * from the snapshot, so the store reuses versionstamps that it issued after the snapshot was taken.
    *
    * @throws IllegalStateException if the store is closed
    */

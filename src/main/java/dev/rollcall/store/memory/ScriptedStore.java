@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A store that injects scripted faults into the transactions of another store, so that a test can produce every
- * outcome. It keeps the rules of {@link Store}: a read-only transaction neither conflicts nor has an unknown outcome,
- * and a scripted "unknown, committed" that really conflicts is reported as a conflict.
+ * outcome. It preserves the contract of {@link Store}: a read-only transaction neither conflicts nor has an unknown
+ * outcome, and a scripted "unknown, committed" that actually conflicts is reported as a conflict.
  *
- * <p>As thread-safe as the underlying store and the script.
+ * <p>Thread-safe if the underlying store and the script are.
  */
 public final class ScriptedStore implements Store {
 
@@ -29,7 +29,7 @@ public final class ScriptedStore implements Store {
   private final AtomicLong begun = new AtomicLong();
   private final AtomicLong struck = new AtomicLong();
 
-  /** Wraps {@code store}, and closes it with this store. */
+  /** Creates a wrapper around {@code store}. Closing the wrapper closes that store. */
   public ScriptedStore(Store store, FaultScript script) {
     this.store = store;
     this.script = script;
@@ -56,8 +56,8 @@ public final class ScriptedStore implements Store {
   }
 
   /**
-   * Returns how many transactions met their fault so far. A transaction does not meet its fault if it ends before the
-   * call that would fail, or if its commit is read-only or conflicts by itself.
+   * Returns the number of transactions into which a fault has been injected. No fault is injected if the transaction
+   * ends before the call that would fail, or if its commit is read-only or conflicts anyway.
    */
   public long struck() {
     return struck.get();

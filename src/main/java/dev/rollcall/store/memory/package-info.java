@@ -1,7 +1,7 @@
 /**
- * The embedded store, which is the default and the store of the conformance checks, and a wrapper that injects scripted
- * faults into any store. Neither starts threads nor keeps static state. The embedded store reads a clock to limit the
- * age of transactions: the clock of the process, or one that it is given.
+ * An in-memory store for tests, simulations and conformance checks, and a wrapper that injects scripted faults into any
+ * store. Neither starts threads or has static state. The in-memory store limits the age of transactions with the
+ * system's monotonic clock or a clock supplied by the caller.
  */
 @NullMarked
 package dev.rollcall.store.memory;
