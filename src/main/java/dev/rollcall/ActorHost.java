@@ -12,7 +12,7 @@ import java.util.Comparator;
 public record ActorHost(NodeId node, long incarnation) implements Comparable<ActorHost> {
   /**
    * The reserved incarnation that marks released actors: an actor that its host has released is placed at this
-   * incarnation of the node. This release never assigns it to a process, but earlier releases assigned it to the first
+   * incarnation of the node. This release never assigns it to a process, but an early build assigned it to the first
    * process of a cluster.
    */
   public static final long RELEASED = 1;

@@ -19,9 +19,9 @@ public final class ActorRefusedException extends IllegalStateException {
   private static String advice(Refusal reason) {
     return switch (reason) {
       case NOT_IN_THIS_STATE -> "; the member has not joined, or is leaving";
-      case PLACED_ELSEWHERE -> "; Actors.locate says where it is";
+      case PLACED_ELSEWHERE -> "; use Actors.locate to find its host";
       case TARGET_NOT_ACTIVE ->
-          "; no member takes it now: it needs an Active member that hosts actors, and is not its host";
+          "; the target must be an Active member that accepts actors and is not the current host";
       case NO_LIVE_LEASE, CONFLICT, STORE_UNAVAILABLE -> "; try again later";
       default -> "";
     };

@@ -161,7 +161,7 @@ public interface ClusterMember extends AutoCloseable {
    * @throws IllegalArgumentException if the name is invalid
    */
   default Election election(String name) {
-    throw new UnsupportedOperationException("this member cannot stand for elections");
+    throw new UnsupportedOperationException("this member does not support elections");
   }
 
   /** Returns the names of the elections that this member currently leads, in ascending order. */
@@ -177,7 +177,7 @@ public interface ClusterMember extends AutoCloseable {
    * @throws IllegalArgumentException if the name is invalid
    */
   default ClusterLock lock(String name) {
-    throw new UnsupportedOperationException("this member has no locks");
+    throw new UnsupportedOperationException("this member does not support locks");
   }
 
   /** Returns a snapshot of this member's health, for example for a health endpoint. */
@@ -318,7 +318,7 @@ public interface ClusterMember extends AutoCloseable {
      * @throws UnsupportedOperationException in the default implementation
      */
     default Builder actorExecutor(Executor executor) {
-      throw new UnsupportedOperationException(getClass().getName() + " cannot call an actor listener elsewhere");
+      throw new UnsupportedOperationException(getClass().getName() + " does not support an actor executor");
     }
 
     /**

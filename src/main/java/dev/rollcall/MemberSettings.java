@@ -81,7 +81,7 @@ public record MemberSettings(
     if (heartbeatInterval.multipliedBy(2).compareTo(config.leaseDuration()) > 0) {
       throw new IllegalArgumentException("heartbeatInterval is " + heartbeatInterval + ", but must be at most "
           + "leaseDuration / 2 = " + config.leaseDuration() + " / 2 = " + config.leaseDuration().dividedBy(2)
-          + ", or one late heartbeat ends the lease");
+          + ", or one late heartbeat lets the lease expire");
     }
     if (pollInterval.multipliedBy(2).compareTo(config.pollGap()) > 0) {
       throw new IllegalArgumentException("pollInterval is " + pollInterval + ", but must be at most pollGap / 2 = "
@@ -214,7 +214,7 @@ public record MemberSettings(
     requirePositive(setting, value);
     if (value.compareTo(LONGEST) > 0) {
       throw new IllegalArgumentException(setting + " is " + value + ", but must be at most " + LONGEST
-          + ", the longest time that nanoseconds can count");
+          + ", the longest duration that fits in a long of nanoseconds");
     }
   }
 

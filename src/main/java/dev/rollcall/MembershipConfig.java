@@ -53,7 +53,7 @@ public record MembershipConfig(
     Duration leaseOver = leaseOver(leaseDuration, maxDrift);
     require(failureTimeout.compareTo(leaseOver) >= 0, "failureTimeout", failureTimeout,
         "at least leaseDuration * (1 + maxDrift) + margin = " + leaseDuration + " * (1 + " + maxDrift + ") + " + MARGIN
-            + " = " + leaseOver + ", because a node is failed only after its lease is over");
+            + " = " + leaseOver + ", because a node may be marked as failed only after its lease has expired");
     require(pollGap.compareTo(failureTimeout) <= 0, "pollGap", pollGap,
         "at most failureTimeout = " + failureTimeout + ", or a single poll could end a watch");
     require(votes >= 1, "votes", votes, "at least 1");

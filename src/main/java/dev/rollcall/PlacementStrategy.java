@@ -10,9 +10,10 @@ import java.util.TreeMap;
 /**
  * Chooses hosts for actors that have to move or have no host yet.
  *
- * <p>A member never invokes its strategy concurrently, and does not invoke it on the thread that sends heartbeats. A
- * call may block and may call the member; the affected actors wait in the meantime. A call that throws or runs for
- * longer than a lease duration is reported in the member's health. The strategy is invoked by
+ * <p>A member never invokes its strategy concurrently, and invokes it on background threads. A call may block, and the
+ * affected actors wait in the meantime. It may call the member, but must not wait for {@link Actors#place}, which needs
+ * the strategy itself. A call that throws or runs for longer than a lease duration is reported in the member's health.
+ * The strategy is invoked by
  *
  * <ul>
  *   <li>the primary, for actors whose host has failed or has released them. After an exception, the primary retries at

@@ -53,8 +53,8 @@ class MembershipConfigTest {
   @Test
   void when_a_setting_is_rejected_then_the_message_gives_the_bound_and_how_it_comes_about() {
     assertThatThrownBy(() -> config(10, 10, 0.01, 10, 1, 4)).hasMessage("failureTimeout is PT10S, but must be at least "
-        + "leaseDuration * (1 + maxDrift) + margin = PT10S * (1 + 0.01) + PT0.003S = PT10.103S, because a node is failed "
-        + "only after its lease is over");
+        + "leaseDuration * (1 + maxDrift) + margin = PT10S * (1 + 0.01) + PT0.003S = PT10.103S, because a node "
+        + "may be marked as failed only after its lease has expired");
     assertThatThrownBy(() -> config(10, 15, 0.01, 10, 3, 2)).hasMessage(
         "successors is 2, but must be at least votes = 3, or too few nodes watch a dead node to fail it");
   }

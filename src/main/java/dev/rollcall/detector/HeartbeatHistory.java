@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Immutable.
  *
  * <p>A node's timeout is longer than its lease can last on any clock. So a heartbeat that was unchanged for the timeout
- * belongs to a lease that is over. TLA+: {@code silent}.
+ * belongs to a lease that has expired. TLA+: {@code silent}.
  */
 public final class HeartbeatHistory {
   /** The history of a process that does not poll. */
@@ -90,7 +90,9 @@ public final class HeartbeatHistory {
         .filter(observed -> observed.heartbeat().incarnation() == incarnation).map(HeartbeatSample::timeout);
   }
 
-  /** Returns since when the node's heartbeat has been unchanged, by this process's clock; empty if it is not watched. */
+  /**
+   * Returns since when the node's heartbeat has been unchanged, by this process's clock; empty if it is not watched.
+   */
   public OptionalLong unchangedSinceNanos(NodeId node) {
     Sighting sighting = sightings.get(node);
     return sighting == null ? OptionalLong.empty() : OptionalLong.of(sighting.sinceNanos);

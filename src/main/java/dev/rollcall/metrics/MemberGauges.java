@@ -23,11 +23,11 @@ import java.util.function.Predicate;
 /**
  * The gauges of a node in a registry, read when the registry asks for them. Yes is 1 and no is 0.
  *
- * <p>A registry has one gauge for each name and tags. So if a process starts a new member of a node before it closes the
- * old one, both share the gauges, which show the member that was started last.
+ * <p>A registry has one gauge for each name and tags. So if a process starts a new member of a node before it closes
+ * the old one, both share the gauges, which show the member that was started last.
  */
 final class MemberGauges {
-  /** How many elections get a gauge of their own. None is replaced, because each name is a time series for good. */
+  /** How many elections get a gauge of their own. None is replaced, because each name is a permanent time series. */
   static final int MOST_ELECTIONS = 100;
   /** The gauges of all members that are not closed. */
   private static final Map<Place, MemberGauges> SHOWN = new HashMap<>();
@@ -84,10 +84,11 @@ final class MemberGauges {
       show("rollcall.member.state", "Whether the node is in this state",
           Tags.of("state", state.name().toLowerCase(Locale.ROOT)), member -> oneIf(member.state() == state));
     }
-    yesOrNo("rollcall.member.primary", "Whether this is primary under a live lease", ClusterMember::isPrimary);
-    yesOrNo("rollcall.member.healthy", "Whether nothing is wrong", member -> member.health().isHealthy());
+    yesOrNo("rollcall.member.primary", "Whether this member is primary under a valid lease", ClusterMember::isPrimary);
+    yesOrNo("rollcall.member.healthy", "Whether the member is Active and has no health issues",
+        member -> member.health().isHealthy());
     for (Complaint.Code code : Complaint.Code.values()) {
-      show("rollcall.member.complaint", "Whether the member has this problem",
+      show("rollcall.member.complaint", "Whether the member reports this health issue",
           Tags.of("code", code.name().toLowerCase(Locale.ROOT)), member -> oneIf(member.health().complainsOf(code)));
     }
     yesOrNo("rollcall.member.settled", "Whether the outcome of all steps is known",
@@ -98,13 +99,13 @@ final class MemberGauges {
         member -> member.view().number());
     show("rollcall.view.members", "Members in the view this member adopted", Tags.empty(),
         member -> member.view().size());
-    show("rollcall.actors.running", "Actors that run here while the lease holds", Tags.empty(),
+    show("rollcall.actors.running", "Actors that this member runs under a valid lease", Tags.empty(),
         member -> member.actors().count());
     show("rollcall.elections.leading", "Elections that this member leads under a valid lease", Tags.empty(),
         member -> member.ledElections().size());
     registered.add(TimeGauge
         .builder("rollcall.lease.left", () -> read(member -> member.leaseLeft().toNanos()), TimeUnit.NANOSECONDS)
-        .description("How long the lease still holds").tags(tags).register(registry));
+        .description("Time remaining on the lease").tags(tags).register(registry));
   }
 
   private void register(String election) {

@@ -58,7 +58,7 @@ public final class MembershipMeters implements MemberMetrics, MeterBinder {
   public synchronized void started(ClusterMember started) {
     if (member != null) {
       throw new IllegalStateException("these meters belong to " + member.node() + " in " + member.cluster()
-          + "; give " + started.node() + " in " + started.cluster() + " meters of its own");
+          + "; give " + started.node() + " in " + started.cluster() + " its own MembershipMeters");
     }
     member = started;
     tags = Tags.of("cluster", started.cluster(), "node", started.node().toString());
@@ -77,7 +77,7 @@ public final class MembershipMeters implements MemberMetrics, MeterBinder {
   @Override
   public void step(String action, String result, Duration took) {
     registries.forEach(registry -> Timer.builder("rollcall.steps")
-        .description("Steps of the protocol that were tried")
+        .description("Attempted protocol steps")
         .tags(tags).tags("action", action, "result", result).register(registry).record(took));
   }
 

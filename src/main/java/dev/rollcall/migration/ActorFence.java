@@ -30,13 +30,13 @@ public record ActorFence(Keys keys, ActorId actor, ActorHost host, long epoch) i
   }
 
   private String formerHost(PlacementRecord placement) {
-    return actor + " ran at " + host + " in epoch " + epoch + ", which is over: "
+    return actor + " ran at " + host + " in epoch " + epoch + ", which has ended: "
         + placement.host().map(now -> "in epoch " + placement.epoch() + " it is placed at " + now)
             .orElse("it has had no host since epoch " + placement.epoch());
   }
 
   private String formerLeader(PlacementRecord placement) {
-    return host + " led the election " + actor + " in term " + epoch + ", which is over: "
+    return host + " led the election " + actor + " in term " + epoch + ", which has ended: "
         + placement.host().map(now -> now + " leads in term " + placement.epoch()).orElse("no member leads");
   }
 }

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some of the actors that a process has to give away, and the data for choosing their new nodes. One transaction reads
+ * Some of the actors that a process has to hand over, and the data for choosing their new nodes. One transaction reads
  * all of it and causes no conflicts. Immutable.
  *
  * @param candidates the actors, in order

@@ -142,7 +142,7 @@ public final class MigrationQueue {
     } else if (chosen == null) {
       return new MigrationResult.NoCapacity(candidate);
     } else if (!moves.containsKey(candidate.actor())) {
-      return new MigrationResult.Failed(candidate, "the strategy chose " + chosen + ", which takes no actors");
+      return new MigrationResult.Failed(candidate, "the strategy chose " + chosen + ", which accepts no actors");
     }
     Placement to = outcome.moved().get(candidate.actor());
     return to == null

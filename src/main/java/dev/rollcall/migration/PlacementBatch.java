@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Some actors that shall have a host, and the data for choosing nodes for those without one. One transaction reads all of
- * it and causes no conflicts. Immutable.
+ * Some actors that shall have a host, and the data for choosing nodes for those without one. One transaction reads all
+ * of it and causes no conflicts. Immutable.
  *
  * @param placements the placements of all these actors, without damaged ones
  * @param candidates the actors without a host, in order

@@ -116,7 +116,7 @@ public class Attempt {
     return electorate().mayStay(self(), context.reachability()::reaches);
   }
 
-  /** Makes the office vacant, and returns the process without it. */
+  /** Clears the primary in the store, and returns the process without the primary role. */
   final ProcessState resign() {
     registry().putPrimary(registry().primary().vacated());
     return process.outOfOffice();

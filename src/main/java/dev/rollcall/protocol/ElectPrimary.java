@@ -6,8 +6,8 @@ import dev.rollcall.protocol.schema.PrimaryRecord;
 import java.util.Optional;
 
 /**
- * A node with a quorum becomes primary in the next term, if there is no primary, or if enough nodes suspect the primary.
- * Its lease is over then, so it need not be failed first.
+ * A node with a quorum becomes primary in the next term, if there is no primary, or if enough nodes suspect the
+ * primary. Its lease has expired by then, so it need not be failed first.
  *
  * <p>TLA+: {@code ElectPrimary}.
  */

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
  * ends here no later than other processes assume. Immutable.
  *
  * <p>The monotonic clock may stop while a machine is suspended, but the wall clock continues. So the lease ends as soon
- * as one of them shows that it is over. A wall clock that is set back or runs slowly changes nothing, and one that is set
- * forward only ends this lease sooner.
+ * as one of them shows that it has expired. A wall clock that is set back or runs slowly changes nothing, and one that
+ * is set forward only ends this lease sooner.
  *
  * <p>TLA+: {@code heartbeatReceived}.
  *
@@ -26,7 +26,7 @@ public record Lease(boolean granted, ClockReading since, Duration duration) {
     return leftNanos(now) > 0;
   }
 
-  /** Returns how many nanoseconds the lease still lasts; 0 if it is over. */
+  /** Returns how many nanoseconds the lease still lasts; 0 if it has expired. */
   public long leftNanos(ClockReading now) {
     long onWallClock = TimeUnit.MILLISECONDS.toNanos(now.wallMillis() - since.wallMillis());
     long age = Math.max(now.nanos() - since.nanos(), onWallClock);

@@ -67,8 +67,8 @@ public class Observer {
   }
 
   /**
-   * Returns how long the node with this record must be watched: until its lease is over. If the record does not state a
-   * lease, it is taken to last as long as the observer's own could in an earlier release.
+   * Returns how long the node with this record must be watched: until its lease has expired. If the record does not
+   * state a lease, it is taken to last as long as the observer's own could in an earlier release.
    */
   protected Duration timeout(@Nullable NodeRecord record, MembershipConfig config) {
     return config.silenceAfter(Optional.ofNullable(record).flatMap(NodeRecord::longestLease)

@@ -36,9 +36,9 @@ public record PrimaryFence(Keys keys, NodeId node, long incarnation, long term) 
   public void check(ReadView transaction) {
     PrimaryRecord primary = new Registry(transaction, keys).primary();
     if (!primary.isHeldBy(node, incarnation, term)) {
-      throw new StaleFenceException(node + " was primary in term " + term + ", which is over: " + primary.holder()
+      throw new StaleFenceException(node + " was primary in term " + term + ", which has ended: " + primary.holder()
           .map(h -> "term " + primary.term() + " is held by " + h.node() + " (incarnation " + h.incarnation() + ")")
-          .orElse("no node has held the office since term " + primary.term()));
+          .orElse("there has been no primary since term " + primary.term()));
     }
   }
 }

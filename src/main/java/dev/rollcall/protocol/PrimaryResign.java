@@ -1,7 +1,7 @@
 package dev.rollcall.protocol;
 
 /**
- * A primary gives up its office on request, and stays a member.
+ * A primary steps down on request, and stays a member.
  *
  * <p>TLA+: {@code PrimaryResign}.
  */

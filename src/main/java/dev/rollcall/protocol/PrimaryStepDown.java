@@ -4,7 +4,7 @@ import dev.rollcall.Refusal;
 
 /**
  * A primary that reaches less than half of its council resigns in the store. A primary that cannot reach the store
- * stops acting as primary when its lease is over, and its next heartbeat updates the store.
+ * stops acting as primary when its lease has expired, and its next heartbeat updates the store.
  *
  * <p>TLA+: {@code PrimaryStepDown}.
  */
@@ -16,7 +16,7 @@ public class PrimaryStepDown extends ProtocolAction {
         new Guard<>("quorum", Refusal.HAS_QUORUM, a -> !a.mayStay()));
   }
 
-  /** Returns whether a primary that cannot reach the store stops: only when its lease is over. */
+  /** Returns whether a primary that cannot reach the store stops: only when its lease has expired. */
   protected boolean stopsAlone(ProcessState process, ClockReading now) {
     return !process.lease().isLive(now);
   }

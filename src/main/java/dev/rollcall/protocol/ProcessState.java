@@ -13,7 +13,8 @@ import java.util.Set;
  *
  * @param incarnation assigned at join; 0 for a process that has not joined
  * @param view the view that it last adopted. TLA+: {@code membershipView}, {@code viewNum}
- * @param believesPrimary whether it was elected and has not stepped down; it may act as primary only under a live lease
+ * @param believesPrimary whether it was elected and has not stepped down; it may act as primary only under a valid
+ *     lease
  * @param primaryTerm the term of that election; 0 if it is not primary
  * @param heartbeat the counter of its latest heartbeat; the greatest number while it takes any heartbeat for its own
  * @param history the heartbeats that its failure detector has seen
@@ -53,7 +54,7 @@ public record ProcessState(
   }
 
   /**
-   * Returns the nodes that the process calls silent at this instant. Returns none if its own lease is over, because
+   * Returns the nodes that the process calls silent at this instant. Returns none if its own lease has expired, because
    * other heartbeats may be missing for the same reason. This does not apply to a process that has not joined, because
    * it has no lease. TLA+: {@code silent}.
    */

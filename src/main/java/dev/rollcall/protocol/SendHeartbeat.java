@@ -5,7 +5,8 @@ import dev.rollcall.protocol.schema.Receipt;
 
 /**
  * A node shows that it is alive, and so renews its lease. If the store still names the node as primary, but the node
- * stepped down while it was cut off, it resigns here. If it lost the office meanwhile, it learns that here. A refusal tells the node that it was failed or superseded.
+ * stepped down while it was cut off, it resigns here. If it lost the primary role meanwhile, it learns that here. A
+ * refusal tells the node that it was failed or superseded.
  *
  * <p>TLA+: {@code SendHeartbeat}.
  */

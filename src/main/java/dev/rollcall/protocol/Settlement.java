@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Late settlement is as safe as a pause of the process after the action. The process did nothing in between, its
  * lease counts from before the first attempt, and its view is one that the store had. If the process was superseded
- * meanwhile, its lease is over and its next transaction is fenced.
+ * meanwhile, its lease has expired and its next transaction is fenced.
  *
  * <p>TLA+: none; in the spec an action and its outcome are one step.
  */

@@ -25,8 +25,8 @@ public sealed interface StepOutcome {
 
   /**
    * The store does not know whether the transaction took effect. The process must assume neither, and {@link
-   * Settlement} must find out before any other step. For example, a heartbeat sent before could resign an office that
-   * the settlement then finds held.
+   * Settlement} must find out before any other step. For example, a heartbeat sent before could resign a primary role
+   * that the settlement then finds held.
    *
    * @param process the state to show until then; it claims only what holds in both cases
    * @param before the state before the action, which holds if the action did not take effect

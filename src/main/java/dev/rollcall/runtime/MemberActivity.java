@@ -18,7 +18,7 @@ import java.util.List;
  * @param changing the actors that it is acquiring, starting, stopping or releasing
  * @param started the actors whose start callback has returned, and that are to stay
  * @param campaigns the elections for which it is a candidate
- * @param leads the elections that it leads, and whose listeners have been told so
+ * @param leads the elections that it leads, and whose listeners have been notified
  */
 public record MemberActivity(boolean staysMember, boolean leaving, boolean hasEvents, boolean hasRequests,
     List<ActorId> changing, List<ActorId> started, List<ActorId> campaigns, List<ActorId> leads) {

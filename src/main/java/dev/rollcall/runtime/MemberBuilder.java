@@ -197,7 +197,7 @@ public final class MemberBuilder implements ClusterMember.Builder {
   public MemberBuilder leaveOnClose(Duration atMost) {
     if (atMost == null || atMost.isNegative()) {
       throw new IllegalArgumentException(
-          "leaveOnClose is " + atMost + ", but must not be negative. Zero switches it off");
+          "leaveOnClose is " + atMost + ", but must not be negative. Use zero to close without leaving");
     }
     this.leaveOnClose = atMost;
     return this;

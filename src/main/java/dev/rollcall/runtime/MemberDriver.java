@@ -219,7 +219,7 @@ public final class MemberDriver implements AutoCloseable {
       wait = 0;
     }
     if (!member.process().isRunning()) {
-      // Before a leave is complete, the listener hears that this member knows no primary any more.
+      // Before a leave is complete, the listener is notified that this member no longer knows a primary.
       viewSync.run();
     }
     if (requests.complete()) {
@@ -324,7 +324,7 @@ public final class MemberDriver implements AutoCloseable {
   }
 
   /**
-   * Tells the listeners that everything is over, after all pending calls, and then completes all open futures.
+   * Invokes the final callbacks of the listeners, after all pending calls, and then completes all open futures.
    * Thread-safe, because the member's thread may wait for the store.
    *
    * @return opens when that is done
@@ -435,7 +435,7 @@ public final class MemberDriver implements AutoCloseable {
       complaints.add(new Complaint(Code.STEP_UNSETTLED, "it is not known whether the latest step took effect"));
     }
     if (state.isAlive() && left.isZero()) {
-      complaints.add(new Complaint(Code.LEASE_OVER, "the lease is over"));
+      complaints.add(new Complaint(Code.LEASE_OVER, "the lease has expired"));
     }
     Stream.concat(dispatcher.complaints(), tasks.stream().flatMap(MemberTask::complaints))
         // Two watches of the store may fail for the same reason.

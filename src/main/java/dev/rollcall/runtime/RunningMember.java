@@ -245,7 +245,8 @@ public final class RunningMember implements ClusterMember {
     CountDownLatch left = new CountDownLatch(1);
     leave().whenComplete((done, failure) -> left.countDown());
     if (!await(nanos -> left.await(nanos, TimeUnit.NANOSECONDS), leaveOnClose)) {
-      LOG.warn("not left {} after={}; closes, and the others will fail the node", MemberBasics.logId(context),
+      LOG.warn("not left {} after={}; closing anyway, so peers will mark the node as failed",
+          MemberBasics.logId(context),
           leaveOnClose);
     }
     closeNow();
@@ -272,11 +273,13 @@ public final class RunningMember implements ClusterMember {
   }
 
   private interface Wait {
-    /** Returns whether it is over. */
+    /** Returns whether the awaited event has occurred. */
     boolean upTo(long nanos) throws InterruptedException;
   }
 
-  /** Waits even if the thread is interrupted, because the application must hear what has ended. Keeps the interrupt. */
+  /**
+   * Waits even if the thread is interrupted, because the application must get its final callbacks. Keeps the interrupt.
+   */
   private static boolean await(Wait wait, Duration atMost) {
     Deadline deadline = new Deadline(System::nanoTime);
     deadline.in(atMost);

@@ -135,7 +135,8 @@ public final class Bytes implements Comparable<Bytes> {
       last--;
     }
     if (last < 0) {
-      throw new IllegalArgumentException("no key is after all keys with prefix '" + this + "'; give an end instead");
+      throw new IllegalArgumentException(
+          "no key is after all keys with prefix '" + this + "'; specify the end of the range instead");
     }
     byte[] end = Arrays.copyOf(bytes, last + 1);
     end[last]++;

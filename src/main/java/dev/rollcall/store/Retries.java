@@ -29,7 +29,7 @@ final class Retries {
       } catch (ConflictException e) {
         if (!waited()) {
           throw new ConflictException("each try within " + Duration.ofNanos(longestNanos) + " conflicted with another "
-              + "transaction; nothing was applied. Have fewer transactions write what this one reads");
+              + "transaction; nothing was applied. Reduce contention on the keys that it reads");
         }
       } catch (StoreUnavailableException e) {
         if (!waited()) {

@@ -46,7 +46,7 @@ public final class StoreLimits {
    */
   public static void checkKeySpace(Bytes key) {
     if (key.length() > 0 && key.get(0) == (byte) 0xff) {
-      throw new IllegalArgumentException("key '" + key + "' begins with 0xFF, where stores keep their own data");
+      throw new IllegalArgumentException("key '" + key + "' begins with 0xFF, which is reserved for system keys");
     }
   }
 

@@ -72,11 +72,11 @@ final class Convergence {
       if (node.link().isConnected()) {
         boolean isTaken = requestsTaken.computeIfAbsent(member, RunningMember::requestsTaken).isDone();
         if (node.link().hasHeldTransactions()) {
-          found.add(node + " has not ended a transaction that a fault held up");
+          found.add(node + " has not ended a transaction that a fault delayed");
         }
         MemberActivity activity = member.activity();
         if (!isTaken || activity.leaving()) {
-          found.add(node + (isTaken ? " is leaving" : " has not taken its latest requests"));
+          found.add(node + (isTaken ? " is leaving" : " has not processed its latest requests"));
         }
         if (activity.staysMember()) {
           live.add(new Live(node, member, activity));

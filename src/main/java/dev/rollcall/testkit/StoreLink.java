@@ -92,7 +92,7 @@ public final class StoreLink implements Store {
     change(Mode.HEALTHY, Duration.ZERO);
   }
 
-  /** As {@link #hang}, but no timeout fires, because the process that would notice it stands still. */
+  /** As {@link #hang}, but no timeout fires, because the process that would notice it is paused. */
   void pause() {
     change(Mode.PAUSED, Duration.ZERO);
   }

@@ -100,7 +100,7 @@ public final class TestNode {
   }
 
   /**
-   * Stops the process, as a long garbage collection does. The member's clocks stand still, so it goes on believing in
+   * Stops the process, as a long garbage collection does. The member's clocks stop, so it continues to believe in
    * its lease and reports no loss. Each thread stops at its next call of {@link #store}, and completes that call after
    * {@link #heal}, when the clocks jump to the present. Code that does not call the store keeps running, and so does a
    * clock that the application gave to the builder.

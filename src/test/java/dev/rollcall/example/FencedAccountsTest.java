@@ -30,7 +30,7 @@ class FencedAccountsTest {
       Fence current = Members.await(() -> n1.actors().fence(ACCOUNT));
       assertThat(accounts.payIn(ACCOUNT, current, 10)).isEqualTo(110);
       assertThatThrownBy(() -> accounts.payIn(ACCOUNT, old, 1)).isInstanceOf(StaleFenceException.class)
-          .hasMessageContaining("in epoch 1, which is over");
+          .hasMessageContaining("in epoch 1, which has ended");
       assertThat(accounts.payIn(ACCOUNT, current, 0)).isEqualTo(110);
     }
   }

@@ -51,7 +51,7 @@ class FencedLedgerTest {
       Members.silence(n1);
       assertThat(ledger.append(Members.await(n2::fence), "by n2")).isEqualTo(2);
       assertThatThrownBy(() -> ledger.append(old, "by n1, too late")).isInstanceOf(StaleFenceException.class)
-          .hasMessageContaining("term " + old.token() + ", which is over");
+          .hasMessageContaining("term " + old.token() + ", which has ended");
     }
   }
 
@@ -65,7 +65,7 @@ class FencedLedgerTest {
       Members.silence(n2);
       assertThat(ledger.append(Members.await(() -> n1.actors().fence(WRITER)), "at n1")).isEqualTo(2);
       assertThatThrownBy(() -> ledger.append(old, "at n2, too late")).isInstanceOf(StaleFenceException.class)
-          .hasMessageContaining("in epoch " + old.token() + ", which is over");
+          .hasMessageContaining("in epoch " + old.token() + ", which has ended");
     }
   }
 }

@@ -187,6 +187,6 @@ class MembershipMetersTest {
     start();
     assertThatThrownBy(() -> ClusterMember.builder("orders", NodeId.of("n2"), store).metrics(meters).start())
         .isInstanceOf(IllegalStateException.class)
-        .hasMessage("these meters belong to n1 in orders; give n2 in orders meters of its own");
+        .hasMessage("these meters belong to n1 in orders; give n2 in orders its own MembershipMeters");
   }
 }

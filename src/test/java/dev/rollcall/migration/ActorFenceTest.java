@@ -51,7 +51,7 @@ class ActorFenceTest {
     assertThat(writes(stale, () -> {})).as("nobody else runs it yet").isInstanceOf(CommitOutcome.Committed.class);
     n1.migrates(A, n2);
     assertThatThrownBy(() -> writes(stale, () -> {})).isInstanceOf(StaleFenceException.class)
-        .hasMessage("a ran at n3 (incarnation 4) in epoch 1, which is over: "
+        .hasMessage("a ran at n3 (incarnation 4) in epoch 1, which has ended: "
             + "in epoch 2 it is placed at n2 (incarnation 3)");
     n2.activates(A);
     assertThat(writes(fence(n2), () -> {})).isInstanceOf(CommitOutcome.Committed.class);
@@ -103,7 +103,7 @@ class ActorFenceTest {
   void the_fence_of_a_former_leader_names_the_current_one() {
     ActorFence former = new ActorFence(cluster.keys().elections(), A, n1.place(), 1);
     assertThatThrownBy(() -> writes(former, () -> {}))
-        .hasMessage("n1 (incarnation 2) led the election a in term 1, which is over: no member leads");
+        .hasMessage("n1 (incarnation 2) led the election a in term 1, which has ended: no member leads");
     new ActivateActor().perform(n2.process.context.forElections(), n2.process.state, A);
     assertThatThrownBy(() -> writes(former, () -> {})).hasMessageEndingWith("n2 (incarnation 3) leads in term 1");
   }

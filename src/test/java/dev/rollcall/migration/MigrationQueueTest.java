@@ -188,7 +188,7 @@ class MigrationQueueTest {
     MigrationProgress progress = queue(n1, wrong, 10).step(n1.process.state);
     assertThat(progress.results()).containsExactly(
         new MigrationResult.Failed(new MigrationCandidate(A, n4.place()),
-            "the strategy chose n9, which takes no actors"),
+            "the strategy chose n9, which accepts no actors"),
         new MigrationResult.Moved(new MigrationCandidate(B, n4.place()), new Placement(n3.place(), 2)));
     assertThat(progress.left()).hasValue(1);
   }

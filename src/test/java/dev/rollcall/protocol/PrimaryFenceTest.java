@@ -40,7 +40,7 @@ class PrimaryFenceTest {
     n2.does(new DetectFailure(), n1);
     n2.does(new MarkNodeFailed(), n1);
     assertThatThrownBy(() -> writes(fence, () -> {})).isInstanceOf(StaleFenceException.class)
-        .hasMessageContaining("n1 was primary in term 1, which is over: no node has held the office");
+        .hasMessageContaining("n1 was primary in term 1, which has ended: there has been no primary");
     n3.does(new ElectPrimary());
     assertThatThrownBy(() -> writes(fence, () -> {})).isInstanceOf(StaleFenceException.class)
         .hasMessageContaining("term 2 is held by n3");

@@ -8,8 +8,8 @@ import dev.rollcall.store.KeyRange;
 import java.util.List;
 
 /**
- * The keys of one cluster's actors; docs/reference/formats.md shows them byte for byte. The entries of one process lie together,
- * so that they can be read in batches. Immutable.
+ * The keys of one cluster's actors; docs/reference/formats.md shows them byte for byte. The entries of one process lie
+ * together, so that they can be read in batches. Immutable.
  *
  * <pre>
  * (cluster, {name}, actors, {actor})                          the epoch and the host of the actor
@@ -21,8 +21,8 @@ import java.util.List;
  * (cluster, {name}, epoch_floor)                              no epoch of a forgotten actor is above it
  * </pre>
  *
- * <p>Those of elections begin with {@code (cluster, {name}, elections)}. They have no arrivals, because no other process
- * makes a leader. Instead, candidates watch for vacancies:
+ * <p>Those of elections begin with {@code (cluster, {name}, elections)}. They have no arrivals, because no other
+ * process makes a leader. Instead, candidates watch for vacancies:
  *
  * <pre>
  * (cluster, {name}, elections, vacancies)                     how often a leader resigned

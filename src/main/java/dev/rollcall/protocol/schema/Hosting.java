@@ -6,7 +6,7 @@ import dev.rollcall.Tags;
 public enum Hosting {
   /** Any. A record that states nothing means this. */
   ANY(""),
-  /** Those that no other node takes, because the application there does not hear of them. */
+  /** Those that no other node takes, because the application there has no callbacks for them. */
   LAST_RESORT("last"),
   NONE("none");
 

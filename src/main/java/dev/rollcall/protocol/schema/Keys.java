@@ -10,10 +10,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of one cluster. All are tuples that begin with {@code "cluster"} and its name; docs/reference/formats.md shows them
- * byte for byte. A heartbeat and the record of its node have separate keys, so that heartbeats never conflict with
- * transactions that read the records. Immutable, except for a cache of keys and nodes, because every transaction needs
- * them.
+ * The keys of one cluster. All are tuples that begin with {@code "cluster"} and its name; docs/reference/formats.md
+ * shows them byte for byte. A heartbeat and the record of its node have separate keys, so that heartbeats never
+ * conflict with transactions that read the records. Immutable, except for a cache of keys and nodes, because every
+ * transaction needs them.
  *
  * <pre>
  * (cluster, {name}, format)                        number of the format of all this
@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  * (cluster, {name}, journal, {versionstamp})       the event of a transaction, if the journal is on
  * </pre>
  *
- * <p>{@link #actors} returns the keys of actors. Elections are stored as actors are, in a place of their own, see {@link
- * #elections}.
+ * <p>{@link #actors} returns the keys of actors. Elections are stored as actors are, in a place of their own, see
+ * {@link #elections}.
  */
 public final class Keys {
   private final String cluster;
@@ -53,7 +53,9 @@ public final class Keys {
   /** The cache is cleared at this size, which is more than a cluster needs, because node ids come and go. */
   private static final int MOST_REMEMBERED = 1 << 15;
 
-  /** The latest record that was decoded alone. Each heartbeat reads the node's own record, which hardly ever changes. */
+  /**
+   * The latest record that was decoded alone. Each heartbeat reads the node's own record, which hardly ever changes.
+   */
   private volatile @Nullable Decoded latest;
 
   private record Decoded(Bytes key, Bytes value, NodeRecord record) {}

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 
 /**
  * The keys of a node that remain after its record is gone: the receipt that may settle its last step, the number of its
- * failures, the request to leave, its availability, and the counter of its arrivals. They may be removed when no process
- * of the node can still be settling a step. If a process does so anyway, it tries the step again, and the guards refuse
- * it. Stateless.
+ * failures, the request to leave, its availability, and the counter of its arrivals. They may be removed when no
+ * process of the node can still be settling a step. If a process does so anyway, it tries the step again, and the
+ * guards refuse it. Stateless.
  */
 public final class Leftovers {
   private Leftovers() {}

@@ -11,13 +11,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** The purpose of one key of a cluster, found from the key alone; docs/reference/formats.md lists the kinds. Immutable. */
+/**
+ * The purpose of one key of a cluster, found from the key alone; docs/reference/formats.md lists the kinds. Immutable.
+ */
 public final class StoredKey {
   private enum Part { NODE, INCARNATION, VIEW_NUMBER, TIME, ACTOR, GROUP }
 
   /**
-   * The kinds of keys, and the elements that follow the name of each kind. An election has the kinds of an actor, except
-   * for those of moves, and vacancies.
+   * The kinds of keys, and the elements that follow the name of each kind. An election has the kinds of an actor,
+   * except for those of moves, and vacancies.
    */
   public enum Kind {
     FORMAT("format"),

@@ -162,8 +162,8 @@ public final class WritableRegistry extends Registry {
   }
 
   /**
-   * Closes the record of a node whose process is over. An Active node becomes Failed, any other becomes Left. Creates a
-   * new view if the node was a member, and removes the node as primary. TLA+: {@code Fail}.
+   * Closes the record of a node whose process has ended. An Active node becomes Failed, any other becomes Left. Creates
+   * a new view if the node was a member, and removes the node as primary. TLA+: {@code Fail}.
    */
   public void fail(NodeId node) {
     NodeRecord record = existingRecord(node);

@@ -87,7 +87,8 @@ public final class AvailabilityTask extends MemberTask {
   public Stream<Complaint> complaints() {
     return trials == null || !member.lifecycle().nodeState().isAlive() ? Stream.empty()
         : Stream.of(new Complaint(Code.HOST_FAILING,
-            "this node fails to start actors that start elsewhere; it gets only trials until a start succeeds"));
+            "this node fails to start actors that other nodes can start; "
+                + "it receives only trial placements until a start succeeds"));
   }
 
   @Override
@@ -103,7 +104,7 @@ public final class AvailabilityTask extends MemberTask {
     if (failed.isNodeTheCause()) {
       failed.clear();
       trials = new Trials();
-      log.warn("host failing {}; takes no actors until a trial succeeds", member.logId());
+      log.warn("host failing {}; accepts no actors until a trial start succeeds", member.logId());
     }
     Trials failing = trials;
     // Before the state is read, so that no deadline passes unnoticed in between.

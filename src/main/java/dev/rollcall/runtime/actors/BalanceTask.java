@@ -41,8 +41,9 @@ public final class BalanceTask extends MemberTask {
   private static final int MOST = 100;
 
   /**
-   * The most nodes that are compared each time. In a larger cluster, they are other ones each time. All are compared only
-   * if the strategy would move actors: it may see by chance few nodes of a zone, and so take the zone for an empty one.
+   * The most nodes that are compared each time. In a larger cluster, they are other ones each time. All are compared
+   * only if the strategy would move actors: it may see by chance few nodes of a zone, and so take the zone for an empty
+   * one.
    */
   private static final int MOST_NODES = 64;
 
@@ -94,7 +95,7 @@ public final class BalanceTask extends MemberTask {
     }
     MembershipView view = member.process().view();
     if (!deadline.isSet() || (!churn.knows(view) && !actors.hasClaims())) {
-      // A member without actors has none to give away, and so need not read who has come.
+      // A member without actors has none to hand over, and so need not read who has joined.
       churn.skipTo(view);
       beginAgainIn(pause());
     } else if (!churn.knows(view)) {

@@ -19,9 +19,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the actors of a member that leaves to others, before it leaves, so that they wait for no primary. Each goes as
- * soon as it has stopped. What cannot be given away soon is left to the primary. Created each time the member leaves.
- * Not thread-safe.
+ * Hands the actors of a leaving member over to other members, so that they need not wait for the primary. Each moves as
+ * soon as it has stopped. Actors that cannot be handed over promptly are left to the primary. Created each time the
+ * member leaves. Not thread-safe.
  *
  * <p>TLA+: {@code HandOverActors}.
  */
@@ -33,7 +33,7 @@ public final class Handover {
   private final Supplier<Set<NodeId>> maybeDead;
   private final ActorPolicy actors;
   private final PlacementCall placement;
-  /** When a member that does not get on leaves all the same. Not set while it waits for actors to stop. */
+  /** When the member leaves even if the handover makes no progress. Not set while it waits for actors to stop. */
   private final Deadline limit;
   /** The batch for which the strategy is choosing nodes; null if there is none. */
   private @Nullable HandoverBatch batch;

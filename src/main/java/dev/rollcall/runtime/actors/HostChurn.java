@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class HostChurn {
   /** The limit is so many leases and a pause. */
   private static final int MOST_LEASES = 7;
-  /** A wait is over if no host came or went for so many leases. */
+  /** A wait ends once no host has joined or left for this many lease durations. */
   private static final int CALM_LEASES = 10;
   /** A node that has joined is given no actors for so many leases, because it may be about to go again. */
   private static final int NEW_LEASES = 2;

@@ -131,7 +131,7 @@ public final class MigrationTask extends MemberTask {
       DueActors read = queue.read();
       isIdle = read.isNone();
       noHost = read.candidates().isEmpty() || !read.loads().isEmpty() ? Optional.empty()
-          : Optional.of(new Complaint(Code.NO_HOST, "actors wait (" + read.count() + "), and no node takes actors"));
+          : Optional.of(new Complaint(Code.NO_HOST, "actors wait (" + read.count() + "), and no node accepts actors"));
       if (isIdle) {
         placement.forgetFailure();
         waiting.forget();
@@ -180,7 +180,8 @@ public final class MigrationTask extends MemberTask {
       if (result instanceof MigrationResult.Moved moved) {
         restartDelay.moved(actor, moved.to().epoch());
       } else {
-        waiting.waits(actor, result instanceof MigrationResult.Failed failed ? failed.reason() : "no node can take it");
+        waiting.waits(actor,
+            result instanceof MigrationResult.Failed failed ? failed.reason() : "no node can accept it");
       }
     }
     waiting.polled(isLast, batch.left().orElse(0));

@@ -37,9 +37,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Places actors at the nodes that the application's strategy chooses. Requests that come while a batch is placed are the
- * next batch. So one call of the strategy is for many actors and knows where earlier ones went, and a slow strategy keeps
- * only one worker busy. Thread-safe.
+ * Places actors at the nodes that the application's strategy chooses. Requests that come while a batch is placed are
+ * the next batch. So one call of the strategy is for many actors and knows where earlier ones went, and a slow strategy
+ * keeps only one worker busy. Thread-safe.
  *
  * <p>TLA+: {@code PlaceActor}.
  */

@@ -98,7 +98,7 @@ public final class MemberContext extends MemberBasics {
     return process().lease().isLive(node.reading());
   }
 
-  /** Returns whether the node is Active under a live lease, as far as this process knows. */
+  /** Returns whether the node is Active under a valid lease, as far as this process knows. */
   public boolean isActive() {
     return lifecycle() instanceof Lifecycle.Active && hasLease();
   }

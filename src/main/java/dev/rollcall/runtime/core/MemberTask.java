@@ -60,8 +60,8 @@ public abstract class MemberTask {
   }
 
   /**
-   * Reads in the transaction of a heartbeat what the task would otherwise soon read in a transaction of its own, because
-   * a transaction costs more than what it reads. If this fails, the task runs as if nothing had been read.
+   * Reads in the transaction of a heartbeat what the task would otherwise soon read in a transaction of its own,
+   * because a transaction costs more than what it reads. If this fails, the task runs as if nothing had been read.
    *
    * @param began the clocks before the transaction began
    * @return uses what was read, once the heartbeat has succeeded
@@ -85,7 +85,7 @@ public abstract class MemberTask {
       // The heartbeat needs the store, too.
       throw e;
     } catch (Throwable e) {
-      log.debug("reading along failed {}", member.logId(), e);
+      log.debug("read during heartbeat failed {}", member.logId(), e);
       deadline.now();
     }
   }

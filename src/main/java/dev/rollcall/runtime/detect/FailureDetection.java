@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Watches the heartbeats of other nodes, suspects silent nodes, and fails nodes that enough others suspect. A node is
- * suspected as soon as its lease is over, but failed only after the failure timeout: a short hiccup may cost a node its
- * office, but not its place in the view and its actors.
+ * suspected as soon as its lease has expired, but failed only after the failure timeout: a short hiccup may cost a node
+ * the primary role, but not its place in the view and its actors.
  *
  * <p>Members do this, and so do Joining nodes, because after a power cycle there are no members. A member with problems
  * of its own only watches. Each dead node is first left to the members near it, see {@link AccusationDelay}.
@@ -58,7 +58,7 @@ public final class FailureDetection extends MemberTask {
   private final Set<NodeId> heldBack = new HashSet<>();
   /** Read at most once a poll, because it takes all records. */
   private Optional<Boolean> allPatient = Optional.empty();
-  /** Whether enough nodes suspect the primary, so that others may stand. */
+  /** Whether enough nodes suspect the primary, so that others may campaign. */
   private boolean isVacant;
   private boolean lacksQuorum;
   private int changesAtPoll;
@@ -120,7 +120,7 @@ public final class FailureDetection extends MemberTask {
     isVacant = primary.get().filter(holder -> heartbeats.doomed().contains(holder.node())).isPresent();
     if (!toSuspect.isEmpty()) {
       suspect(toSuspect.remove());
-      // The office of the suspected node may be vacant now.
+      // If the suspected node is primary, it may now be replaced.
       return 0;
     } else if (!toFail.isEmpty()) {
       fail(toFail.remove());
@@ -292,7 +292,7 @@ public final class FailureDetection extends MemberTask {
       if (isNear(node)) {
         return true;
       }
-      // Half an interval less, so that it is over at that poll, and not just after it.
+      // Half an interval less, so that it has elapsed at that poll, and not just after it.
       long over = overNanos.computeIfAbsent(node, accused -> {
         int polls = 1 + (int) (member.clock.random().getAsDouble() * MOST_POLLS);
         return member.clock.now() + member.settings.pollInterval().toNanos() * (2L * polls - 1) / 2;
@@ -301,8 +301,8 @@ public final class FailureDetection extends MemberTask {
     }
 
     /**
-     * Returns whether this member is near the node: fewer living members than {@code successors} are between them. Always
-     * true for a process that is not a member itself.
+     * Returns whether this member is near the node: fewer living members than {@code successors} are between them.
+     * Always true for a process that is not a member itself.
      */
     private boolean isNear(NodeId node) {
       SortedSet<NodeId> members = member.process().view().members();

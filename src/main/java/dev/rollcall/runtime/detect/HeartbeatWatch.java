@@ -93,7 +93,8 @@ public final class HeartbeatWatch {
   }
 
   /**
-   * Reads the same in the transaction of a heartbeat of this member, because a transaction costs more than what it reads.
+   * Reads the same in the transaction of a heartbeat of this member, because a transaction costs more than what it
+   * reads.
    *
    * @return completes the poll once the heartbeat has succeeded, and returns the silent nodes
    */

@@ -56,7 +56,7 @@ public final class SelfCheck {
     if (took.compareTo(slow) > 0) {
       complain(Code.STORE_SLOW, "the store took " + took.toMillis() + " ms for a heartbeat");
     } else if (sinceLast.compareTo(late) > 0) {
-      complain(Code.HEARTBEAT_LATE, "a heartbeat came " + sinceLast.toMillis() + " ms after the one before");
+      complain(Code.HEARTBEAT_LATE, "a heartbeat was sent " + sinceLast.toMillis() + " ms after the previous one");
     } else {
       toGo = Math.max(0, toGo - 1);
       complaints = toGo == 0 ? List.of() : complaints;

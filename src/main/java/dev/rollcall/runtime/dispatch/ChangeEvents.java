@@ -49,7 +49,7 @@ public final class ChangeEvents {
   }
 
   /**
-   * The views before and after each change. They are made only when the listener is told, because a cluster may be
+   * The views before and after each change. They are made only when the listener is invoked, because a cluster may be
    * large and many changes may wait.
    */
   private static final class Views {

@@ -142,7 +142,7 @@ public final class Events {
 
   /**
    * After all calls so far and all callbacks of actors, tells the listener that its lease and the primary are lost, if
-   * it does not know. It is told nothing else any more, because nothing may begin.
+   * it does not know. It receives no further events, because nothing may begin.
    */
   public void end() {
     Runnable next;
@@ -243,11 +243,11 @@ public final class Events {
   }
 
   private synchronized String backlog() {
-    return (general.size() + ofActors.size()) + " more calls wait"
+    return (general.size() + ofActors.size()) + " more callbacks are queued"
         + (missed == 0 ? "" : ", and " + missed + " events were dropped");
   }
 
-  /** Hears each event before the listener does, and so knows what the listener takes for granted. */
+  /** Receives each event before the listener does, and so tracks the state that the listener has seen. */
   private final class Begun implements MembershipListener {
     private @Nullable PrimaryInfo primary;
     private boolean lease;
@@ -280,7 +280,7 @@ public final class Events {
 
     @Override
     public void joined(NodeId node, MembershipView view) {
-      // The lease may be over by the time that the listener hears of the join.
+      // The lease may have expired by the time that the join is delivered to the listener.
       lease = lease || node.equals(member.self) && !leaseLost;
     }
 

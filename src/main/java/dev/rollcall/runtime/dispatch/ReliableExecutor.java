@@ -161,7 +161,7 @@ public final class ReliableExecutor {
     List<Complaint> complaints = new ArrayList<>();
     Throwable refused = refusal;
     if (refused != null) {
-      complaints.add(new Complaint(Code.EXECUTOR_REFUSING, "the " + name + " refuses tasks: " + refused
+      complaints.add(new Complaint(Code.EXECUTOR_REFUSING, "the " + name + " rejects tasks: " + refused
           + (refusedByAll ? "; so do the member's own threads" : "; the member's own threads run them")));
     }
     if (stalled) {

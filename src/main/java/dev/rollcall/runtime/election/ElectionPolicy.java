@@ -225,7 +225,7 @@ public final class ElectionPolicy implements Policy {
   }
 
   /**
-   * Gives up all elections for good. The future completes when others can lead them, except for one that is given up
+   * Gives up all elections permanently. The future completes when others can lead them, except for one that is given up
    * only after the caller has returned.
    */
   public CompletableFuture<Void> close() {
@@ -267,7 +267,7 @@ public final class ElectionPolicy implements Policy {
     table.request(election, Transition.RESIGN);
   }
 
-  /** Lets others lead for the time of a lease, because a job has thrown. Does nothing if that term is over. */
+  /** Lets others lead for the time of a lease, because a job has thrown. Does nothing if that term has ended. */
   void jobFailed(ActorId election, long term, Throwable thrown) {
     ThrownFor failure = ThrownFor.now(owner, election, thrown);
     owner.change(() -> {
@@ -277,7 +277,8 @@ public final class ElectionPolicy implements Policy {
         owner.later(() -> member.metrics.jobFailed(election.value()));
         table.fire(election, Transition.YIELD);
         owner
-            .later(() -> member.failures.warn("service failed", " election=" + election + "; others may lead", thrown));
+            .later(() -> member.failures.warn("service failed", " election=" + election + "; giving up leadership",
+                thrown));
       }
     });
   }
@@ -287,7 +288,8 @@ public final class ElectionPolicy implements Policy {
     Optional<Complaint> thrown = owner.read(() -> Optional.ofNullable(latestFailure))
         .filter(failure -> failure.isRecent(member))
         .map(failure -> new Complaint(Complaint.Code.JOB_FAILED,
-            "the job of election " + failure.subject() + " threw, so others may lead: " + failure.thrown()));
+            "the job of election " + failure.subject() + " threw, so this member gave up leadership: "
+                + failure.thrown()));
     return Stream.concat(
         calls.complaint(election -> jobs.has(election) ? "; its job has not ended" : "").stream(), thrown.stream());
   }

@@ -36,12 +36,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * Finds elections that this member stands for and nobody leads, and has {@link ElectionPolicy} take them. It reads an
- * election when this member begins to stand, and then only when something may have changed: a leader resigned, which a
- * watch reports; the leader's node is silent; or a member is gone. Then the candidates take turns: in the
- * order of {@link ElectionTurns}, or for a lock in that of {@link LockTurns}.
+ * Finds leaderless elections in which this member campaigns, and has {@link ElectionPolicy} take them. It reads an
+ * election when this member begins to campaign, and then only when something may have changed: a leader resigned, which
+ * a watch reports; the leader's node is silent; or a member is gone. Then the candidates take turns: in the order of
+ * {@link ElectionTurns}, or for a lock in that of {@link LockTurns}.
  *
- * <p>Each election that this member stands for has a turn, is being read or tried, follows its leader, or is led by
+ * <p>Each election in which this member campaigns has a turn, is being read or tried, follows its leader, or is led by
  * this member. Whatever ends one of these begins another.
  */
 public final class ElectionTask extends MemberTask {

@@ -44,16 +44,16 @@ final class MemberElection implements Election {
   /** Whether a campaign has succeeded, so that this member is a candidate until it resigns. */
   private boolean hasWon;
   private final Set<Thread> jobs = new LinkedHashSet<>();
-  /** The term in which listeners may still gain the lead; 0 if there is none. */
+  /** The term in which listeners may still gain leadership; 0 if there is none. */
   private long openTerm;
   /** The first one is under way. */
   private final Deque<Runnable> callbacks = new ArrayDeque<>(2);
 
   // Only in callbacks.
   private final List<ElectionListener> listeners = new ArrayList<>();
-  /** Those that were told to have gained the current term. */
+  /** The listeners whose {@code gained} was invoked for the current term. */
   private final List<ElectionListener> leading = new ArrayList<>();
-  /** The term that the listeners were told to have gained; 0 if there is none. */
+  /** The term that was passed to the listeners' {@code gained}; 0 if there is none. */
   private long term;
 
   MemberElection(MemberContext member, ElectionPolicy policy, ActorId id, Dispatcher dispatcher) {
@@ -219,7 +219,7 @@ final class MemberElection implements Election {
     });
   }
 
-  /** In a change, after each step. A term that is only resigned stays open, so that all listeners hear the same. */
+  /** In a change, after each step. A term that is only resigned stays open, so that all listeners see the same. */
   void changed(Entry before, Entry after) {
     Situation situation = policy.table().situation();
     if (before.told() == 0 && after.told() > 0) {

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Follows the other processes that lead elections for which this member stands, as last read. When one may no longer
+ * Follows the other processes that lead elections in which this member campaigns, as last read. When one may no longer
  * lead, its elections get a turn. Only the member's driver uses it.
  */
 final class OtherLeaders {

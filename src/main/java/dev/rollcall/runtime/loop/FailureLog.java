@@ -8,8 +8,9 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /**
- * Logs failures that may repeat without end, so that they do not fill the log. Logs the first failure of a kind at once,
- * and then at most one in {@link #PAUSE}, with the number of those in between. Debug level shows all. Thread-safe.
+ * Logs failures that may repeat without end, so that they do not fill the log. Logs the first failure of a kind at
+ * once, and then at most one in {@link #PAUSE}, with the number of those in between. Debug level shows all.
+ * Thread-safe.
  */
 public final class FailureLog {
   static final Duration PAUSE = Duration.ofMinutes(10);

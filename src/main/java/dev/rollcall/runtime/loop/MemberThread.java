@@ -10,8 +10,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread of a member, or of an observer. It runs the driver when the driver is due, and requests of other threads in
- * between. No exception or error ends the thread; only {@link #end} does.
+ * The thread of a member, or of an observer. It runs the driver when the driver is due, and requests of other threads
+ * in between. No exception or error ends the thread; only {@link #end} does.
  */
 public final class MemberThread {
   private static final long AFTER_FAILURE_NANOS = 100_000_000;

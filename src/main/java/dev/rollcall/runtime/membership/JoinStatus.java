@@ -89,7 +89,8 @@ final class JoinStatus {
     // Leaves out the times, because otherwise each heartbeat of the other process would add a line to the log.
     String news = lives ? "; its latest heartbeat was seen at " + since + ". Stop it, or give this process another id; "
         + "without another heartbeat" : "; no heartbeat seen since " + since + "; without one";
-    waits(Kind.OTHER_PROCESS, process, process + news + ", taken over at " + since.plus(timeout) + " at the earliest");
+    waits(Kind.OTHER_PROCESS, process,
+        process + news + ", its record is taken over at " + since.plus(timeout) + " at the earliest");
   }
 
   /** Records that the other process has no heartbeat to watch. This is damage. */

@@ -89,7 +89,7 @@ public final class JoinTask extends MemberTask {
       return Deadline.NEVER;
     }
     if (!deadline.isSet()) {
-      // Not in this run, because all tasks must first see that an earlier incarnation is over.
+      // Not in this run, because all tasks must first see that an earlier incarnation has ended.
       deadline.now();
       return 0;
     }

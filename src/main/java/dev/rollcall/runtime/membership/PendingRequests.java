@@ -17,8 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The requests of the application to join, leave or resign, and their futures. The futures complete where the listener is
- * called, after all events that led to the result. Not thread-safe.
+ * The requests of the application to join, leave or resign, and their futures. The futures complete where the listener
+ * is called, after all events that led to the result. Not thread-safe.
  */
 public final class PendingRequests {
   private final MemberContext member;
@@ -70,7 +70,7 @@ public final class PendingRequests {
         && view.contains(member.self)) {
       toJoin.end(join -> join.complete(view));
     } else if (member.goal() instanceof Goal.Terminal) {
-      failJoins(new IllegalStateException(member.self + " was failed or superseded while it joined"));
+      failJoins(new IllegalStateException(member.self + " was marked as failed or superseded while it was joining"));
     }
     return completeLeaves();
   }
@@ -96,10 +96,10 @@ public final class PendingRequests {
         member.steps.isSettled() && toJoin.isOpen() && (!begun || reason instanceof DamagedValueException);
     if (givesUp) {
       String text = Objects.requireNonNullElse(reason.getMessage(), reason.toString());
-      Complaint why = new Complaint(Code.JOIN_FAILED, "the join was given up: " + text);
+      Complaint why = new Complaint(Code.JOIN_FAILED, "the join was abandoned: " + text);
       if (begun || toLeave.isOpen()) {
         member.changeGoal(goal -> goal.mustLeave(why));
-        // Another join waits for the end of this incarnation, which has stopped its actors and elections for good.
+        // Another join waits for the end of this incarnation, which has stopped its actors and elections permanently.
         toLeave.ask();
       } else {
         member.changeGoal(goal -> goal.mustStayOut(why));

@@ -93,11 +93,12 @@ public final class RecoverTask extends MemberTask {
     }
     if (superseded) {
       staysOut(new Complaint(Code.SUPERSEDED, "another process runs as " + member.self
-          + " now, so this one stays out. Stop one of them, or give it another id"));
+          + " now, so this one does not rejoin. Stop one of them, or give it another id"));
     } else if (evicted) {
       staysOut(evicted(member.self));
     } else if (!settings.rejoin()) {
-      staysOut(new Complaint(Code.REJOIN_OFF, member.self + " was failed, and stays out because rejoin is off"));
+      staysOut(new Complaint(Code.REJOIN_OFF,
+          member.self + " was marked as failed, and does not rejoin because rejoin is off"));
     }
     if (evicted) {
       member.events.tell("evicted", MembershipListener::evicted);
@@ -109,6 +110,6 @@ public final class RecoverTask extends MemberTask {
   }
 
   public static Complaint evicted(NodeId node) {
-    return new Complaint(Code.EVICTED, node + " was asked to leave by an operator, and stays out");
+    return new Complaint(Code.EVICTED, node + " was asked to leave by an operator, and does not rejoin");
   }
 }

@@ -75,7 +75,7 @@ public final class ObserverDriver implements AutoCloseable {
   private volatile Known known = new Known(MembershipView.NONE, Collections.emptySortedMap(), PrimaryRecord.NONE);
   private volatile long readNanos;
   private volatile @Nullable Complaint complaint =
-      new Complaint(Code.STORE_UNREACHABLE, "the store was not read yet");
+      new Complaint(Code.STORE_UNREACHABLE, "the store has not been read yet");
   private volatile boolean closed;
 
   /** The state of the cluster at one time. Immutable. */
@@ -148,7 +148,7 @@ public final class ObserverDriver implements AutoCloseable {
       found.put(e.key(), e);
       failed(new Complaint(Code.DAMAGED_KEY, String.valueOf(e.getMessage())));
     } catch (RuntimeException e) {
-      failed(new Complaint(Code.STEP_FAILED, "reading the cluster ended with " + e));
+      failed(new Complaint(Code.STEP_FAILED, "reading the cluster failed with " + e));
       if (e instanceof UnsupportedFormatException) {
         throw e;
       }

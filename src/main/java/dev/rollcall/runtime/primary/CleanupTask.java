@@ -32,8 +32,8 @@ import java.util.function.Consumer;
 
 /**
  * Removes old data while this member is primary, so that ids that are used only once do not fill the store: the records
- * of Failed nodes that stay away, the remaining keys of nodes without a record, and the placements of actors without a
- * host. The same of elections, and the counters of their former leaders.
+ * of Failed nodes that do not return, the remaining keys of nodes without a record, and the placements of actors
+ * without a host. The same of elections, and the counters of their former leaders.
  *
  * <p>For nodes it measures {@link MemberSettings#forgetAfter} on its own monotonic clock, from when it first saw the
  * same data; a later primary starts again. A Failed record keeps its incarnation. So if two reads show the same record,
@@ -61,7 +61,7 @@ public final class CleanupTask extends MemberTask {
   private final Consumer<ActorId> clear;
   private final Sightings<NodeId, Long> failed = new Sightings<>();
   private final Sightings<NodeId, Map<Bytes, Bytes>> gone = new Sightings<>();
-  /** The former leaders of elections for which no living member stands. */
+  /** The former leaders of elections in which no live member campaigns. */
   private final Sightings<ActorHost, Boolean> formerLeaders = new Sightings<>();
   private Queue<Runnable> removals = new ArrayDeque<>();
 
@@ -164,7 +164,7 @@ public final class CleanupTask extends MemberTask {
   }
 
   /**
-   * Removes the counters of former leaders. An election for which no living member stands would keep its former leader
+   * Removes the counters of former leaders. An election in which no live member campaigns would keep its former leader
    * forever. So this member takes it, and gives it up.
    */
   private void forgetLeaders() {

@@ -60,7 +60,7 @@ public final class PrimaryElection extends MemberTask {
   private final Deadline candidacy;
   private final Deadline check;
   private final Deadline answers;
-  /** Until then, a member that was asked to resign leaves the office to others. */
+  /** Until then, a member that was asked to resign does not campaign for primary. */
   private final Deadline rest;
   /**
    * The latest holder that this member knows of. If there is no primary, its turn is the last: it left or resigned.
@@ -86,8 +86,8 @@ public final class PrimaryElection extends MemberTask {
   }
 
   /**
-   * Returns a task that runs before the member reads who is primary. If a primary that lives gives up the office, the
-   * first in the order of succession stands at once, because others wait for it. The store tells it whether it is
+   * Returns a task that runs before the member reads who is primary. If a live primary resigns, the
+   * first in the order of succession campaigns at once, because others wait for it. The store tells it whether it is
    * right. The others leave it the time of a step. So they do not delay it, and mostly learn of both changes in one
    * read.
    */
@@ -108,7 +108,7 @@ public final class PrimaryElection extends MemberTask {
     };
   }
 
-  /** Returns whether another member that seems to live had this office, and its successor need not probe first. */
+  /** Returns whether another member that appears to be alive was primary, and its successor need not probe first. */
   private boolean mayBeGivenUp(PrimaryRecord office) {
     if (office.holder().isEmpty() || office.isHeldBy(member.self) || member.process().believesPrimary()
         || !member.isActive() || !member.wantsMembership() || reachability.hasProbes()) {
@@ -209,7 +209,7 @@ public final class PrimaryElection extends MemberTask {
     }
   }
 
-  /** The request to resign is complete, however this member lost the office. */
+  /** The request to resign is complete, however this member lost the primary role. */
   private void restIfAsked() {
     if (isResigning()) {
       rest.in(member.config.leaseDuration());
@@ -258,7 +258,7 @@ public final class PrimaryElection extends MemberTask {
     return candidacy.left();
   }
 
-  /** Returns whether the office may be vacant although it has a holder. The store decides. */
+  /** Returns whether the primary may be replaced although it has not resigned. The store decides. */
   private boolean isSuspected(NodeId holder) {
     return heartbeats.suspected().contains(holder) || heartbeats.doomed().contains(holder);
   }

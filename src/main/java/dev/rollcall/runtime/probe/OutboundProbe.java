@@ -21,7 +21,7 @@ final class OutboundProbe implements SelectorLoop.Handler {
   private final SelectionKey key;
   private boolean connected;
 
-  /** Is told how a probe ended. */
+  /** Receives the result of a probe. */
   interface Ended {
     /** @param mutual false if the peer says that it gets no answers from this process */
     void answered(boolean mutual);

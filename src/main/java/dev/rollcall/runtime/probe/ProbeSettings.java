@@ -42,7 +42,7 @@ public record ProbeSettings(
     require(port >= 0 && port <= 65535, "port", port, "0 to 65535, where 0 is any");
     advertised.ifPresent(address -> require(HostPort.parse(address).isPresent(), "advertised", address,
         "host:port, as in 10.0.0.5:7411 or [fd00::5]:7411"));
-    require(!unauthenticated || secret.isEmpty(), "unauthenticated", true, "false where there is a secret");
+    require(!unauthenticated || secret.isEmpty(), "unauthenticated", true, "false if a secret is set");
     require(interval.compareTo(SHORTEST) >= 0 && interval.compareTo(LONGEST) <= 0, "interval", interval,
         "1 ms to 1 hour");
     require(timeout.compareTo(SHORTEST) >= 0 && timeout.compareTo(interval) <= 0, "timeout", timeout,
@@ -95,7 +95,7 @@ public record ProbeSettings(
    */
   ProbeSecret signing() {
     require(unauthenticated || secret.isPresent(), "secret", "missing",
-        "the same at every member (withSecret), or given up on purpose (withoutAuthentication)");
+        "the same at every member (withSecret), or explicitly disabled (withoutAuthentication)");
     return secret.orElse(ProbeSecret.NONE);
   }
 

@@ -154,8 +154,8 @@ final class Prober {
   }
 
   /**
-   * The address of a peer. A host name is looked up at first, and again after each unanswered probe. Until the new lookup
-   * ends, the old result stays valid. Not thread-safe.
+   * The address of a peer. A host name is looked up at first, and again after each unanswered probe. Until the new
+   * lookup ends, the old result stays valid. Not thread-safe.
    */
   private static final class PeerAddress {
     private final Optional<HostPort> address;

@@ -78,8 +78,8 @@ final class Resolver implements AutoCloseable {
   Optional<String> complaint() {
     long now = clock.getAsLong();
     long late = begunNanos.values().stream().filter(begun -> now - begun > timeout.toNanos()).count();
-    return refusal.map(thrown -> "no host can be looked up: " + thrown).or(() -> late < THREADS ? Optional.empty()
-        : Optional.of("no host can be looked up: all " + THREADS + " threads have waited for more than " + timeout
+    return refusal.map(thrown -> "host names cannot be resolved: " + thrown).or(() -> late < THREADS ? Optional.empty()
+        : Optional.of("host names cannot be resolved: all " + THREADS + " threads have waited for more than " + timeout
             + ", and " + executor.getQueue().size() + " hosts wait"));
   }
 

@@ -160,7 +160,7 @@ public final class TcpProbes implements PeerProbes {
 
   @Override
   public Optional<String> complaint() {
-    return loop.failure().map(thrown -> "the thread for probes fails: " + thrown).or(resolver::complaint);
+    return loop.failure().map(thrown -> "the probe thread has failed: " + thrown).or(resolver::complaint);
   }
 
   @Override

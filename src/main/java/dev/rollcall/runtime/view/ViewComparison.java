@@ -34,8 +34,8 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
   }
 
   /**
-   * Returns the nodes whose process has ended between two views, and whether it failed. The node may have joined again in
-   * between.
+   * Returns the nodes whose process has ended between two views, and whether it failed. The node may have joined again
+   * in between.
    */
   private List<MembershipChange> ended(MembershipView before, MembershipView after, SortedSet<NodeId> ended) {
     SortedSet<NodeId> unclear = new TreeSet<>(ended);

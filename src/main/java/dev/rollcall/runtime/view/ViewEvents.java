@@ -14,7 +14,7 @@ import java.util.List;
  */
 final class ViewEvents {
   private final MemberContext member;
-  /** The latest view of which the listener was told, or is told next. */
+  /** The latest view that was delivered to the listener, or is delivered next. */
   private MembershipView told = MembershipView.NONE;
   private boolean begins;
 
@@ -59,7 +59,7 @@ final class ViewEvents {
    * Tells what led to the view that this member has adopted.
    *
    * @param seen what was read after {@link #since}
-   * @return whether all of it is told; if not, the store has to be read again
+   * @return whether all of it is reported; if not, the store has to be read again
    */
   boolean follow(ChangeWatch.Seen seen) {
     MembershipView adopted = member.process().view();
@@ -89,7 +89,7 @@ final class ViewEvents {
     member.events.tell(ChangeEvents.oneByOne(before, changes, told));
   }
 
-  /** Tells the differences between the last view that was told and this one. */
+  /** Reports the differences between the last reported view and this one. */
   private void compareWith(MembershipView after) {
     long recent = member.node.wallClock().millis() - member.settings.forgetAfter().toMillis();
     boolean isHeard = member.events.hasListener();

@@ -119,8 +119,8 @@ public final class ViewSync extends MemberTask {
   }
 
   /**
-   * Tells the listener at once that this member is no longer primary, unless it has heard that. It must hear that before
-   * it hears that the lease is back, or that a resignation is complete.
+   * Notifies the listener at once that this member is no longer primary, unless that was already reported. This event
+   * must precede the regained lease and the completion of a resignation.
    */
   public void lostOffice() {
     if (primary.filter(held -> held.node().equals(member.self)).isPresent()) {
@@ -220,7 +220,7 @@ public final class ViewSync extends MemberTask {
     }
   }
 
-  /** Sets the next deadline only after all changes were told, which may take one more read. */
+  /** Sets the next deadline only after all changes were reported, which may take one more read. */
   private void upToDate(ChangeWatch.Seen seen) {
     if (!events.follow(seen)) {
       signal.tell();

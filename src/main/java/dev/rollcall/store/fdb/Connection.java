@@ -133,7 +133,7 @@ final class Connection {
 
   private static void fail(CompletableFuture<?> answer) {
     answer.completeExceptionally(
-        new FDBException("the process is ending, and FoundationDB's client has stopped", NO_ANSWER));
+        new FDBException("the JVM is shutting down, and FoundationDB's client has stopped", NO_ANSWER));
   }
 
   /** Fails all answers that are awaited, and refuses further work. */

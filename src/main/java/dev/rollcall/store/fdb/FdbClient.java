@@ -85,8 +85,9 @@ final class FdbClient {
   private static FDB start(FdbNetwork network, Optional<Path> clusterFile) {
     if (started != null) {
       if (!started.equals(network)) {
-        throw new IllegalStateException("FoundationDB's client has one setup for the whole process, " + started
-            + "; it cannot change to " + network);
+        throw new IllegalStateException(
+            "FoundationDB's client is already configured for the whole process with " + started
+                + "; it cannot change to " + network);
       }
       return FDB.instance();
     }
@@ -125,7 +126,7 @@ final class FdbClient {
           + "loader, such as an earlier deployment of this application. A process can load it only once: start the "
           + "process again, or put fdb-java and Rollcall where all deployments share them", error);
     }
-    return new IllegalArgumentException("FoundationDB's client refuses " + settings + ": " + error.getMessage() + " ("
+    return new IllegalArgumentException("FoundationDB's client rejects " + settings + ": " + error.getMessage() + " ("
         + error.getCode() + ")", error);
   }
 }

@@ -30,7 +30,7 @@ enum FdbErrors {
   COMMIT_UNKNOWN_RESULT_FATAL(1022, NOTHING, MAYBE),
 
   // The client gave up by itself, and the commit that it sent may arrive later.
-  /** The time limit of {@code begin} is over. */
+  /** The timeout of {@code begin} has elapsed. */
   TRANSACTION_TIMED_OUT(1031, NOTHING, MAYBE_STILL),
   /** A part of the client waited too long. */
   TIMED_OUT(1004, NOTHING, MAYBE_STILL),

@@ -43,7 +43,7 @@ public record FdbOptions(Optional<Path> clusterFile, Location location, Duration
     public Directory {
       path = List.copyOf(path);
       if (path.isEmpty()) {
-        throw new IllegalArgumentException("the path of a directory has no names; the root cannot hold data");
+        throw new IllegalArgumentException("the directory path is empty, but the root directory cannot hold data");
       }
     }
 
@@ -61,7 +61,8 @@ public record FdbOptions(Optional<Path> clusterFile, Location location, Duration
   public record Prefix(Bytes bytes) implements Location {
     public Prefix {
       if (bytes.length() > 0 && bytes.get(0) == (byte) 0xff) {
-        throw new IllegalArgumentException("prefix '" + bytes + "' begins with 0xFF, where FoundationDB keeps its own");
+        throw new IllegalArgumentException(
+            "prefix '" + bytes + "' begins with 0xFF, which is reserved for system keys");
       }
     }
   }

@@ -180,7 +180,7 @@ public final class FdbStore implements Store {
       throw new IllegalStateException("the store is closed");
     }
     if (connection.isStopped()) {
-      throw new IllegalStateException("the store is closed, because the process is ending and no store was used"
+      throw new IllegalStateException("the store is closed, because the JVM is shutting down and no store was used"
           + " for a while");
     }
   }

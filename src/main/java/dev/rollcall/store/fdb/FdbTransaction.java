@@ -122,8 +122,8 @@ final class FdbTransaction implements Transaction {
   }
 
   /**
-   * The client refuses to read what a versionstamped key may become. If it does not know the read version, it refuses all
-   * keys with the same prefix, even those that were there before.
+   * The client refuses to read what a versionstamped key may become. If it does not know the read version, it refuses
+   * all keys with the same prefix, even those that were there before.
    */
   private void awaitReadVersion() {
     try {
@@ -257,7 +257,7 @@ final class FdbTransaction implements Transaction {
   private void checkUsable() {
     if (done) {
       throw new IllegalStateException(
-          "the transaction was committed or closed; begin a new one. What Store.run is given must not commit");
+          "the transaction was committed or closed; begin a new one. Work passed to Store.run must not commit");
     }
     store.checkOpen();
   }

@@ -77,7 +77,8 @@ record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> e
 
   private void reportUntrusted(FdbNetwork network, boolean clusterUsesTls) {
     if (network.tls().filter(tls -> tls.refusesAllPeers(environment)).isPresent()) {
-      warnings.accept("the TLS settings name no authorities, and FoundationDB's client trusts none by itself, not even "
+      warnings.accept("the TLS settings name no certificate authorities, and "
+          + "FoundationDB's client trusts none by itself, not even "
           + "the system's: with coordinators that are listed with :tls, every transaction will fail (1031). Set ca");
     }
     if (owned && network.tls().isEmpty() && clusterUsesTls && FdbNetwork.Tls.leavesTrustUnset(environment)) {

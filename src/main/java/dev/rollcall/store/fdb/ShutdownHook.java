@@ -10,7 +10,7 @@ import java.util.Collection;
  *
  * <p>So the client stops when the last store is closed, or soon if no store is used. This hook does not wait for a
  * store that is used: it may belong to a member that no code will close. Such a process ends with its client running.
- * FoundationDB does not say what happens then, but all work is over, and no harm was seen.
+ * FoundationDB does not say what happens then, but all work has ended, and no harm was seen.
  */
 final class ShutdownHook implements Runnable {
   /** How long the stores must be unused. */

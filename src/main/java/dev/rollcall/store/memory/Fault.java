@@ -40,7 +40,7 @@ public record Fault(Kind kind, int call) {
 
   public Fault {
     if (call < 0) {
-      throw new IllegalArgumentException("call " + call + " is negative; 0 is the begin of the transaction");
+      throw new IllegalArgumentException("call " + call + " is negative; call 0 begins the transaction");
     }
   }
 

@@ -49,7 +49,9 @@ final class MemoryTransaction implements Transaction {
 
   private record StampedWrite(Bytes prefix, Bytes suffix, Bytes value) {
 
-    /** Returns the size of the value and of the key, with the versionstamp's place in it. The servers add the conflict. */
+    /**
+     * Returns the size of the value and of the key, with the versionstamp's place in it. The servers add the conflict.
+     */
     long bytes() {
       int key = prefix.length() + Versionstamp.LENGTH + Short.BYTES + suffix.length();
       return (long) key + Integer.BYTES + value.length() + Mutation.OVERHEAD;
@@ -320,7 +322,7 @@ final class MemoryTransaction implements Transaction {
   private void checkUsable() {
     if (done) {
       throw new IllegalStateException(
-          "the transaction was committed or closed; begin a new one. What Store.run is given must not commit");
+          "the transaction was committed or closed; begin a new one. Work passed to Store.run must not commit");
     }
   }
 }

@@ -150,7 +150,7 @@ class MigrationTaskTest {
         .isInstanceOf(MigrationResult.NoCapacity.class);
     n1.pass(POLL.multipliedBy(2));
     assertThat(n1.driver().health().complaints()).singleElement().asString().matches(
-        "MIGRATION_STUCK: actors wait to be moved \\(1\\), the longest a for \\d+ s: no node can take it");
+        "MIGRATION_STUCK: actors wait to be moved \\(1\\), the longest a for \\d+ s: no node can accept it");
     strategy = new LeastLoaded();
     n1.pass(POLL.multipliedBy(2));
     assertThat(runs(A)).isTrue();

@@ -124,7 +124,7 @@ class PlaceRequestsTest {
     ManualMember.join(n1);
     strategy = (candidates, loads) -> Map.of();
     assertThatThrownBy(() -> place(A).join()).hasCauseInstanceOf(ActorRefusedException.class)
-        .hasMessageContaining("TARGET_NOT_ACTIVE; no member takes it now");
+        .hasMessageContaining("TARGET_NOT_ACTIVE; the target must be an Active member");
     strategy = (candidates, loads) -> Map.of(A, NodeId.of("stranger"));
     assertThatThrownBy(() -> place(A).join()).hasMessageContaining("TARGET_NOT_ACTIVE");
   }

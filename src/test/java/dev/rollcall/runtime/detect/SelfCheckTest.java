@@ -36,7 +36,7 @@ class SelfCheckTest {
     check.beat(INTERVAL.multipliedBy(2).plus(LITTLE), Duration.ZERO);
     check.beat(INTERVAL, INTERVAL.plus(LITTLE));
     assertThat(check.complaints()).containsExactly(new Complaint(Code.PAUSED, "paused for 2501 ms"),
-        new Complaint(Code.HEARTBEAT_LATE, "a heartbeat came 5001 ms after the one before"),
+        new Complaint(Code.HEARTBEAT_LATE, "a heartbeat was sent 5001 ms after the previous one"),
         new Complaint(Code.STORE_SLOW, "the store took 2501 ms for a heartbeat"));
     beatsInTime(SelfCheck.ON_TIME - 1);
     assertThat(check.isFit()).isFalse();

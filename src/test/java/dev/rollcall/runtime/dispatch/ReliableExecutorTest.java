@@ -234,7 +234,7 @@ class ReliableExecutorTest {
     n1.pass(Duration.ofMillis(1));
     assertThat(complaints).filteredOn(complaint -> complaint.code() == Code.LISTENER_BLOCKED)
         .containsExactly(new Complaint(Code.LISTENER_BLOCKED,
-            "the listener has been in joined for 10001 ms; 0 more calls wait"));
+            "the listener has been in joined for 10001 ms; 0 more callbacks are queued"));
     n1.pass(LEASE);
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }

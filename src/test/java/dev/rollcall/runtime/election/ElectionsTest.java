@@ -116,7 +116,7 @@ class ElectionsTest {
     assertThat(reports(members[0]).isLeader()).isFalse();
     try (Transaction transaction = store.begin()) {
       assertThatThrownBy(() -> old.check(transaction)).isInstanceOf(StaleFenceException.class)
-          .hasMessageContainingAll("led the election reports in term 1, which is over", "leads in term 2");
+          .hasMessageContainingAll("led the election reports in term 1, which has ended", "leads in term 2");
     }
   }
 
@@ -288,7 +288,8 @@ class ElectionsTest {
     for (long steps = LEASE.multipliedBy(4).dividedBy(SOON); steps > 0; steps--) {
       n1.pass(SOON);
       assertThat(n1.driver().health().complaints()).containsExactly(new Complaint(Complaint.Code.JOB_FAILED,
-          "the job of election reports threw, so others may lead: java.lang.IllegalStateException: no printer"));
+          "the job of election reports threw, so this member gave up leadership: "
+              + "java.lang.IllegalStateException: no printer"));
     }
     isBroken.set(false);
     n1.pass(LEASE.multipliedBy(2));

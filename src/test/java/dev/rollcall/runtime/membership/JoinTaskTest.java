@@ -86,7 +86,7 @@ class JoinTaskTest {
     next.driver().join();
     next.pass(POLL.multipliedBy(2));
     assertThat(next.driver().health().waitingFor()).contains("another process of n1: incarnation 2, Active, "
-        + "address n1:1; no heartbeat seen since 1970-01-01T00:00:02.500Z; without one, taken over at "
+        + "address n1:1; no heartbeat seen since 1970-01-01T00:00:02.500Z; without one, its record is taken over at "
         + "1970-01-01T00:00:12.603Z at the earliest");
     assertThat(timeToJoin(next)).isBetween(SILENT.minus(POLL.multipliedBy(2)), SILENT.minus(POLL).plus(BACKOFF));
     assertThat(registry().existingRecord(NodeId.of("n1")).incarnation()).isGreaterThan(2);

@@ -63,7 +63,8 @@ class JoinWaitTest {
     awaitWaitingFor(second, "another process of n2 lives: incarnation " + cluster.incarnation("n2")
         + ", Active, address n2:7000; its latest heartbeat was seen at ");
     assertThat(waitingFor(second))
-        .containsPattern("; without another heartbeat, taken over at \\d{4}-[-:.TZ\\d]+ at the earliest$");
+        .containsPattern(
+            "; without another heartbeat, its record is taken over at \\d{4}-[-:.TZ\\d]+ at the earliest$");
     assertThat(second.member().health().complaints()).extracting(Complaint::code).contains(Code.JOIN_WAITING);
     first.way().pause();
     awaitMember(second, joined);

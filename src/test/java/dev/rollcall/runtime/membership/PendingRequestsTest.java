@@ -129,7 +129,7 @@ class PendingRequestsTest {
     assertThat(new Registry(store.snapshot(), KEYS).failures(n2.context().self()).orElseThrow().count())
         .isEqualTo(1);
     assertThatThrownBy(() -> meanwhile.getNow(null)).hasCauseInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("n2 was failed or superseded while it joined");
+        .hasMessageContaining("n2 was marked as failed or superseded while it was joining");
     ManualMember.pass(POLL.multipliedBy(10), n2, n3);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(new Registry(store.snapshot(), KEYS).record(n2.context().self())).isNull();

@@ -113,7 +113,7 @@ class ClosingTest {
         a.probe(Map.of(B, b.address(), C, c.address()));
         awaitAnswer(a, B, false);
         awaitAnswer(a, C, false);
-        assertThat(a.complaint()).contains("the thread for probes fails: " + each);
+        assertThat(a.complaint()).contains("the probe thread has failed: " + each);
         failure.set(null);
         awaitAnswer(a, B, true);
         awaitAnswer(a, C, true);

@@ -106,7 +106,8 @@ class NamesTest {
         .filteredOn(t -> t.getName().equals("rollcall-orders-a-probes-names"))
         .hasSizeBetween(1, 4);
     Await.until("it complains: " + a.complaint(),
-        () -> a.complaint().filter(text -> text.startsWith("no host can be looked up: all 4 threads")).isPresent());
+        () -> a.complaint().filter(text -> text.startsWith("host names cannot be resolved: all 4 threads"))
+            .isPresent());
     ended.countDown();
     Await.until("it complains no more", () -> a.complaint().isEmpty());
   }

@@ -106,7 +106,7 @@ class FdbClientMissingTest {
     assertThat(FdbClient.refused(new FDBException("API version may be set only once", 2201), "settings"))
         .isInstanceOf(IllegalStateException.class).hasMessageContaining("start the process again");
     assertThat(FdbClient.refused(new FDBException("Invalid option", 2007), "settings"))
-        .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("refuses settings: Invalid option (2007)");
+        .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("rejects settings: Invalid option (2007)");
   }
 
   @Test

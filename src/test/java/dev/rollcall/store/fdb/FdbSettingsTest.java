@@ -86,7 +86,7 @@ class FdbSettingsTest {
   @Test
   void aDirectoryNeedsAName() {
     assertThatIllegalArgumentException().isThrownBy(() -> FdbOptions.DEFAULT.withDirectory())
-        .withMessageContaining("no names");
+        .withMessageContaining("path is empty");
   }
 
   @Test

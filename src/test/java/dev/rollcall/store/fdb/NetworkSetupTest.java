@@ -127,7 +127,7 @@ class NetworkSetupTest {
   void when_tls_names_no_authorities_then_there_is_a_warning() {
     apply(FdbNetwork.DEFAULT
         .withTls(new FdbNetwork.Tls(SOME, SOME, Optional.empty(), Optional.empty(), Optional.empty())), true);
-    assertThat(warnings).singleElement().asString().contains("no authorities");
+    assertThat(warnings).singleElement().asString().contains("no certificate authorities");
   }
 
   @ParameterizedTest

@@ -69,7 +69,7 @@ class ShutdownHookTest {
     connection.await(CompletableFuture.completedFuture("an answer"));
     hook.run();
     assertThat(stops).containsExactly(200L);
-    assertThatIllegalStateException().isThrownBy(store::begin).withMessageContaining("the process is ending");
+    assertThatIllegalStateException().isThrownBy(store::begin).withMessageContaining("the JVM is shutting down");
   }
 
   @Test
@@ -89,10 +89,11 @@ class ShutdownHookTest {
     try (Transaction transaction = store.begin(); Transaction other = store.begin()) {
       transaction.set(A, ONE);
       assertThat(transaction.tryCommit()).isEqualTo(CommitOutcome.Unknown.INSTANCE);
-      assertThatIllegalStateException().isThrownBy(() -> other.get(A)).withMessageContaining("the process is ending");
+      assertThatIllegalStateException().isThrownBy(() -> other.get(A))
+          .withMessageContaining("the JVM is shutting down");
     }
     assertThatIllegalStateException().isThrownBy(() -> store.run(transaction -> transaction.set(A, ONE)))
-        .withMessageContaining("the process is ending");
+        .withMessageContaining("the JVM is shutting down");
   }
 
   @Test
@@ -101,6 +102,6 @@ class ShutdownHookTest {
     connection.stop();
     assertThat(watch).isCompletedExceptionally();
     assertThatThrownBy(watch::join).hasCauseInstanceOf(StoreUnavailableException.class)
-        .hasMessageContaining("the process is ending");
+        .hasMessageContaining("the JVM is shutting down");
   }
 }
