@@ -10,6 +10,7 @@
 
   <properties>
     <rollcall.version>0.1.0-SNAPSHOT</rollcall.version>
+    <main>ThreeMembers</main>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
@@ -27,7 +28,7 @@
       <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
       <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
       <plugin>
-        <!-- mvn compile exec:exec -->
+        <!-- mvn compile exec:exec [-Dmain=FirstMember] -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.4</version>
@@ -36,7 +37,7 @@
           <arguments>
             <argument>-cp</argument>
             <classpath/>
-            <argument>example.ThreeMembers</argument>
+            <argument>example.${main}</argument>
           </arguments>
         </configuration>
       </plugin>

@@ -1,7 +1,8 @@
-// That Main exited with 0 is not enough: it was run, too, and told its story to the end.
+// An exit code of 0 is not enough: both programs must have run to their end.
 def log = new File(basedir, 'build.log').text
 def count = { (log =~ it).count }
 assert count(/n\d is primary in /) == 2 : 'build.log should name two primaries'
-assert count(/n\d runs cart-7 in /) == 2 : 'build.log should name two hosts of the actor'
-assert count(/n\d dies/) == 1 : 'build.log should tell of one death'
-assert count(/n\d has left/) == 3 : 'build.log should tell that three members left'
+assert count(/n\d runs shard-1 in /) == 2 : 'build.log should name two hosts of the shard'
+assert count(/n\d crashes/) == 1 : 'build.log should report one crash'
+assert count(/n\d has left/) == 2 : 'build.log should report that two members left'
+assert count(/last-order is 4711/) == 1 : 'build.log should show the fenced write of FirstMember'

@@ -2,12 +2,6 @@ package dev.rollcall.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.NodeId;
-import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.store.Bytes;
-import dev.rollcall.store.Store;
-import dev.rollcall.store.Transaction;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,14 +30,17 @@ class ReadmeTest {
   }
 
   @Test
-  void theFirstMemberJoinsWritesAsPrimaryAndLeaves() throws IOException {
+  void itsSampleIsShortAndTheBuildRunsItWithTheCommandThatItShows() throws IOException {
     assertThat(block("java").split("\n\n", 2)[1].lines()).hasSizeLessThanOrEqualTo(10);
-    try (Store store = FirstMember.run(); Transaction transaction = store.begin()) {
-      assertThat(transaction.get(Bytes.utf8("last-order"))).isEqualTo(Bytes.utf8("4711"));
-      Registry registry = new Registry(transaction, new Keys("orders"));
-      assertThat(registry.viewNumber()).isEqualTo(2);
-      assertThat(registry.record(NodeId.of("n1"))).isNull();
-    }
+    assertThat(read("README.md")).contains("$ mvn -q -f src/it/three-members compile exec:exec -Dmain=FirstMember\n");
+    assertThat(read("src/it/three-members/invoker.properties")).contains("exec:exec -Dmain=FirstMember\n");
+  }
+
+  @Test
+  void itLinksToEveryPageOfTheManual() throws IOException {
+    String readme = read("README.md");
+    assertThat(LinksTest.pages(ROOT.resolve("docs"))).isNotEmpty()
+        .allSatisfy(page -> assertThat(readme).contains("](" + ROOT.relativize(page).toString().replace('\\', '/')));
   }
 
   @Test
@@ -76,7 +73,7 @@ class ReadmeTest {
   @Test
   void mainOfTheUsersProjectIsShort() throws IOException {
     String main = "src/it/three-members/src/main/java/example/ThreeMembers.java";
-    assertThat(read("README.md")).contains("](" + main + ")");
+    assertThat(read("docs/start/getting-started.md")).contains("](../../" + main + ")");
     assertThat(read(main).lines()).hasSizeLessThan(60);
   }
 }

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 class SnippetsTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final List<String> EXAMPLES = List.of(
-      "src/test/java/dev/rollcall/example", "conformance/engine/src/test/java/dev/rollcall/conformance/adopting");
+      "src/test/java/dev/rollcall/example", "src/it/three-members/src/main/java/example",
+      "conformance/engine/src/test/java/dev/rollcall/conformance/adopting");
   private static final Pattern BLOCK = Pattern.compile("^```java\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final Pattern IMPORT = Pattern.compile("^import .*\\b(\\w+);\n", Pattern.MULTILINE);
 

@@ -4,54 +4,55 @@ import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Predicate;
 
-/** Three members: the primary's process dies, another is elected and moves its actor, and the dead node comes back. */
+/** Three members in one process. The primary crashes, another is elected, and its shard moves. */
 public final class ThreeMembers {
-  private static final MembershipConfig FAST =
-      MembershipConfig.builder().leaseDuration(Duration.ofMillis(600)).build();
-  private static final MemoryStore STORE = new MemoryStore();
-  private static final ActorId CART = ActorId.of("cart-7");
-  private static final Map<NodeId, ClusterMember> MEMBERS = new TreeMap<>();
+  public static void main(String[] args) throws InterruptedException {
+    Store store = new MemoryStore();
+    List<ClusterMember> members = new ArrayList<>(List.of(join("n1", store), join("n2", store), join("n3", store)));
+    ClusterMember primary = await(members, "is primary", ClusterMember::isPrimary);
+    ActorId shard = ActorId.of("shard-1");
+    primary.actors().activate(shard).join();
+    await(members, "runs " + shard, member -> member.actors().runs(shard));
 
-  public static void main(String[] args) throws Exception {
-    for (String node : new String[] {"n1", "n2", "n3"}) {
-      join(NodeId.of(node));
-    }
-    ClusterMember primary = await("is primary", ClusterMember::isPrimary);
-    primary.actors().activate(CART).get(30, TimeUnit.SECONDS);
-    await("runs " + CART, member -> member.actors().runs(CART));
-    MEMBERS.remove(primary.node()).close(); // Without leaving: to the others it is as if its process was killed.
-    System.out.println(primary.node() + " dies");
-    await("is primary", ClusterMember::isPrimary);
-    await("runs " + CART, member -> member.actors().runs(CART)).actors().deactivate(CART).get(30, TimeUnit.SECONDS);
-    join(primary.node());
-    for (ClusterMember member : MEMBERS.values()) {
-      member.leave().get(30, TimeUnit.SECONDS);
+    System.out.println(primary.node() + " crashes");
+    members.remove(primary);
+    primary.close(); // Without leave(), this looks like kill -9 to the others.
+    await(members, "is primary", ClusterMember::isPrimary);
+    await(members, "runs " + shard, member -> member.actors().runs(shard)).actors().deactivate(shard).join();
+
+    for (ClusterMember member : members) {
+      member.leave().join();
+      member.close();
       System.out.println(member.node() + " has left");
     }
   }
 
-  private static void join(NodeId node) throws Exception {
-    ClusterMember member = ClusterMember.builder("example", node, STORE).config(FAST).start();
-    MEMBERS.put(node, member);
-    System.out.println(node + " has joined: " + member.join().get(30, TimeUnit.SECONDS));
+  static ClusterMember join(String id, Store store) {
+    ClusterMember member = ClusterMember.builder("example", NodeId.of(id), store)
+        .config(MembershipConfig.builder().leaseDuration(Duration.ofSeconds(2)).build())
+        .actorFactory((shard, fence) -> () -> {}) // Start the shard's work here, and return what stops it.
+        .start();
+    System.out.println(id + " joined " + member.join().join());
+    return member;
   }
 
-  private static ClusterMember await(String what, Predicate<ClusterMember> is) throws InterruptedException {
-    for (long began = System.nanoTime(); System.nanoTime() - began < 30e9; Thread.sleep(10)) {
-      for (ClusterMember member : MEMBERS.values()) {
-        if (is.test(member)) {
+  static ClusterMember await(List<ClusterMember> members, String what, Predicate<ClusterMember> condition)
+      throws InterruptedException {
+    for (int tries = 0; tries < 3_000; tries++, Thread.sleep(10)) {
+      for (ClusterMember member : members) {
+        if (condition.test(member)) {
           System.out.println(member.node() + " " + what + " in " + member.view());
           return member;
         }
       }
     }
-    throw new IllegalStateException("none of " + MEMBERS.keySet() + " " + what + " after 30 s");
+    throw new IllegalStateException("no member " + what + " after 30 s");
   }
 }
