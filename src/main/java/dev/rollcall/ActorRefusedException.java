@@ -20,7 +20,8 @@ public final class ActorRefusedException extends IllegalStateException {
       case NOT_IN_THIS_STATE -> "; the member has not joined, or is leaving";
       case PLACED_ELSEWHERE -> "; Actors.locate says where it is";
       case TARGET_NOT_ACTIVE ->
-          "; no member takes it now: it needs an Active member that hosts actors, and is not its host";
+          "; no member takes it now: it needs another Active member that hosts actors, is not leaving or failing, "
+              + "and is below its limit";
       case NO_LIVE_LEASE, CONFLICT, STORE_UNAVAILABLE -> "; try again later";
       default -> "";
     };

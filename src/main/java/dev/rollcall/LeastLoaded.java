@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
@@ -56,6 +57,7 @@ public final class LeastLoaded implements PlacementStrategy {
    * @param tag the name of the tag in which each node states its capacity, a positive number; 1 without it
    */
   public static LeastLoaded byCapacity(String tag) {
+    Objects.requireNonNull(tag, "tag");
     return new LeastLoaded(Long.MAX_VALUE, node -> number(node.tags().values().get(tag)), node -> "");
   }
 
@@ -66,6 +68,7 @@ public final class LeastLoaded implements PlacementStrategy {
    * @param tag the name of the tag in which each node states its zone; nodes without it are one zone
    */
   public static LeastLoaded acrossZones(String tag) {
+    Objects.requireNonNull(tag, "tag");
     return new LeastLoaded(Long.MAX_VALUE, node -> 1, node -> node.tags().values().getOrDefault(tag, ""));
   }
 

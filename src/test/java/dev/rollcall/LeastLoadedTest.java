@@ -112,4 +112,10 @@ class LeastLoadedTest {
         new LeastLoaded().choose(List.of(new MigrationCandidate(ActorId.of("a"), here)), loads(List.of(3, 3, 3)));
     assertThat(chosen).containsOnly(Map.entry(ActorId.of("a"), here.node()));
   }
+
+  @Test
+  void when_the_tag_is_null_then_no_strategy_is_made() {
+    assertThatThrownBy(() -> LeastLoaded.byCapacity(null)).isInstanceOf(NullPointerException.class);
+    assertThatThrownBy(() -> LeastLoaded.acrossZones(null)).isInstanceOf(NullPointerException.class);
+  }
 }

@@ -86,7 +86,18 @@ public final class ActorDirectory {
   }
 
   /**
-   * Returns all nodes to which a running actor may be moved.
+   * Returns whether a running actor may be moved to this node on request.
+   *
+   * @param damage called for each key that cannot be read
+   */
+  public boolean takesRunning(NodeId node, Consumer<DamagedValueException> damage) {
+    try (Transaction transaction = store.begin(timeout)) {
+      return Takers.of(new Registry(transaction.snapshot(), keys, damage), List.of(node)).takesRunning(node);
+    }
+  }
+
+  /**
+   * Returns all nodes to which a running actor may be moved for balance.
    *
    * @param damage called for each key that is left out because it cannot be read
    */
@@ -95,12 +106,12 @@ public final class ActorDirectory {
       Registry registry = new Registry(transaction.snapshot(), keys, damage);
       Takers takers = Takers.of(registry);
       return DueActors.loads(registry, new Placements(transaction.snapshot(), keys, damage).loads(), takers,
-          registry.active().stream().filter(takers::takesRunning).toList());
+          registry.active().stream().filter(takers::takesForBalance).toList());
     }
   }
 
   /**
-   * Returns those of these nodes to which a running actor may be moved.
+   * Returns those of these nodes to which a running actor may be moved for balance.
    *
    * @param damage called for each key that is left out because it cannot be read
    */
@@ -108,7 +119,7 @@ public final class ActorDirectory {
     try (Transaction transaction = store.begin(timeout)) {
       Registry registry = new Registry(transaction.snapshot(), keys, damage);
       Takers takers = Takers.of(registry, nodes);
-      List<ActorHost> hosts = nodes.stream().filter(takers::takesRunning)
+      List<ActorHost> hosts = nodes.stream().filter(takers::takesForBalance)
           .map(node -> new ActorHost(node, registry.existingRecord(node).incarnation())).toList();
       registry.readAhead(hosts.stream().map(keys.actors()::host).toArray(Bytes[]::new));
       Placements placements = new Placements(transaction.snapshot(), keys, damage);

@@ -40,6 +40,10 @@ public record Limits(Map<NodeId, Long> most) {
     return new Limits(most);
   }
 
+  public boolean isReached(NodeLoad load) {
+    return load.actors() >= most.getOrDefault(load.node(), Long.MAX_VALUE);
+  }
+
   public boolean covers(NodeId node) {
     return most.containsKey(node);
   }

@@ -227,6 +227,9 @@ public final class MemberBuilder implements ClusterMember.Builder {
       throw new IllegalStateException(node + " has both an actorFactory and an actorListener, but only one of them can "
           + "start and stop its actors. Move the listener's code into the factory and its workers' close()");
     }
+    if (actorFactory != null && hosting() == Hosting.NONE) {
+      throw new IllegalStateException(node + " has an actorFactory, but hostsActors(false): remove one of them");
+    }
     NodeContext context = new NodeContext(
         node, address, tags, hosting(), keys, store, clock, wallClock, peer -> true, config, UUID::randomUUID, journal);
     ThreadPoolExecutor ownTellers = threads("listener", 1);

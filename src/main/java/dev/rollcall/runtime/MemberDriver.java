@@ -1,6 +1,5 @@
 package dev.rollcall.runtime;
 
-import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Complaint;
@@ -410,7 +409,7 @@ public final class MemberDriver implements AutoCloseable {
 
   /** Returns the names of the elections that the member leads now. Thread-safe. */
   public List<String> ledElections() {
-    return elections.table().running().keySet().stream().map(ActorId::value).toList();
+    return elections.led();
   }
 
   /** Returns the lock with this name. Thread-safe. */

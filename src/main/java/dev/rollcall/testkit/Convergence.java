@@ -110,7 +110,8 @@ final class Convergence {
     live.forEach(each -> vacant.addAll(each.activity().campaigns()));
     live.forEach(each -> each.activity().leads().forEach(vacant::remove));
     if (!vacant.isEmpty()) {
-      found.add("no live node leads " + ClusterReport.some(vacant));
+      found.add("no live node leads " + ClusterReport.some(vacant)
+          + "; a lock or job that has lost its term must end before its node can lead again");
     }
   }
 

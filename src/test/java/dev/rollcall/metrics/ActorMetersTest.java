@@ -93,9 +93,12 @@ class ActorMetersTest {
   @Test
   void when_a_member_leads_many_elections_then_all_are_counted_and_a_bounded_number_is_named() throws Exception {
     ClusterMember n1 = measured(builder -> builder);
+    // Locks often have many names, and do not count.
+    assertThat(n1.lock("order-1").acquire().isHeld()).isTrue();
     Await.result(n1.election("reports").campaign());
     Await.until("it is named", () -> registry.find("rollcall.elections.leader").gauge() != null);
     Gauge reports = registry.get("rollcall.elections.leader").tags("node", "n1", "election", "reports").gauge();
+    assertThat(registry.get("rollcall.elections.leader").gauges()).containsExactly(reports);
     assertThat(reports.value()).isEqualTo(1);
     Await.result(n1.election("reports").resign());
     assertThat(reports.value()).isZero();

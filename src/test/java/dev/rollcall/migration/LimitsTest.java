@@ -130,7 +130,7 @@ class LimitsTest {
         }
       } else {
         Transaction transaction = store.begin();
-        long more = 1 + random.nextInt(3);
+        long more = 1L + random.nextInt(3);
         boolean hasRoom = Placements.writable(transaction, keys).reserve(host, more, 8, random.nextBoolean());
         transaction.add(counter, hasRoom ? more : 0);
         open.add(transaction);

@@ -29,7 +29,9 @@ public record Availability(long incarnation, State state, boolean isHost) {
     /** It is failing, but takes one actor that runs nowhere as a trial. */
     TRIAL,
     /** No such actor has come for a long time, so the trial may be one that runs. */
-    TRIAL_OVERDUE;
+    TRIAL_OVERDUE,
+    /** Any, but none for balance: starts are stalled, or the latest one has failed. */
+    STARTING;
 
     public boolean isFailing() {
       return this == FAILING || isTrial();

@@ -59,7 +59,12 @@ public final class Takers {
   public boolean takesRunning(NodeId node) {
     NodeRecord record = registry.<@Nullable NodeRecord>readable(() -> registry.record(node), null);
     return record != null && record.state() == NodeState.ACTIVE && record.hosting() == Hosting.ANY
-        && (state(node) == State.OPEN || state(node) == State.TRIAL_OVERDUE);
+        && (state(node) == State.OPEN || state(node) == State.TRIAL_OVERDUE || state(node) == State.STARTING);
+  }
+
+  /** Returns whether such an actor may also be stopped merely to balance the load. */
+  public boolean takesForBalance(NodeId node) {
+    return takesRunning(node) && state(node) != State.STARTING;
   }
 
   /** Returns whether this Active node fails to start actors. It then takes at most one, unless no other node does. */

@@ -71,8 +71,19 @@ final class ActorCalls {
   void submit(Table.Call call) {
     ReliableExecutor threads =
         workers.isPresent() && !call.isStart() ? context.dispatcher.closingThreads : context.dispatcher.actorThreads;
-    owner.later(areParallel ? () -> threads.add(() -> invoke(call))
-        : member.events.enqueueForActor(name(call), () -> invoke(call)));
+    Runnable task = call.isStart() ? () -> start(call) : () -> invoke(call);
+    if (call.isStart()) {
+      owner.later(context.starts::queued);
+    }
+    owner.later(areParallel ? () -> threads.add(task) : member.events.enqueueForActor(name(call), task));
+  }
+
+  private void start(Table.Call call) {
+    try {
+      invoke(call);
+    } finally {
+      context.starts.dequeued();
+    }
   }
 
   /** In a change, after each step. */

@@ -41,7 +41,7 @@ public final class ActorContext {
   /**
    * What a strategy has answered.
    *
-   * @param limits those of the chosen nodes, for the transactions that write the choice
+   * @param limits those of the chosen nodes, for the transactions that write the choice; of all if none was chosen
    */
   record Choice(Map<ActorId, NodeId> nodes, Limits limits) {
     static final Choice NOTHING = new Choice(Map.of(), Limits.NONE);
@@ -51,7 +51,8 @@ public final class ActorContext {
   synchronized Choice choose(List<MigrationCandidate> candidates, List<NodeLoad> loads) {
     Map<ActorId, NodeId> chosen = SecondChoice.choose(strategy, candidates, loads);
     Set<NodeId> targets = new HashSet<>(chosen.values());
-    Limits limits = Limits.of(strategy, loads.stream().filter(load -> targets.contains(load.node())).toList());
+    Limits limits =
+        Limits.of(strategy, loads.stream().filter(load -> targets.isEmpty() || targets.contains(load.node())).toList());
     return new Choice(limits.fit(candidates, loads, chosen), limits);
   }
 }

@@ -20,7 +20,6 @@ import dev.rollcall.store.StoreUnavailableException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -250,7 +249,7 @@ final class ActorRequests {
       void begin() {
         prepare(
             () -> !target.equals(member.self)
-                && !context.directory.loads(List.of(target), member.damage::found).isEmpty(),
+                && context.directory.takesRunning(target, member.damage::found),
             this::ask, this::fail);
       }
 

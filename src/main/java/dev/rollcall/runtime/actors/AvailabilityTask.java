@@ -108,8 +108,12 @@ public final class AvailabilityTask extends MemberTask {
     Trials failing = trials;
     // Before the state is read, so that no deadline passes unnoticed in between.
     wait = Math.min(wait, failing == null ? Deadline.NEVER : failing.left());
+    long untilStalled = starts.untilStalled();
+    hadActors |= untilStalled == 0;
+    wait = untilStalled == 0 ? wait : Math.min(wait, untilStalled);
+    State sound = untilStalled == 0 || failed.isFollowing() ? State.STARTING : State.OPEN;
     State state = member.goal() instanceof Goal.Leave ? State.LEAVING
-        : failing != null ? failing.state() : failed.mayNodeBeTheCause() ? State.UNCERTAIN : State.OPEN;
+        : failing != null ? failing.state() : failed.mayNodeBeTheCause() ? State.UNCERTAIN : sound;
     boolean matters = hadActors || hasTriedToWrite || (state == State.LEAVING && member.isActive());
     return matters ? Math.min(wait, publish(state)) : wait;
   }

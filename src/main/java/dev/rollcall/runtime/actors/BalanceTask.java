@@ -16,6 +16,7 @@ import dev.rollcall.runtime.loop.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +66,10 @@ public final class BalanceTask extends MemberTask {
   /** Whether some nodes of a large cluster were compared, and the next comparison is of all. */
   private boolean comparesAll;
   private @Nullable Question question;
+  /** The nodes that were sent their first actor, and have not been ready for more since. */
+  private final Set<NodeId> tried = new HashSet<>();
+  /** Until when this member waits for them. */
+  private final Deadline triedUntil = clock.deadline();
 
   /**
    * What the strategy was asked: where it would place some actors of this member now.
@@ -143,6 +147,11 @@ public final class BalanceTask extends MemberTask {
     SortedMap<NodeId, NodeLoad> loads =
         some.isEmpty() ? new TreeMap<>()
             : comparesAll ? allLoads() : actors.directory().loads(nodes(), member.damage::found);
+    tried.removeIf(node -> loads.containsKey(node) || triedUntil.isDue());
+    if (!tried.isEmpty()) {
+      deadline.in(member.config.leaseDuration().dividedBy(ROUNDS));
+      return;
+    }
     // A node that takes actors is left out if its data cannot be read. It must not look as if it took none.
     boolean isKnown = loads.containsKey(member.self) || member.node.hosting() != Hosting.ANY;
     if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
@@ -214,8 +223,14 @@ public final class BalanceTask extends MemberTask {
       return;
     }
     int most = Math.max(1, actors.table().count() / PART);
-    Map<ActorId, NodeId> now = moves.entrySet().stream().limit(most)
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, TreeMap::new));
+    Map<ActorId, NodeId> now = new TreeMap<>();
+    moves.forEach((actor, node) -> {
+      // A node without actors may be unable to start any, so it gets only one at first.
+      if (now.size() < most && (Objects.requireNonNull(asked.loads.get(node)).actors() > 0 || tried.add(node))) {
+        now.put(actor, node);
+      }
+    });
+    triedUntil.in(pause());
     deadline.in(member.config.leaseDuration().multipliedBy(parts).dividedBy(ROUNDS));
     actors.rebalance(now, placement.limits());
   }

@@ -93,6 +93,11 @@ final class FailedStarts {
     return confirmed >= LIMIT;
   }
 
+  /** Returns whether it is still open what becomes of an actor that failed here. */
+  boolean isFollowing() {
+    return !followed.isEmpty();
+  }
+
   boolean mayNodeBeTheCause() {
     return confirmed + followed.size() >= LIMIT;
   }

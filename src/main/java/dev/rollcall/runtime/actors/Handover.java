@@ -46,6 +46,7 @@ public final class Handover {
   private List<ActorId> stopped = List.of();
   private int failures;
   private boolean done;
+  private boolean foundNoRoom;
 
   public Handover(MemberContext member, ActorPolicy actors, Supplier<Set<NodeId>> maybeDead) {
     this.member = member;
@@ -86,6 +87,11 @@ public final class Handover {
     return done;
   }
 
+  /** Returns whether it has ended because every other host is at its limit. */
+  public boolean foundNoRoom() {
+    return foundNoRoom;
+  }
+
   /** Returns the nanoseconds until the next check, unless the strategy answers earlier. */
   public long left() {
     return done || !member.isActive() ? Deadline.NEVER : limit.left();
@@ -106,6 +112,7 @@ public final class Handover {
       batch = null;
       Map<ActorId, NodeId> moves = chosen.moves(placement.answer().orElse(Map.of()));
       if (moves.isEmpty()) {
+        foundNoRoom = chosen.loads().values().stream().allMatch(placement.limits()::isReached);
         done = true;
         return;
       }

@@ -1,6 +1,7 @@
 package dev.rollcall.runtime.actors;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.loop.MemberBasics;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -11,12 +12,18 @@ final class StartLog {
   /** A sample of the failures is enough to judge the node, so the cost does not grow with the number of actors. */
   static final int MOST_FAILURES = 8;
 
+  /** Half of the time between two rounds of rebalancing, as a part of a lease. */
+  private static final int UNPROVEN_PART = 20;
+
   private final MemberBasics member;
   private final List<Failure> failures = new ArrayList<>();
   private boolean hasStarted;
   private boolean hasArrivals;
   /** Whether a good start would tell nothing new. */
   private boolean wasLatestGood;
+  /** How many starts are queued or running, and since when none has succeeded. */
+  private int pending;
+  private long pendingSinceNanos;
 
   /** A start that threw after this time. */
   record Failure(ActorId actor, Duration took) {}
@@ -32,10 +39,38 @@ final class StartLog {
     this.member = member;
   }
 
-  void started() {
+  /** Records that a start was queued. {@link #dequeued} follows, whatever becomes of it. */
+  void queued() {
+    long now = member.clock.now();
     boolean isNews;
     synchronized (this) {
-      isNews = !wasLatestGood;
+      isNews = pending == 0 && !wasLatestGood;
+      pendingSinceNanos = pending++ == 0 ? now : pendingSinceNanos;
+    }
+    if (isNews) {
+      member.wake.run();
+    }
+  }
+
+  synchronized void dequeued() {
+    pending--;
+  }
+
+  /**
+   * Returns the nanoseconds until the pending starts count as stalled; 0 if they do. That takes a lease after a good
+   * start. Otherwise it comes before rebalancing can send more actors.
+   */
+  synchronized long untilStalled() {
+    Duration patience = member.config.leaseDuration().dividedBy(wasLatestGood ? 1 : UNPROVEN_PART);
+    return pending == 0 ? Deadline.NEVER : Math.max(0, patience.minus(member.clock.since(pendingSinceNanos)).toNanos());
+  }
+
+  void started() {
+    long now = member.clock.now();
+    boolean isNews;
+    synchronized (this) {
+      isNews = !wasLatestGood || untilStalled() == 0;
+      pendingSinceNanos = now;
       wasLatestGood = true;
       hasStarted = true;
       failures.clear();

@@ -124,14 +124,23 @@ public final class ElectionPolicy implements Policy {
         .decide(() -> locks.computeIfAbsent(election, id -> new LockQueue(this, id, dispatcher)).request(thread));
   }
 
+  /** Returns the names of the elections that the member leads now, without those of locks. */
+  public List<String> led() {
+    return table.running().keySet().stream().filter(id -> !MemberLock.isLock(id)).map(ActorId::value).toList();
+  }
+
   boolean isLock(ActorId election) {
     return locks.containsKey(election);
   }
 
   /** In a change: returns why waiting for a lock is in vain; empty if it is not. */
   Optional<String> whyNoLock() {
-    return table.situation().phase() == Situation.Phase.CLOSED ? Optional.of(member.self + " was closed")
-        : terminal().map(why -> member.self + " must join again: " + why.text());
+    return switch (table.situation().phase()) {
+      case CLOSED -> Optional.of(member.self + " was closed");
+      // The waiter may be a stop callback, for which the member would wait in turn.
+      case LEAVING -> Optional.of(member.self + " is leaving");
+      case OUT, ACTIVE -> terminal().map(why -> member.self + " must join again: " + why.text());
+    };
   }
 
   /** In a change: drops a lock that has neither waiters nor a holder, and its candidacy. */
@@ -215,6 +224,7 @@ public final class ElectionPolicy implements Policy {
   public CompletableFuture<Void> leave() {
     return owner.decide(() -> {
       table.broadcast(Transition.LEAVE);
+      List.copyOf(locks.values()).forEach(LockQueue::advance);
       return table.when(() -> table.claims() == 0);
     });
   }

@@ -258,7 +258,9 @@ final class MemberElection implements Election {
   private void gained(long now) {
     term = now;
     member.metrics.event("gained");
-    member.metrics.elected(id.value());
+    if (!MemberLock.isLock(id)) {
+      member.metrics.elected(id.value());
+    }
     listeners.forEach(this::gain);
   }
 

@@ -29,6 +29,11 @@ public final class MemberLock implements ClusterLock {
     }
   }
 
+  /** Returns whether an election has the name of a lock. */
+  static boolean isLock(ActorId election) {
+    return election.value().startsWith(PREFIX);
+  }
+
   @Override
   public String name() {
     return name;

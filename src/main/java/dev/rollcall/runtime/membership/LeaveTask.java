@@ -179,7 +179,7 @@ public final class LeaveTask extends MemberTask {
         count.in(nextPause());
         ActorHost host = new ActorHost(member.self, member.process().incarnation());
         // If no node takes the actors, they move when one joins that does.
-        actorsMoved = holds(() -> actors.directory().load(host) == 0)
+        actorsMoved = handover.foundNoRoom() || holds(() -> actors.directory().load(host) == 0)
             || holds(() -> member.readLenient(registry -> Takers.of(registry).all()).isEmpty());
       }
       return actorsMoved && applicationDone.isDone() || isOverdue();

@@ -9,6 +9,7 @@ import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
+import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.ThreadedCluster;
 import dev.rollcall.runtime.ThreadedMember;
@@ -173,5 +174,13 @@ class ActorFactoryOnThreadsTest {
     assertThatThrownBy(
         () -> cluster.start("n1", builder -> builder.actorListener(new ActorListener() {}).actorFactory(this::open)))
         .isInstanceOf(IllegalStateException.class).hasMessageContaining("both an actorFactory and an actorListener");
+  }
+
+  @Test
+  void when_a_member_has_a_factory_and_hosts_no_actors_then_it_does_not_start() {
+    ClusterMember.Builder builder = ClusterMember.builder("test", NodeId.of("n1"), new MemoryStore())
+        .actorFactory((actor, fence) -> () -> {}).hostsActors(false);
+
+    assertThatThrownBy(builder::start).isInstanceOf(IllegalStateException.class).hasMessageContaining("hostsActors");
   }
 }

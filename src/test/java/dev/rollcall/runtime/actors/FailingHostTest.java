@@ -15,12 +15,18 @@ import dev.rollcall.Actors;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.NodeId;
 import dev.rollcall.doctor.Doctor;
+import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.runtime.ManualMember;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +61,58 @@ class FailingHostTest {
     assertThat(cluster.status().failingHosts()).containsExactly(broken.context().self());
     assertThat(cluster.status().takers()).extracting(NodeId::value).containsExactly("n1", "n2");
     assertThat(new Doctor(cluster.store, "test").examine().orElseThrow().defects()).isEmpty();
+  }
+
+  /** Two hosts run 200 actors, and a third joins whose callbacks wait in this queue. */
+  private ManualMember slowBesideTwo(Queue<Runnable> held) {
+    sound.add(cluster.join("n1"));
+    sound.add(cluster.join("n2"));
+    sound.get(1).draws(0.77);
+    place(sound.get(0), "shard", 200);
+    cluster.until(() -> cluster.running() == 200);
+    return cluster
+        .join(new ManualMember("n3", cluster.store, Hosting.ANY, Hosts.SETTINGS, cluster.strategy, held::add));
+  }
+
+  /** Runs the held callbacks once in each of these periods, until the condition holds. */
+  private Duration releaseEvery(Duration period, Queue<Runnable> held, BooleanSupplier condition) {
+    Duration passed = Duration.ZERO;
+    for (; !condition.getAsBoolean(); passed = passed.plus(period)) {
+      assertThat(passed).isLessThan(LEASE.multipliedBy(25));
+      cluster.pass(period);
+      Stream.generate(held::poll).takeWhile(Objects::nonNull).forEach(Runnable::run);
+    }
+    return passed;
+  }
+
+  @Test
+  void when_the_starts_of_a_new_node_hang_then_rebalancing_stops_only_one_actor() {
+    ManualMember hung = slowBesideTwo(new ArrayDeque<>());
+
+    cluster.pass(LEASE.multipliedBy(20));
+
+    assertThat(cluster.stops()).isEqualTo(1);
+    Actors actors = sound.get(0).driver().actors();
+    assertThat(actors.move(actors.running().firstKey(), hung.context().self())).as("on request").isCompleted();
+  }
+
+  @Test
+  void when_the_starts_of_a_new_node_fail_slowly_then_rebalancing_stops_only_a_few_actors() {
+    Queue<Runnable> held = new ArrayDeque<>();
+    ManualMember broken = slowBesideTwo(held);
+    fails(broken, "");
+
+    releaseEvery(LEASE.dividedBy(2), held, () -> broken.complainsOf(Code.HOST_FAILING));
+
+    assertThat(cluster.stops()).isLessThanOrEqualTo(FailedStarts.LIMIT + 1);
+  }
+
+  @Test
+  void when_the_starts_of_a_new_node_succeed_slowly_then_it_gets_its_share_without_another_pause() {
+    Queue<Runnable> held = new ArrayDeque<>();
+    ManualMember slow = slowBesideTwo(held);
+
+    assertThat(releaseEvery(LEASE.dividedBy(2), held, () -> starts(slow) >= 30)).isLessThan(LEASE.multipliedBy(5));
   }
 
   @Test

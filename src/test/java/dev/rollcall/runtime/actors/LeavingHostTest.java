@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.Actors;
 import dev.rollcall.Complaint.Code;
+import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.runtime.ManualMember;
@@ -74,6 +75,18 @@ class LeavingHostTest {
     ManualMember n2 = cluster.join("n2");
     cluster.leave(n1);
     cluster.until(() -> count(n2) == 30);
+  }
+
+  @Test
+  void when_all_other_hosts_are_at_their_limit_then_a_host_leaves_without_waiting_for_the_drain_timeout() {
+    cluster.strategy = new LeastLoaded(5);
+    ManualMember n1 = cluster.join("n1");
+    ManualMember n2 = cluster.join("n2");
+    place(n1, "shard", 6);
+    cluster.until(() -> cluster.running() == 6);
+
+    assertThat(cluster.until(n2.driver().leave()::isDone)).isLessThan(Hosts.POLL);
+    cluster.until(() -> count(n1) == 5);
   }
 
   @Test

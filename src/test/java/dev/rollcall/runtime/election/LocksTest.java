@@ -170,6 +170,19 @@ class LocksTest {
   }
 
   @Test
+  void when_a_member_is_leaving_then_its_waiters_fail_and_so_do_new_ones() {
+    granted(request(n1));
+    CompletableFuture<Held> waiter = request(n1);
+
+    CompletableFuture<Void> left = n1.driver().leave();
+    settle();
+
+    assertThat(left).isNotDone();
+    assertThatThrownBy(() -> waiter.getNow(null)).hasMessageContaining("n1 is leaving");
+    assertThat(n1.driver().lock("free").request()).isCompletedExceptionally();
+  }
+
+  @Test
   void when_the_holder_never_closes_then_its_member_leaves_after_the_drain_timeout() {
     Held held = granted(request(n1));
     CompletableFuture<Held> other = request(n2);
