@@ -97,7 +97,7 @@
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.tlc.LocalWorkers"/></Match>
   <!-- The user names a revision for git, and no shell reads it. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.tools\.cli\.DiffCommand.*"/></Match>
-  <!-- docs/guides/distributed-checking.md, "Trust", says what the links of a distributed check are, and what they are not. -->
+  <!-- docs/guides/distributed-checking.md, "Network and security", explains the risks of these connections. -->
   <Match>
     <Bug pattern="UNENCRYPTED_SOCKET,UNENCRYPTED_SERVER_SOCKET"/>
     <Class name="~dev\.rollcall\.conformance\.tlc\.engine\.RmiEndpoint(\$Dialer)?"/>
