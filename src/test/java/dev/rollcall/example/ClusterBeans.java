@@ -13,10 +13,10 @@ class ClusterBeans {
     return FdbStore.open(FdbOptions.DEFAULT);
   }
 
-  ClusterMember member(Store store) { // It needs the store, so it is closed before the store.
+  ClusterMember member(Store store) { // Depends on the store, so it is closed before the store.
     ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store)
         .leaveOnClose(Duration.ofSeconds(20)).start();
-    member.join(); // Does not wait, so the application starts although there is no quorum yet.
+    member.join(); // Does not wait, so the application starts even without a quorum.
     return member;
   }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** What docs/start/coming-from.md shows. */
+/** The examples of docs/start/coming-from.md. */
 final class ComingFromExamples {
   private ComingFromExamples() {}
 
@@ -32,9 +32,9 @@ final class ComingFromExamples {
       work.accept(latch.fence().orElseThrow());
       return true;
     } catch (TimeoutException e) {
-      return false; // Another member leads.
+      return false; // Another member is the leader.
     } finally {
-      latch.resign().join(); // Leads no longer, and no longer stands.
+      latch.resign().join(); // Gives up leadership and withdraws the candidacy.
     }
   }
 
@@ -43,7 +43,7 @@ final class ComingFromExamples {
     Election turn = member.election("import");
     turn.whileLeading(() -> {
       turn.fence().ifPresent(work);
-      turn.resign(); // The next one leads when this job has returned, so do not wait here.
+      turn.resign(); // Do not wait for the future: it completes only after this job has returned.
     });
   }
 
@@ -51,7 +51,7 @@ final class ComingFromExamples {
   static void writeAsLeader(ClusterMember member, Store store, String value) {
     Election election = member.election("config");
     election.campaign().join();
-    Fence fence = election.fence().orElseThrow(); // Throws if the lease is over already.
+    Fence fence = election.fence().orElseThrow(); // Throws if the lease has already expired.
     store.run(transaction -> {
       fence.check(transaction);
       transaction.set(Bytes.utf8("config"), Bytes.utf8(value));
@@ -64,7 +64,7 @@ final class ComingFromExamples {
         .config(MembershipConfig.builder().leaseDuration(Duration.ofSeconds(15)).build())
         .leaveOnClose(Duration.ofSeconds(20)).start();
     member.join();
-    member.election("scaler").whileLeading(controller::run); // Interrupted when the lead is over.
-    return member; // Close it when the process ends: then the controller stops, and another pod leads.
+    member.election("scaler").whileLeading(controller::run); // Interrupted when leadership ends.
+    return member; // Close it on shutdown, so that the controller stops and another pod takes over.
   }
 }

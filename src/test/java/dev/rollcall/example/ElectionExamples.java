@@ -8,18 +8,18 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import java.util.function.Consumer;
 
-/** What docs/guides/elections.md shows under "Elections". */
+/** The examples of docs/guides/elections.md. */
 final class ElectionExamples {
   private ElectionExamples() {}
 
   static void leadOnce(ClusterMember member, Store store) {
     Election reports = member.election("reports");
-    reports.campaign().join(); // Waits until this member leads.
+    reports.campaign().join(); // Blocks until this member is the leader.
     reports.fence().ifPresent(fence -> store.run(transaction -> {
-      fence.check(transaction); // Throws if another member leads by now.
+      fence.check(transaction); // Throws if this term has ended.
       transaction.set(Bytes.utf8("last-report"), Bytes.utf8("by leader " + fence.token()));
     }));
-    reports.resign().join(); // Now others may lead.
+    reports.resign().join(); // Another candidate can now be elected.
   }
 
   static void workWhileLeading(ClusterMember member, Consumer<Fence> writeNextReport) {
@@ -32,6 +32,6 @@ final class ElectionExamples {
   }
 
   static void findLeader(ClusterObserver observer) {
-    observer.leader("reports").ifPresent(leader -> System.out.println("It leads at " + leader.member().address()));
+    observer.leader("reports").ifPresent(leader -> System.out.println("Leader: " + leader.member().address()));
   }
 }

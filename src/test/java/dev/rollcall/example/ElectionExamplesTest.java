@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What docs/guides/elections.md shows under "Elections" does what the page says. */
+/** The examples of docs/guides/elections.md do what the page says. */
 @Timeout(120)
 class ElectionExamplesTest {
   private final Store store = new MemoryStore();

@@ -6,7 +6,7 @@ import dev.rollcall.store.fdb.FdbStore;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** What docs/operating/deploying.md shows. */
+/** The TLS example of docs/reference/settings.md. */
 final class OperatingExamples {
   private OperatingExamples() {}
 

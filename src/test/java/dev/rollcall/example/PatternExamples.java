@@ -9,11 +9,12 @@ import dev.rollcall.Fence;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** What docs/guides/members.md shows under "What people build". */
+/** The recipes of the guides on elections, actors and locks. */
 final class PatternExamples {
   private PatternExamples() {}
 
@@ -22,7 +23,7 @@ final class PatternExamples {
     reports.whileLeading(() -> {
       while (true) {
         reports.fence().ifPresent(report);
-        TimeUnit.MINUTES.sleep(1); // Throws when the lead is over, which ends the job.
+        TimeUnit.MINUTES.sleep(1); // Throws when leadership ends, which ends the job.
       }
     });
   }
@@ -31,7 +32,7 @@ final class PatternExamples {
     ClusterMember member = ClusterMember.builder("orders", node, store).actorFactory(workers).start();
     member.join().thenRun(() -> {
       for (int i = 0; i < shards; i++) {
-        member.actors().place(ActorId.of("shard-" + i)); // Every member asks for it; one place is chosen.
+        member.actors().place(ActorId.of("shard-" + i)); // All members request it; it gets one host.
       }
     });
     return member;
@@ -44,6 +45,14 @@ final class PatternExamples {
     }
   }
 
+  static void runSteps(ClusterMember member, Iterator<Consumer<Fence>> steps) throws InterruptedException {
+    try (ClusterLock.Held held = member.lock("import").acquire()) {
+      while (held.isHeld() && steps.hasNext()) {
+        steps.next().accept(held.fence());
+      }
+    }
+  }
+
   static ClusterMember gateway(Store store, NodeId node) {
     ClusterMember gateway = ClusterMember.builder("example", node, store).hostsActors(false).start();
     gateway.join().join();
@@ -51,6 +60,6 @@ final class PatternExamples {
   }
 
   static NodeId hostOf(ClusterMember gateway, String cart) {
-    return gateway.actors().place(ActorId.of(cart)).join().host().node(); // Starts it if it runs nowhere.
+    return gateway.actors().place(ActorId.of(cart)).join().host().node(); // Starts it if it has no host.
   }
 }

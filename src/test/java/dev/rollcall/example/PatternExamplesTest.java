@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.ClusterMember;
+import dev.rollcall.Fence;
 import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
@@ -17,10 +18,11 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What docs/guides/members.md says that people build does what the page says. */
+/** {@link PatternExamples} do what the guides say. */
 @Timeout(120)
 class PatternExamplesTest {
   private final Store store = new MemoryStore();
@@ -86,6 +88,17 @@ class PatternExamplesTest {
       n1.close();
       PatternExamples.withLock(n2, "invoices", fence -> tokens.add(fence.token()));
       assertThat(tokens).containsExactly(2L);
+    }
+  }
+
+  @Test
+  @SuppressWarnings("try") // The test is about a member that is closed early.
+  void when_the_lock_is_lost_between_steps_then_the_remaining_steps_do_not_run() throws Exception {
+    List<String> done = new CopyOnWriteArrayList<>();
+    try (ClusterMember n1 = Members.join(store, "n1")) {
+      List<Consumer<Fence>> steps = List.of(fence -> done.add("first"), fence -> n1.close(), fence -> done.add("last"));
+      PatternExamples.runSteps(n1, steps.iterator());
+      assertThat(done).containsExactly("first");
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The examples of docs/guides/members.md do what the page says. */
+/** {@link RuntimeExamples} do what the guides say. */
 @Timeout(120)
 class RuntimeExamplesTest {
   private final Store store = new MemoryStore();
@@ -72,6 +72,25 @@ class RuntimeExamplesTest {
     try (ClusterMember n1 = Members.join(store, "n1")) {
       RuntimeExamples.activate(n1);
       assertThatNoException().isThrownBy(() -> RuntimeExamples.observe(store, ActorId.of("cart-4711")));
+    }
+  }
+
+  @Test
+  void when_two_members_use_probes_then_both_join_and_publish_their_addresses() throws Exception {
+    byte[] secret = new byte[32];
+    try (ClusterMember n1 = RuntimeExamples.withProbes(store, NodeId.of("n1"), "127.0.0.1", 0, secret);
+        ClusterMember n2 = RuntimeExamples.withProbes(store, NodeId.of("n2"), "127.0.0.1", 0, secret)) {
+      n1.join().join();
+      n2.join().join();
+      assertThat(n2.details().values()).hasSize(2).allMatch(node -> node.address().startsWith("127.0.0.1:"));
+    }
+  }
+
+  @Test
+  void when_only_the_lease_is_set_then_the_other_timeouts_follow_from_it() {
+    try (ClusterMember member = RuntimeExamples.configure(store)) {
+      assertThat(member.config().failureTimeout()).hasSeconds(9);
+      assertThat(member.config().pollGap()).hasSeconds(6);
     }
   }
 

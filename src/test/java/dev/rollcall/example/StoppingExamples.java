@@ -15,7 +15,7 @@ final class StoppingExamples {
     ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store)
         .leaveOnClose(Duration.ofSeconds(20)).start();
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-      member.close(); // Leaves first.
+      member.close(); // Leaves the cluster first.
       store.close();
     }));
     member.join().join();

@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The examples of docs/guides/shutdown.md leave when their process gets a SIGTERM. */
 @Timeout(180)
 class StoppingTest {
-  private static final Path PAGE = Path.of("").toAbsolutePath().getParent().resolve("docs/guides/shutdown.md");
+  private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
+  private static final Path PAGE = ROOT.resolve("docs/guides/shutdown.md");
 
   /** An application that ends only by a signal. */
   static final class Main {
@@ -102,7 +103,7 @@ class StoppingTest {
 
   @Test
   void when_all_times_of_the_service_run_out_then_neither_kubernetes_nor_systemd_has_killed_it() throws IOException {
-    Path service = PAGE.getParent().resolveSibling("src/it/service");
+    Path service = ROOT.resolve("src/it/service");
     Path main = service.resolve("src/main/java/example/Service.java");
     Duration leave = Duration.ofSeconds(number(main, "leaveOnClose\\(Duration\\.ofSeconds\\((\\d+)\\)\\)"));
     Duration all = leave.plus(MembershipConfig.DEFAULT.leaseDuration());

@@ -64,10 +64,10 @@ class TestingExamplesTest {
     try (TestCluster cluster = new TestCluster()) {
       cluster.start(2, application);
       TestNode old = cluster.awaitLeader("reports");
-      old.pause(); // Its job stops at its next write.
+      old.pause(); // Its job blocks at its next write.
       int written = terms(cluster.store()).size();
       cluster.await("a new leader has written", () -> terms(cluster.store()).size() > written);
-      old.heal(); // That write goes on.
+      old.heal(); // The blocked write continues.
       cluster.awaitSettled();
       assertThat(terms(cluster.store())).isSorted();
     }

@@ -54,7 +54,7 @@ class RuntimePageTest {
   void theTableOfSettingsIsThatOfTheCodeWithItsDefaults() throws Exception {
     MembershipConfig config = MembershipConfig.DEFAULT;
     MemberSettings defaults = MemberSettings.of(config);
-    List<String> rows = rows("reference/settings.md", "## Settings");
+    List<String> rows = rows("reference/settings.md", "## Member settings");
     assertThat(rows).hasSameSizeAs(MemberSettings.class.getRecordComponents());
     for (RecordComponent setting : MemberSettings.class.getRecordComponents()) {
       String row = rows.stream().filter(r -> r.startsWith("| `" + setting.getName() + "` |")).findFirst().orElseThrow();

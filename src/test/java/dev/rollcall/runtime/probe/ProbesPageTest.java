@@ -83,10 +83,10 @@ class ProbesPageTest {
 
   @Test
   void when_a_setting_exists_then_the_page_lists_it_with_its_default() {
-    assertThat(column(using, "Settings of probes", 0)).isEqualTo(
+    assertThat(column(using, "Probe settings", 0)).isEqualTo(
         Arrays.stream(ProbeSettings.class.getRecordComponents()).map(RecordComponent::getName).toList());
     ProbeSettings defaults = ProbeSettings.at("h", 1);
-    List<String> shown = using.table("Settings of probes").stream().map(row -> row.get(1)).toList();
+    List<String> shown = using.table("Probe settings").stream().map(row -> row.get(1)).toList();
     assertThat(shown.subList(4, 10)).containsExactly(
         Boolean.toString(defaults.unauthenticated()), Boolean.toString(defaults.asks()), seconds(defaults.interval()),
         seconds(defaults.timeout()), Integer.toString(defaults.maxConnections()), Integer.toString(defaults.backlog()));
@@ -98,7 +98,7 @@ class ProbesPageTest {
 
   @Test
   void when_a_probe_gets_no_answer_then_the_page_lists_the_reason() {
-    assertThat(column(using, "Probes without an answer", 0)).isEqualTo(
+    assertThat(column(using, "Diagnosing failed probes", 0)).isEqualTo(
         Arrays.stream(ProbeRefusal.values()).map(ProbeRefusal::name).collect(Collectors.toList()));
   }
 }
