@@ -16,7 +16,7 @@ final class ElectionExamples {
     Election reports = member.election("reports");
     reports.campaign().join(); // Blocks until this member is the leader.
     reports.fence().ifPresent(fence -> store.run(transaction -> {
-      fence.check(transaction); // Throws if this term has ended.
+      fence.check(transaction); // Throws if another member has taken over.
       transaction.set(Bytes.utf8("last-report"), Bytes.utf8("by leader " + fence.token()));
     }));
     reports.resign().join(); // Another candidate can now be elected.

@@ -20,9 +20,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/guides/health-and-metrics.md lists the meters that there are, each with its type and the tags it has besides those of all. */
+/** docs/guides/health-and-metrics.md lists every meter with its type and its own tags. */
 class MetricsPageTest {
-  private static final Path PAGE = Path.of("").toAbsolutePath().getParent().resolve("docs/guides/health-and-metrics.md");
+  private static final Path PAGE =
+      Path.of("").toAbsolutePath().getParent().resolve("docs/guides/health-and-metrics.md");
 
   @Test
   void theTableOfMetersIsThatOfTheCode() throws IOException {
