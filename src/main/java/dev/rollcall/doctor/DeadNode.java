@@ -16,9 +16,9 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Removes a node whose process is gone for good, whatever state its record is in. Members fail such a node by themselves,
- * and forget it later. This is for a node that they cannot fail, for example the last one of a cluster. To make a live
- * process leave, use {@link Eviction}. Stateless.
+ * Removes a node whose process is permanently gone, whatever the state of its record. Members normally mark such a node
+ * Failed and remove its record later. Use this class if they cannot, for example for the last node of a cluster. To
+ * make a live process leave, use {@link Eviction}. Stateless.
  *
  * <p>TLA+: none; it takes {@code TakeOver} and {@code NodeRecover}, as a new process of the node would.
  */
@@ -26,17 +26,17 @@ public final class DeadNode {
   private DeadNode() {}
 
   /**
-   * Watches the node for the failure timeout, and then removes its record. A process that wakes up later is fenced. The
-   * remaining members decide with fewer nodes, so remove only nodes that are really gone. If the thread is interrupted,
-   * call this again.
+   * Watches the node's heartbeat for the failure timeout, or until its lease has expired if that takes longer, and then
+   * removes its record. A paused process that resumes later is fenced. The quorum may become smaller, so remove only
+   * nodes that are really gone. If the thread is interrupted, call this method again.
    *
    * @param cluster the name of the cluster
    * @param config the settings of the cluster; the lease must not be shorter than that of the node
-   * @return whether the node has no record any more; false if its process has shown a sign of life
+   * @return true if the node no longer has a record; false if it sent a heartbeat or a new process took over
    * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached; the node may have been removed
    * @throws dev.rollcall.DamagedValueException if the node's record or heartbeat cannot be read
    * @throws IllegalArgumentException if no node has ever joined a cluster with this name
-   * @throws IllegalStateException if the node has no heartbeat that could be watched, because a key was lost
+   * @throws IllegalStateException if the node has no heartbeat to watch, because its key was lost
    */
   public static boolean remove(Store store, String cluster, NodeId node, MembershipConfig config)
       throws InterruptedException {

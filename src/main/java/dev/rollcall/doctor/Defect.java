@@ -5,7 +5,7 @@ import dev.rollcall.store.Bytes;
 import java.util.Optional;
 
 /**
- * An entry of the store that is not as the protocol would have left it. Immutable.
+ * A stored entry that the protocol cannot have produced, or a required entry that is missing. Immutable.
  *
  * @param value the value that was examined; empty if the key is missing
  * @param problem what is wrong, in one line
@@ -23,7 +23,7 @@ public record Defect(
     UNKNOWN,
     /** The entry belongs to a node, process or placement that does not exist. */
     ORPHANED,
-    /** The entry contradicts another entry, or is missing although another entry needs it. */
+    /** The entry contradicts another entry, or is missing although another entry requires it. */
     INCONSISTENT
   }
 

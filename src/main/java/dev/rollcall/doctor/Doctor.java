@@ -21,9 +21,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Examines the data of a cluster while its members keep running. It reads the entries in pages, each in a transaction
- * of snapshot reads. So it can read a cluster of any size, and no member's step conflicts with it. It reads an entry in
- * the same transaction as everything that the entry depends on. As thread-safe as its store.
+ * Examines the data of a running cluster. It reads the entries in pages, each in one transaction with snapshot reads,
+ * so it can read a cluster of any size and causes no conflicts. Each entry is read in the same transaction as
+ * everything that it depends on. As thread-safe as its store.
  *
  * <p>Methods throw {@link dev.rollcall.store.StoreUnavailableException} if the store cannot be reached in time.
  */
@@ -39,7 +39,7 @@ public final class Doctor {
 
   /**
    * @param cluster the name of the cluster
-   * @throws IllegalArgumentException if this is not a valid name of a cluster
+   * @throws IllegalArgumentException if this is not a valid cluster name
    */
   public Doctor(Store store, String cluster) {
     this(store, cluster, PAGE);
@@ -139,7 +139,7 @@ public final class Doctor {
         && defect.value().equals(judged.value()));
   }
 
-  /** A view that has already read some keys, many at once. Not thread-safe; lives as long as the reads that it uses. */
+  /** A view that has read some keys in one batch. Not thread-safe; valid for as long as the underlying view. */
   private static final class Prefetched implements ReadView {
     private final ReadView reads;
     private final Map<Bytes, @Nullable Bytes> known = new HashMap<>();

@@ -34,14 +34,14 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Checks entries of a cluster, each in one transaction with everything that it depends on. Some leftovers are normal
- * and no defects: suspicions that no longer count, receipts and arrival counts of nodes that left, actors that have to
- * move, elections whose leader is gone, and counters of gone processes without either. Not thread-safe; lives as long as its reads.
+ * Checks the entries of a cluster, each in one transaction with everything that it depends on. Normal leftovers are not
+ * defects: suspicions that no longer count, receipts and arrival counts of nodes that left, actors that are due to
+ * move, elections whose leader is gone, and counters of departed processes that have no actors or elections. Not
+ * thread-safe; valid for as long as its transaction.
  */
 final class EntryCheck {
   /**
-   * The check does not count more actors or elections than this at one process: reading them could take longer than a transaction
-   * may last.
+   * The maximum number of actors or elections to count at one process. More might not be read within one transaction.
    */
   private static final int MOST_COUNTED = 200_000;
 
@@ -210,8 +210,8 @@ final class EntryCheck {
         removable(Kind.ORPHANED, key.node() + " is " + registry.state(key.node()).specName()
             + ", and such nodes send no heartbeats");
       } else if (heartbeat.incarnation() != record.incarnation()) {
-        found(Kind.INCONSISTENT, "it is of incarnation " + heartbeat.incarnation() + ", but the record of "
-            + key.node() + " of " + record.incarnation(), Advice.HEARTBEAT);
+        found(Kind.INCONSISTENT, "it has incarnation " + heartbeat.incarnation() + ", but the record of "
+            + key.node() + " has " + record.incarnation(), Advice.HEARTBEAT);
       }
     }
 
@@ -222,11 +222,11 @@ final class EntryCheck {
       } else if (heartbeat.isEmpty()) {
         removable(Kind.ORPHANED, key.node() + " has no heartbeat that could be suspected");
       } else if (isAhead(suspicion.seen(), heartbeat.get())) {
-        removable(Kind.INCONSISTENT, key.voter() + " cannot have seen beat " + suspicion.seen().counter()
+        removable(Kind.INCONSISTENT, key.voter() + " cannot have seen heartbeat " + suspicion.seen().counter()
             + " of incarnation " + suspicion.seen().incarnation() + ", which " + key.node() + " has not sent");
       } else if (suspicion.voterIncarnation() > registry.incarnation()) {
         removable(Kind.INCONSISTENT, "the voter's incarnation is " + suspicion.voterIncarnation()
-            + ", which no process has had");
+            + ", which was never assigned");
       }
     }
 
@@ -253,7 +253,7 @@ final class EntryCheck {
             "only the changes to the latest " + ChangeLog.KEPT + " views are kept, and the current one "
                 + "has number " + current);
       } else if (change.incarnation() > registry.incarnation()) {
-        removable(Kind.INCONSISTENT, "its incarnation is " + change.incarnation() + ", which no process has had");
+        removable(Kind.INCONSISTENT, "its incarnation is " + change.incarnation() + ", which was never assigned");
       }
     }
 
@@ -275,7 +275,7 @@ final class EntryCheck {
     private void vacancies(long inAll) {
       long sum = placements.vacancies().stream().mapToLong(Long::longValue).sum();
       if (inAll != sum) {
-        found(Kind.INCONSISTENT, "it counts " + inAll + " vacancies, but those of all groups are " + sum,
+        found(Kind.INCONSISTENT, "it counts " + inAll + " vacancies, but the counters of all groups add up to " + sum,
             Advice.VACANCIES);
       }
     }

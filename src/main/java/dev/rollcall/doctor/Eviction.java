@@ -10,9 +10,9 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 
 /**
- * Asks a running process to drain and leave, for example because it works badly. The process reads the request within
- * its {@code refreshInterval}, and leaves as if its application had called {@code leave()}. It does not join again by
- * itself. A dead process, or one that cannot reach the store, does not leave; remove its record with {@link
+ * Asks a live process to leave gracefully, for example because it is unhealthy. The process reads the request within
+ * its {@code refreshInterval}, and leaves as if its application had called {@code leave()}. It does not rejoin
+ * automatically. A process that is dead or cannot reach the store does not leave; remove its record with {@link
  * DeadNode}. Stateless.
  *
  * <p>TLA+: none; the process then takes {@code NodeLeave}.
@@ -21,7 +21,7 @@ public final class Eviction {
   private Eviction() {}
 
   /**
-   * Asks one incarnation of the node to leave. May be repeated.
+   * Asks one incarnation of the node to leave. Idempotent.
    *
    * @param cluster the name of the cluster
    * @param incarnation the incarnation from {@link dev.rollcall.status.NodeStatus}

@@ -6,6 +6,6 @@ public enum Removal {
   REMOVED,
   /** Nothing was removed: the entry has changed since the examination. */
   CHANGED,
-  /** Probably nothing was removed: every try met a conflict with another transaction. */
+  /** Probably nothing was removed: every attempt conflicted with another transaction. */
   CONFLICT
 }

@@ -1,6 +1,6 @@
 /**
- * Checks all data of a cluster in the store, entry by entry, removes entries that nothing needs, and asks a running
- * node to leave. For operators: no member uses this package. Nothing here waits or starts a thread.
+ * Operator tools: check all stored data of a cluster, remove unneeded entries, evict a live node, and remove a dead
+ * one. Members do not use this package, and it starts no threads.
  */
 @NullMarked
 package dev.rollcall.doctor;

@@ -13,24 +13,24 @@ import java.time.Instant;
 import java.util.function.Consumer;
 
 /**
- * Reads what the members of a cluster did, step by step, the oldest first. Members write that down if they are built with
- * {@link dev.rollcall.ClusterMember.Builder#journal}. Reading disturbs no member. Stateless.
+ * Reads the journal of a cluster: the protocol steps of its members, oldest first. Members record their steps if they
+ * are built with {@link dev.rollcall.ClusterMember.Builder#journal}. Reading causes no conflicts. Stateless.
  */
 public final class ClusterJournal {
   private ClusterJournal() {}
 
   /**
-   * Passes on the steps that are there, and those that are added while it reads. Call it again with the versionstamp of
-   * the last step to follow the cluster.
+   * Passes the recorded steps to a consumer, including those that are added during the call. To follow the cluster,
+   * call this method again with the versionstamp of the last step.
    *
    * @param cluster the name of the cluster
-   * @param after pass on only later steps; {@link Versionstamp#NONE} for all
-   * @param limit the most steps to pass on
-   * @return how many steps were passed on; 0 also if there is no such cluster yet, or its members keep no journal
+   * @param after only later steps are read; {@link Versionstamp#NONE} for all
+   * @param limit the maximum number of steps to read
+   * @return the number of steps read; 0 if the cluster does not exist or its members keep no journal
    * @throws IllegalArgumentException if the limit is negative
    * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached
-   * @throws dev.rollcall.DamagedValueException at the first step that cannot be read, after all earlier ones were passed
-   *     on
+   * @throws dev.rollcall.DamagedValueException at the first damaged step, after the consumer has received all earlier
+   *     ones
    */
   public static long read(Store store, String cluster, Versionstamp after, long limit, Consumer<PastStep> to) {
     if (limit < 0) {

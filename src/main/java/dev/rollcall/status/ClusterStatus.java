@@ -13,22 +13,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The data of a cluster at one moment. One moment does not show whether a node lives: see {@link HeartbeatAges}.
+ * A consistent snapshot of a cluster. One snapshot does not show whether a node is alive: see {@link HeartbeatAges}.
  * Immutable.
  *
  * @param cluster the name of the cluster
  * @param format the format of its data
  * @param view the current members and the view number
  * @param term the term of the latest election; 0 before the first
- * @param primary the primary elected in that term; empty if it no longer holds the office. Whether it may act depends
+ * @param primary the primary elected in that term; empty if it has lost the primary role. Whether it may act depends
  *     on its lease, which only the primary itself knows
- * @param electorate decides which nodes can fail a node, and which nodes form a quorum
+ * @param electorate determines which nodes may vote, and which nodes form a quorum
  * @param nodes all nodes that have a record, in the order of their ids
  * @param suspicions all suspicions in the store, by target and then by voter
  * @param hosts the processes where actors are placed, by node and then by incarnation
  * @param leaders the processes that lead elections, by node and then by incarnation
- * @param takers the nodes that take actors now, other than as a trial, in the order of their ids
- * @param failingHosts the Active nodes that keep failing to start actors, in the order of their ids
+ * @param takers the nodes that currently accept actors, other than as a trial, in the order of their ids
+ * @param failingHosts the Active nodes that repeatedly fail to start actors, in the order of their ids
  */
 public record ClusterStatus(
     String cluster, long format, MembershipView view, long term, Optional<PrimaryInfo> primary, Electorate electorate,
@@ -44,7 +44,7 @@ public record ClusterStatus(
     failingHosts = List.copyOf(failingHosts);
   }
 
-  /** For a cluster whose Active nodes all take actors. */
+  /** Creates the status of a cluster in which all Active nodes accept actors. */
   public ClusterStatus(
       String cluster, long format, MembershipView view, long term, Optional<PrimaryInfo> primary, Electorate electorate,
       List<NodeStatus> nodes, List<SuspicionStatus> suspicions, List<HostStatus> hosts, List<LeaderStatus> leaders) {
@@ -52,7 +52,7 @@ public record ClusterStatus(
         nodes.stream().filter(node -> node.state() == NodeState.ACTIVE).map(NodeStatus::node).toList(), List.of());
   }
 
-  /** For a cluster without elections. */
+  /** Creates the status of a cluster without elections. */
   public ClusterStatus(
       String cluster, long format, MembershipView view, long term, Optional<PrimaryInfo> primary, Electorate electorate,
       List<NodeStatus> nodes, List<SuspicionStatus> suspicions, List<HostStatus> hosts) {
@@ -64,7 +64,7 @@ public record ClusterStatus(
     return hosts.stream().mapToLong(HostStatus::placed).sum();
   }
 
-  /** Returns how many of the placed actors have to move. The primary will move them. */
+  /** Returns how many actors are due to move, because their process is gone, is leaving or has released them. */
   public long actorsDue() {
     return hosts.stream().filter(HostStatus::due).mapToLong(HostStatus::placed).sum();
   }
@@ -74,12 +74,12 @@ public record ClusterStatus(
     return hosts.stream().filter(HostStatus::released).mapToLong(HostStatus::placed).sum();
   }
 
-  /** Returns how many elections have a leader, or had one that is gone and that no other member has replaced. */
+  /** Returns how many elections have a recorded leader, including leaders that are gone but not yet replaced. */
   public long electionsLed() {
     return leaders.stream().mapToLong(LeaderStatus::led).sum();
   }
 
-  /** Returns how many of these have lost their leader: another candidate may take them. */
+  /** Returns how many elections have lost their leader, so that another candidate may take them over. */
   public long electionsLost() {
     return leaders.stream().filter(LeaderStatus::lost).mapToLong(LeaderStatus::led).sum();
   }

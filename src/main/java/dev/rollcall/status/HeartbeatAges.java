@@ -9,9 +9,10 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Calculates how old heartbeats are. The store has counters and no times, so the caller polls the heartbeats and
- * measures with its own monotonic clock. An age is a lower and an upper bound; frequent polls make them close. For
- * people and health checks: {@link dev.rollcall.detector.HeartbeatHistory} decides whether a node is failed. Immutable.
+ * Estimates the age of heartbeats. The store holds counters, not timestamps, so the caller polls the heartbeats and
+ * measures with its own monotonic clock. An age consists of a lower and an upper bound; frequent polls bring them
+ * closer together. Intended for operators and health checks; the failure detector uses {@link
+ * dev.rollcall.detector.HeartbeatHistory} instead. Immutable.
  */
 public final class HeartbeatAges {
   /** The state before the first poll. */
@@ -36,7 +37,7 @@ public final class HeartbeatAges {
    * The age of a heartbeat at the latest poll.
    *
    * @param still the heartbeat is at least this old
-   * @param beatWithin the heartbeat is at most this old; empty if no poll saw an earlier heartbeat, or none
+   * @param beatWithin the heartbeat is at most this old; empty if it has not changed since the first poll
    */
   public record Age(Duration still, Optional<Duration> beatWithin) {}
 
@@ -64,7 +65,7 @@ public final class HeartbeatAges {
             : Optional.of(Duration.ofNanos(endedNanos - sighting.notYetSeenNanos().getAsLong()))));
   }
 
-  /** Returns whether a poll saw a new heartbeat of the node after an earlier one or none. */
+  /** Returns whether the node has sent a heartbeat since the first poll. */
   public boolean hasBeaten(NodeId node) {
     return age(node).flatMap(Age::beatWithin).isPresent();
   }

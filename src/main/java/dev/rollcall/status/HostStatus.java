@@ -3,12 +3,11 @@ package dev.rollcall.status;
 import dev.rollcall.ActorHost;
 
 /**
- * A process where actors are placed. Immutable.
+ * A process on which actors are placed. Immutable.
  *
- * @param host the process. For released actors it stands for no process, but has the name of the node that released
- *     them
+ * @param host the process. For released actors, a placeholder that names the node that released them
  * @param placed how many actors are placed there; positive
- * @param due whether the actors have to move: the process is gone, is leaving, or has released them
+ * @param due whether the actors are due to move: the process is gone, is leaving, or has released them
  */
 public record HostStatus(ActorHost host, long placed, boolean due) {
 

@@ -8,11 +8,12 @@ import java.util.List;
  *
  * @param process the process
  * @param led how many elections it leads; positive
- * @param elections their names, in order; empty if the elections of the cluster are more than {@link #MOST_NAMED}
- * @param lost whether another candidate may take them: the process is gone or leaving, or enough nodes suspect it
+ * @param elections their names, in order; empty if the cluster has more than {@link #MOST_NAMED} elections
+ * @param lost whether another candidate may take them over: the process is gone, is leaving or has enough failure
+ *     votes
  */
 public record LeaderStatus(ActorHost process, long led, List<String> elections, boolean lost) {
-  /** With more elections than this, none is named. */
+  /** The maximum number of elections in a cluster for which names are reported. */
   public static final int MOST_NAMED = 20;
 
   public LeaderStatus {

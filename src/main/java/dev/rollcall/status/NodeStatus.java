@@ -10,9 +10,9 @@ import java.util.Optional;
  * The data of a node that is not Left. Immutable.
  *
  * @param incarnation the incarnation of the process that owns the record
- * @param address where peers find the node
- * @param leaseDuration the lease duration of the process; empty if an earlier release wrote the record
- * @param tags what the application says about its node
+ * @param address the address at which peers reach the node
+ * @param leaseDuration the lease duration of the process; empty if the record has version 1, which does not state it
+ * @param tags the tags that the application set
  * @param heartbeat the latest heartbeat; empty for a Failed node
  */
 public record NodeStatus(

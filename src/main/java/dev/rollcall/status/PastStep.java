@@ -10,12 +10,12 @@ import java.util.Optional;
  * A step that a member took, from the {@linkplain ClusterJournal journal}. Immutable.
  *
  * @param versionstamp its position; later steps have greater ones
- * @param at the time on the clock of the member; for people, never for decisions
+ * @param at the member's wall-clock time; for display only
  * @param action the name of the action, as in docs/concepts/protocol.md
  * @param node the node that took it
  * @param incarnation the incarnation of its process after the step; 0 if it has left
- * @param target the node that the step is about; empty if it is about none
- * @param changes what it changed, in words for people, such as {@code n2 is Active}
+ * @param target the other node that the step concerns, if any
+ * @param changes human-readable descriptions of what it changed, such as {@code n2 is Active}
  */
 public record PastStep(
     Versionstamp versionstamp, Instant at, String action, NodeId node, long incarnation, Optional<NodeId> target,

@@ -25,8 +25,8 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 
 /**
- * Reads the status of a cluster. Each call is one transaction with snapshot reads only. So the result is consistent,
- * and no step of a node ever conflicts with it. A call costs a few range reads, whatever the cluster does. Thread-safe.
+ * Reads the status of a cluster. Each call is one transaction with a few snapshot range reads, so the result is
+ * consistent and causes no conflicts. Thread-safe.
  *
  * <p>Methods throw {@link dev.rollcall.store.StoreUnavailableException} if the store cannot be reached in time.
  */
@@ -36,10 +36,10 @@ public final class StatusReader {
   private final OptionalInt votes;
 
   /**
-   * Creates a reader that takes the number of votes from the records of the nodes. It takes one vote if no record
-   * states it, because earlier releases wrote them all.
+   * Creates a reader that reads the number of votes from the node records. If no record states it, as with those of the
+   * earliest release, the reader assumes one vote.
    *
-   * @throws IllegalArgumentException if this is not a valid name of a cluster
+   * @throws IllegalArgumentException if this is not a valid cluster name
    */
   public StatusReader(Store store, String cluster) {
     this(store, cluster, OptionalInt.empty());
@@ -47,8 +47,8 @@ public final class StatusReader {
 
   /**
    * @param cluster the name of the cluster
-   * @param votes how many suspicions it takes to fail a node, as configured at the members
-   * @throws IllegalArgumentException if this is not a valid name of a cluster
+   * @param votes the number of suspicions needed to mark a node Failed, as configured on the members
+   * @throws IllegalArgumentException if this is not a valid cluster name
    */
   public StatusReader(Store store, String cluster, int votes) {
     this(store, cluster, OptionalInt.of(votes));

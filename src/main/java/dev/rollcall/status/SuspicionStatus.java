@@ -3,7 +3,7 @@ package dev.rollcall.status;
 import dev.rollcall.NodeId;
 
 /**
- * A vote to fail a node. Immutable.
+ * A vote to mark a node Failed. Immutable.
  *
  * @param target the node that is suspected
  * @param voter the node that suspects it

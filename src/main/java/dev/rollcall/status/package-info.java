@@ -1,6 +1,6 @@
 /**
- * The state of a cluster, for people and for health checks: all data of the cluster in one transaction, and the age of
- * heartbeats, as far as the caller has polled them. Nothing here writes, waits or starts a thread.
+ * Read-only access to a cluster for operators and health checks: a consistent snapshot of its state, the age of its
+ * heartbeats, and its journal. Nothing in this package writes to the store or starts a thread.
  */
 @NullMarked
 package dev.rollcall.status;

@@ -64,7 +64,7 @@ final class ElectionCases {
         set(ELECTIONS.host(AT_A), Bytes.littleEndian(3), Kind.INCONSISTENT,
             "it counts 3 elections, but 1 are placed there", false),
         set(ELECTIONS.vacancies(), Bytes.littleEndian(9), Kind.INCONSISTENT,
-            "it counts 9 vacancies, but those of all groups are 2", false),
+            "it counts 9 vacancies, but the counters of all groups add up to 2", false),
         missing(ELECTIONS.placed(AT_A, REPORTS), "reports is placed there")
             .and(tx -> tx.set(ELECTIONS.host(AT_A), Bytes.littleEndian(0))),
         missing(ELECTIONS.host(AT_GONE), "elections are placed there"),

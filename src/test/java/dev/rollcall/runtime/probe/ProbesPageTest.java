@@ -32,7 +32,7 @@ class ProbesPageTest {
   }
 
   private String shown(int column) {
-    return String.join("", column(formats, "Frames of probes", column));
+    return String.join("", column(formats, "Probe frames", column));
   }
 
   private static String encoded(ProbeSecret secret, ProbeFrame frame) {
@@ -54,7 +54,7 @@ class ProbesPageTest {
 
   @Test
   void when_a_field_has_a_fixed_length_then_the_page_says_it() {
-    for (List<String> row : formats.table("Frames of probes")) {
+    for (List<String> row : formats.table("Probe frames")) {
       int bytes = SchemaPage.codes(row.get(2)).get(0).length() / 2;
       if (!row.get(1).contains(" to ")) {
         assertThat(row.get(1)).as(row.get(0)).isEqualTo(Integer.toString(bytes));

@@ -28,14 +28,15 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * The assertion that a class does what its TLA+ specification says: it takes every transition of a model, and refuses
- * every other step.
+ * Asserts that a class conforms to its TLA+ specification: it takes every transition of a model, and refuses every
+ * other step.
  *
  * <pre>{@code
- * Conformance.check(Path.of("spec/FencedLock.tla"), Path.of("spec/FencedLock.cfg"), FencedLockSpec.class,
- * FencedLock::new); }</pre>
+ * Conformance.check(Path.of("spec/FencedLock.tla"), Path.of("spec/FencedLock.cfg"),
+ *     FencedLockSpec.class, FencedLock::new);
+ * }</pre>
  *
- * Immutable; every {@code with…} method returns a changed copy.
+ * <p>Immutable; every {@code with…} method returns a modified copy.
  */
 public final class Conformance {
   private static final int REPORT_EVERY_SECONDS = 10;
@@ -56,25 +57,25 @@ public final class Conformance {
   }
 
   /**
-   * Checks a class and prints a line of figures.
+   * Checks a class and prints a one-line summary.
    *
    * @param spec the root module, {@code Name.tla}
    * @param cfg the TLC configuration, which bounds the model
-   * @param adapter the interface that names the actions and variables of the class
-   * @param driven makes a new object of the class
-   * @throws AssertionError if the class is not as specified, or the check does not show that it is; says how and where
-   * @throws dev.rollcall.conformance.replay.UnreplayableTraceException if spec and adapter do not fit together
+   * @param adapter the interface that maps the class's methods to actions and variables
+   * @param driven creates a new instance of the class
+   * @throws AssertionError if the class does not conform, or the coverage is incomplete; the message has the details
+   * @throws dev.rollcall.conformance.replay.UnreplayableTraceException if the adapter does not match the specification
    */
   public static Exploration check(Path spec, Path cfg, Class<?> adapter, Supplier<?> driven) {
     return of(spec, cfg, adapter, driven).check();
   }
 
-  /** The same check, to be changed before {@link #check()}. */
+  /** Returns the same check as an object, which can be configured before {@link #check()} runs it. */
   public static Conformance of(Path spec, Path cfg, Class<?> adapter, Supplier<?> driven) {
     return of(spec, cfg, AnnotatedSystem.of(adapter, driven));
   }
 
-  /** A check of an adapter that was written by hand, or made by {@link AnnotatedSystem}. */
+  /** Returns a check for an adapter that is hand-written or created by {@link AnnotatedSystem}. */
   public static Conformance of(Path spec, Path cfg, ExplorableSystem.Factory factory) {
     TlcRun model = TlcRun.of(spec, cfg).withWorkers(1);
     TlcRun run = model.withProgress(progress -> {
@@ -86,27 +87,27 @@ public final class Conformance {
     return new Conformance(run, factory, ExploreOptions.ALL, Set.of(), false);
   }
 
-  /** With changed settings of TLC. With one worker, the default, the way to a divergence is a shortest one. */
+  /** Changes TLC's settings. With one worker, the default, a divergence is reported with a shortest trace. */
   public Conformance withTlc(UnaryOperator<TlcRun> change) {
     return new Conformance(change.apply(run), factory, options, rare, everySuccessor);
   }
 
-  /** Explores the model without checking its properties, also beyond a state that violates one. */
+  /** Skips the properties of the model, so that exploration continues past states that violate them. */
   public Conformance withoutProperties() {
     return withTlc(TlcRun::withoutProperties);
   }
 
-  /** Leaves out some checks. */
+  /** Skips the given checks. */
   public Conformance without(Check... checks) {
     return new Conformance(run, factory, options.without(checks), rare, everySuccessor);
   }
 
-  /** The model need not take these actions. */
+  /** Allows the check to pass even if the model never takes these actions. */
   public Conformance withRareActions(String... actions) {
     return new Conformance(run, factory, options, Set.of(actions), everySuccessor);
   }
 
-  /** Requires the class to produce each of the states to which the spec lets a step lead. */
+  /** Requires the class to produce every successor state that the specification allows for a step. */
   public Conformance withEverySuccessor() {
     return new Conformance(run, factory, options, rare, true);
   }
@@ -136,7 +137,7 @@ public final class Conformance {
         + (steps.isEmpty() ? "" : "\n" + Counterexamples.text(new Trace(header, steps)));
   }
 
-  /** Returns what the model did not try, so that its passing shows nothing of it. */
+  /** Returns the gaps in coverage: behaviour that the model never exercised. */
   private List<String> gaps(Exploration found) {
     List<String> gaps = new ArrayList<>();
     if (found.performed() == 0) {

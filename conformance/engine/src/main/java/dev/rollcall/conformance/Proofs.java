@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The assertion that a TLA+ specification keeps its properties for any values of its constants, so for any number of
+ * Asserts that the properties of a TLA+ specification hold for any values of its constants, such as any number of
  * clients or nodes. TLC cross-checks each proof with the same two files. It needs Z3: add {@code tools.aqua:z3-turnkey}
  * as a test dependency.
  *
@@ -34,14 +34,14 @@ public final class Proofs {
   }
 
   /**
-   * Proves the INVARIANTS and PROPERTIES of a configuration, and prints what is proved, what only TLC can show, and how
+   * Proves the INVARIANTS and PROPERTIES of a configuration, and prints which are proved, which are left to TLC, and how
    * far TLC got.
    *
    * @param spec the root module, {@code Name.tla}
    * @param cfg the TLC configuration; its bounds apply only to the cross-check
    * @throws AssertionError if a property does not follow from the invariants, or the cross-check finds a violation or
    *     an error; shows the steps that lead there
-   * @throws Prover.UnprovableException if the specification uses what the prover does not know
+   * @throws Prover.UnprovableException if the specification uses a construct that the prover does not support
    * @throws MissingProverException if Z3 is not on the class path or cannot be loaded
    */
   public static Proof prove(Path spec, Path cfg) {
@@ -59,11 +59,11 @@ public final class Proofs {
   }
 
   /**
-   * The same without judging the result.
+   * Runs the proof and returns the result, without asserting that it holds.
    *
-   * @param run its time limit, if it has one, is that of the cross-check
-   * @param workers how many threads take part
-   * @param progress gets the number of steps that are done, and of all
+   * @param run the model; its time limit, if any, applies to the cross-check
+   * @param workers the number of threads
+   * @param progress receives the number of completed steps and the total
    */
   public static Proof prove(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
     try {

@@ -14,21 +14,22 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Makes a class explorable by what its annotations say: {@link SpecAction}, {@link SpecVariable}, {@link
- * SpecInvariant} and {@link SpecState}. They stand on the class itself, on an adapter that holds it, or on an
- * interface that only names its methods, so that production need not know of them.
+ * Makes a class explorable through the annotations {@link SpecAction}, {@link SpecVariable}, {@link SpecInvariant} and
+ * {@link SpecState}. They can be on the class itself, on an adapter that holds it, or on an interface that only names
+ * its methods, so that the implementation does not depend on them.
  *
- * <p>The class is asked for each action with all values that its parameters range over ({@link In}), and has to
- * refuse those that the spec disables. With {@link SpecStore}, each step is also tried while the store fails.
+ * <p>Each action is tried with all values of its parameters ({@link In}), and the class must refuse those that the
+ * specification disables. With {@link SpecStore}, each step is also tried with injected store failures.
  */
 public final class AnnotatedSystem {
   private AnnotatedSystem() {}
 
   /**
-   * An adapter, or a class that carries the annotations itself.
+   * Returns a factory for an adapter, or for a class that has the annotations itself.
    *
-   * @param adapter makes a new one, always of the same class; called once at once, and by several threads later
-   * @throws BadAdapterException if the annotations do not make sense; names everything that is wrong
+   * @param adapter creates a new instance, always of the same class; called once immediately, and later by several
+   *     threads
+   * @throws BadAdapterException if the annotations are invalid; the message lists all errors
    */
   public static ExplorableSystem.Factory of(Supplier<?> adapter) {
     Object first = next(adapter);
@@ -36,22 +37,22 @@ public final class AnnotatedSystem {
   }
 
   /**
-   * A class that knows nothing of annotations, under the names that an interface gives its methods. The class need
-   * not implement it: each abstract method stands for the method of the same name and parameters, whatever its
-   * access. Default methods can translate.
+   * Returns a factory for a class without annotations, which an annotated interface describes. The class need not
+   * implement the interface: each abstract method calls the method with the same name and parameters, whatever its
+   * visibility. Default methods can translate between the two.
    *
    * @param spec the interface
-   * @param driven makes a new object, always of the same class; called once at once, and by several threads later
-   * @throws BadAdapterException if the annotations do not make sense, or not for this class; names everything that is
-   *     wrong
+   * @param driven creates a new instance, always of the same class; called once immediately, and later by several
+   *     threads
+   * @throws BadAdapterException if the annotations are invalid or do not match the class; the message lists all errors
    */
   public static ExplorableSystem.Factory of(Class<?> spec, Supplier<?> driven) {
     return new Factory(spec, next(driven), driven, true);
   }
 
   /**
-   * As {@link #of(Supplier)}, for replaying traces only: it need not be able to go back, so that it needs no {@link
-   * SpecState}. Without one a refused step is only known to have changed no variable.
+   * Like {@link #of(Supplier)}, but only for replaying traces. A replay restores no state, so {@link SpecState} is
+   * optional. Without it, a refused step is only checked for changes to the variables.
    */
   public static SystemUnderTest.Factory forReplay(Supplier<?> adapter) {
     Object first = next(adapter);

@@ -3,8 +3,8 @@ package dev.rollcall.conformance.adopt;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 
 /**
- * Annotations do not make sense, or not for the class they are about. The message names each member and what to do.
- * It says nothing about the implementation.
+ * Thrown if the annotations are invalid or do not match their class. The message names each affected member and the
+ * fix. It does not indicate a bug in the implementation.
  */
 public final class BadAdapterException extends UnreplayableTraceException {
   private static final long serialVersionUID = 1L;

@@ -6,13 +6,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What the parameter ranges over, as {@code c \in Clients} says it in the spec. Parameters of enums and booleans
- * range over all values of their type without it.
+ * The domain of a parameter, like {@code c \in Clients} in the specification. Without this annotation, enum and boolean
+ * parameters range over all values of their type.
  *
  * <ul>
- *   <li>Of an action: the class is asked for every combination, and has to refuse it where the spec disables it.
- *   <li>Of a variable: the variable is a function of the parameter.
- *   <li>Of an invariant: it has to hold for all.
+ *   <li>An action is tried with every combination of values, and must be refused where the specification disables it.
+ *   <li>A variable is a function over the domain.
+ *   <li>An invariant must hold for all values.
  * </ul>
  */
 @Retention(RetentionPolicy.RUNTIME)
@@ -20,8 +20,8 @@ import java.lang.annotation.Target;
 public @interface In {
 
   /**
-   * A {@link SpecDomain}, or else a set of the spec: a CONSTANT, a definition, or an expression such as {@code 0..N-1} or
-   * {@code SUBSET Resources}. TLC evaluates it for the model at hand.
+   * The name of a {@link SpecDomain}, or a set in the specification: a CONSTANT, a definition, or an expression such as
+   * {@code 0..N-1} or {@code SUBSET Resources}. TLC evaluates it for the current model.
    */
   String value();
 }

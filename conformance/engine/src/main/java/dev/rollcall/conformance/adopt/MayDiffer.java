@@ -7,16 +7,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A field that may hold something else when another way has led to the same state of the spec, because no step
- * depends on it. Steps that are refused must leave it alone all the same. On the field itself, if that is one of the
- * adapter or of the driven object; on the adapter's type for fields of any class.
+ * Marks a field that no step depends on, so that its value may differ between two paths to the same specification
+ * state. A refused step must still leave it unchanged. Annotate the field itself if it belongs to the adapter or to the
+ * object under test. For a field of any other class, annotate the adapter's type.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.FIELD})
 @Repeatable(MayDiffer.All.class)
 public @interface MayDiffer {
 
-  /** Why it makes no difference, for readers of the class. */
+  /** Why the field is irrelevant; documentation for readers of the class. */
   String reason();
 
   /** The class that declares the field; not needed on the field itself. */
@@ -25,7 +25,7 @@ public @interface MayDiffer {
   /** The field's name; not needed on the field itself. */
   String field() default "";
 
-  /** Several of them. */
+  /** The container for repeated annotations. */
   @Retention(RetentionPolicy.RUNTIME)
   @Target({ElementType.TYPE, ElementType.FIELD})
   @interface All {

@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The field or method without parameters gives a set or list that parameters range over, by the name that {@link In}
- * gives. For sets that the spec does not know. Asked once, when a system starts.
+ * Marks a field or parameterless method that provides a set or list of parameter values, which {@link In} refers to by
+ * name. Use it for sets that the specification does not define. It is read once, when a system starts.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.FIELD})

@@ -6,12 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The method brings a new object into an initial state of the spec. Its parameters are named like CONSTANTS and variables
- * of the spec, and get the values of the model and of that state. What it returns is driven; if it is {@code void}, the
- * new object itself is.
+ * Marks a method that puts a new object into an initial state of the specification. Its parameters are named after
+ * CONSTANTS and variables, and receive their values in the model and in that state. The returned object becomes the
+ * object under test; a {@code void} method initializes the new object itself.
  *
- * <p>Needed where the spec has several initial states, or where the class wants to know a constant. Without it each new
- * object has to be in one of the initial states already.
+ * <p>Use it to start in each of several initial states, or if the class needs a constant. Without it, each new object
+ * must already be in one of the initial states.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

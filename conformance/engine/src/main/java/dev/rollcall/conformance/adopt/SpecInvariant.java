@@ -6,9 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The method says whether a property of the spec holds of the objects, apart from the variables they show. It is
- * asked after each step, for all values of its parameters. It returns a boolean, or a String or an Optional that
- * says how the property is broken: null or empty if it holds. Asking changes nothing.
+ * Marks a method that checks a property of the specification directly on the objects, independently of the variables.
+ * It is called after each step, for all values of its parameters, and must have no side effects. It returns a boolean,
+ * or a String or Optional that describes the violation and is null or empty if the property holds.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What the spec calls the parameter. Needed where Java calls it something else, and where classes are compiled
- * without {@code -parameters}, so that Java's names are lost.
+ * The name of a parameter in the specification. Required if the Java name differs, or if the class is compiled without
+ * {@code -parameters}, which discards the Java names.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.PARAMETER)

@@ -6,43 +6,43 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * What goes back to where it was, so that each transition can be tried from the state where it starts. On the
- * adapter's type it is the driven object as a whole; on fields of the adapter, what they hold. Every other field
- * of the adapter then has to be final, and to hold something that does not change.
+ * Marks the state that the engine saves and restores, so that it can try each transition from its source state. On the
+ * adapter's type, the state is the whole object under test. On fields of the adapter, it is their values; all other
+ * fields of the adapter must then be final and immutable.
  *
- * <p>Without {@link #copy} a field's value never changes (a record, a string, {@code Map.copyOf}), steps put another
- * in its place, and {@code equals} tells whether two are the same. Nothing checks that.
+ * <p>Without {@link #copy}, a field's value must be immutable (a record, a string, {@code Map.copyOf}): steps replace
+ * it, and {@code equals} compares it. The engine does not check this.
  *
- * <p>With {@link #copy} it is an object that changes. It is compared by all that it holds, by reflection: the fields
- * of every object within reach, of superclasses and private ones too, what lambdas have captured, and the contents of
- * the JDK's classes. So hidden state needs no declaration, and a copy that is not like its original is an error. It
- * also has to lead to one object where its original does, if that can change, and to refuse changes where a parameter
- * was kept: otherwise a step could succeed on the copy that fails on the original. What is not seen:
+ * <p>With {@link #copy}, the value may be mutable. It is compared by reflection: all fields of every reachable object,
+ * including private and inherited ones, the values that lambdas have captured, and the contents of JDK classes. Hidden
+ * state therefore needs no declaration, and a copy that differs from its original is an error. A copy must also
+ * preserve aliasing between mutable objects, and must be unmodifiable where the original kept an unmodifiable
+ * parameter. Otherwise a step could succeed on the copy and fail on the original. The comparison ignores:
  *
  * <ul>
- *   <li>static fields, and what is outside the object, such as files;
- *   <li>the order within hash sets and hash maps, and the capacity of collections;
- *   <li>whether another way to the same state leads to one object or to two that are equal.
+ *   <li>static fields, and external state such as files;
+ *   <li>the iteration order of hash sets and hash maps, and the capacity of collections;
+ *   <li>whether another path to the same state produces one shared object or two equal ones.
  * </ul>
  *
- * Objects that cannot be looked into (threads, executors, streams) are an error that names them all, with what helps.
- * Say with {@link MayDiffer} that one makes no difference; only its class is compared then.
+ * <p>Objects that cannot be inspected (threads, executors, streams) cause an error that lists them and suggests a fix.
+ * Use {@link MayDiffer} to declare such an object irrelevant; then only its class is compared.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.FIELD})
 public @interface SpecState {
 
   /**
-   * The method that makes a copy which shares nothing with its original that can change: one of the object without
-   * parameters, or one of the adapter with the object as its parameter. It may be called by several threads at once
-   * for one object.
+   * The name of a method that returns a copy which shares no mutable state with the original. It is either a
+   * parameterless method of the object, or a method of the adapter that takes the object. Several threads may call it
+   * concurrently for the same object.
    */
   String copy() default "";
 
   /**
-   * Classes whose objects never change, and whose {@code equals} tells whether two are the same, with all that
-   * extends or implements them: values of your own, or immutable collections from elsewhere, whose fields would show
-   * in which order they were filled. They need not be copied and are not looked into.
+   * Immutable classes, including their subtypes, that are compared with {@code equals} and are neither copied nor
+   * inspected. List your own value types here, and third-party immutable collections whose fields depend on the
+   * insertion order.
    */
   Class<?>[] immutable() default {};
 }

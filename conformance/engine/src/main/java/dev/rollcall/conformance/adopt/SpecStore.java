@@ -6,8 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The field or method without parameters gives the {@link StoreFailures} of the store that the driven object uses. Then
- * every step is also taken with that store failing: at each of its calls, and with a commit whose outcome is unknown.
+ * Marks a field or parameterless method that provides the {@link StoreFailures} of the store that the object under test
+ * uses. Every step is then also run with injected failures: at each call to the store, and with a commit whose outcome
+ * is unknown.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.FIELD})

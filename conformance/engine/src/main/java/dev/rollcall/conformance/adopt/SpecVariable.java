@@ -6,11 +6,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The method or field shows a variable of the spec. It has no parameters, or one with {@link In}: then the variable
- * is the function of it. Asking changes nothing.
+ * Marks a method or field that provides the value of a specification variable. A method has no parameters, or one with
+ * {@link In}, in which case the variable is a function of it. The method must have no side effects.
  *
- * <p>Strings, whole numbers, booleans, sets, lists (sequences), maps (functions) and records are what they are in
- * TLA+; an enum is the string of its name, and so is a model value; a {@code Value} is taken as it is.
+ * <p>Strings, integers, booleans, sets, lists (sequences), maps (functions) and records map to the corresponding TLA+
+ * values. An enum constant or a model value maps to its name as a string. A {@code Value} is used unchanged.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.FIELD})
@@ -19,6 +19,9 @@ public @interface SpecVariable {
   /** The variable's TLA+ name; empty for the member's name. */
   String value() default "";
 
-  /** What null and an empty Optional are in the spec, such as the model value {@code None}; empty for nothing. */
+  /**
+   * The specification's value for null and an empty Optional, such as the model value {@code None}; empty if there is
+   * no such value.
+   */
   String none() default "";
 }

@@ -6,9 +6,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Has the store of a test fail where exploration wants it to. The store calls {@link #call} at each read and write, and
- * applies a transaction by {@link #commit}; both throw what the real store would throw. Each driven object has a store and
- * a {@code StoreFailures} of its own, also a copied one. No part of its state: all are equal. Not thread-safe.
+ * Injects failures into the store of a test. The store must call {@link #call} for each read and write, and apply each
+ * transaction through {@link #commit}. Both methods throw the exceptions that the real store would throw. Each object
+ * under test, including each copy, needs its own store and {@code StoreFailures}. All instances are equal, so they are
+ * not part of the compared state. Not thread-safe.
  */
 public final class StoreFailures {
   private static final int MOST_CALLS = 10_000;
@@ -22,7 +23,7 @@ public final class StoreFailures {
 
   /**
    * @param unavailable what the store throws if it cannot be reached
-   * @param conflict what it throws if another transaction was faster; nothing is applied
+   * @param conflict what it throws on a conflict with another transaction; nothing is applied
    * @param unknown what it throws if it does not know whether the transaction was applied
    */
   public StoreFailures(
@@ -33,7 +34,7 @@ public final class StoreFailures {
     this.unknown = unknown;
   }
 
-  /** The store is called. */
+  /** Records a call to the store, and throws if a failure is injected there. */
   public void call() {
     if (fault == null) {
       return;
@@ -47,7 +48,7 @@ public final class StoreFailures {
     }
   }
 
-  /** A transaction is committed; {@code apply} has all its effect. */
+  /** Commits a transaction, or throws if a failure is injected. {@code apply} must perform all its writes. */
   public void commit(Runnable apply) {
     call();
     Kind kind = fault == null || thrown != null ? null : fault.kind();

@@ -6,9 +6,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * The parameter of a {@link SpecAction} is no parameter of the action, but a hint: the value that a variable has after the
- * step in the state that exploration would like to see. For steps that the spec lets lead to several states: a test can so
- * have a class that draws lots draw each of them. Null, or zero, when the spec does not allow the step.
+ * Marks a parameter of a {@link SpecAction} as a hint rather than a parameter of the action. It receives the value that
+ * a variable has in the successor state that the engine wants to reach. Use it for nondeterministic steps, to steer a
+ * class that chooses randomly to each outcome. The value is null, or zero, if the specification does not allow the
+ * step.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.PARAMETER)

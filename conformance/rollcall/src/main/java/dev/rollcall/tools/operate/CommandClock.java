@@ -3,9 +3,9 @@ package dev.rollcall.tools.operate;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Time as a command sees it and lets it pass. */
+/** The clock that a command reads and waits on. */
 public interface CommandClock {
-  /** Time as it passes. */
+  /** The system clock. */
   CommandClock REAL = new CommandClock() {
     @Override
     public long nanos() {
@@ -32,9 +32,9 @@ public interface CommandClock {
   /** Returns monotonic nanoseconds. */
   long nanos();
 
-  /** Returns wall-clock time, for people. */
+  /** Returns wall-clock time, for display. */
   Instant now();
 
-  /** Waits for so long; returns false if the command is to end. */
+  /** Waits for the given time; returns false if the command should stop. */
   boolean pause(Duration time);
 }

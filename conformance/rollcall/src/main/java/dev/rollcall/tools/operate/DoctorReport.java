@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The defects of a cluster as people and as programs read them. {@code docs/operating/damaged-data.md} lists the fields. */
+/** Formats defects as text and as JSON. {@code docs/operating/damaged-data.md} lists the JSON fields. */
 public final class DoctorReport {
   private DoctorReport() {}
 
-  /** Returns what people read, line by line. */
+  /** Returns the lines of the text report. */
   public static List<String> lines(String cluster, Examination examination) {
     List<String> lines = new ArrayList<>();
     for (Defect defect : examination.defects()) {
@@ -29,7 +29,7 @@ public final class DoctorReport {
     return lines;
   }
 
-  /** Returns how many defects there are, for people, in a line. */
+  /** Returns a line with the number of defects. */
   public static String summary(String cluster, Examination examination) {
     return "Cluster " + cluster + ": " + examination.entries() + " entries read, " + counts(examination.defects());
   }
@@ -52,9 +52,9 @@ public final class DoctorReport {
   }
 
   /**
-   * Returns what programs read: one JSON object in one line of ASCII.
+   * Returns the report as one line of ASCII JSON.
    *
-   * @param removals of those defects that were to be removed
+   * @param removals the outcome for each defect whose removal was attempted
    */
   public static String json(String cluster, Instant now, Examination examination, Map<Defect, Removal> removals) {
     return JsonLine.of(JsonLine.object("cluster", cluster, "time", now.truncatedTo(ChronoUnit.MILLIS).toString(),

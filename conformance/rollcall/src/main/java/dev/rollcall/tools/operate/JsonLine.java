@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** JSON objects for programs, each in one line of ASCII whatever the locale. */
+/** Writes JSON objects as single lines of ASCII, independently of the locale. */
 public final class JsonLine {
   private static final JsonMapper JSON = JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
@@ -16,7 +16,7 @@ public final class JsonLine {
   /**
    * Returns an object.
    *
-   * @param fields names and values, by turns; an empty optional leaves its field out
+   * @param fields alternating names and values; an empty optional omits its field
    */
   public static Map<String, Object> object(Object... fields) {
     Map<String, Object> object = new LinkedHashMap<>();
@@ -31,7 +31,7 @@ public final class JsonLine {
     return object;
   }
 
-  /** Returns the line of an object, without its end. */
+  /** Returns the object as one line, without a line terminator. */
   public static String of(Map<String, Object> object) {
     try {
       return JSON.writeValueAsString(object);

@@ -9,23 +9,23 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * A cluster as a command has seen it. Immutable.
+ * The result of polling a cluster. Immutable.
  *
- * @param status at the latest poll
- * @param ages of its heartbeats, from all looks
- * @param sample for how long a heartbeat is taken for fresh
+ * @param status the status at the latest poll
+ * @param ages the ages of its heartbeats, from all polls
+ * @param sample how long a heartbeat counts as recent
  * @param at wall-clock time of the latest poll
  */
 public record ObservedCluster(ClusterStatus status, HeartbeatAges ages, Duration sample, Instant at) {
 
-  /** Returns the Active nodes that were seen to beat within the sample. */
+  /** Returns the Active nodes that sent a heartbeat within the sample. */
   public SortedSet<NodeId> activeThatBeat() {
     SortedSet<NodeId> beating = new TreeSet<>(status.electorate().active());
     beating.removeIf(node -> !isFresh(node));
     return beating;
   }
 
-  /** Returns whether the node's heartbeat came within the sample. */
+  /** Returns whether the node's latest heartbeat was sent within the sample. */
   boolean isFresh(NodeId node) {
     return ages.age(node).flatMap(HeartbeatAges.Age::beatWithin).filter(age -> age.compareTo(sample) <= 0).isPresent();
   }
@@ -35,7 +35,7 @@ public record ObservedCluster(ClusterStatus status, HeartbeatAges ages, Duration
     return allHaveBeatenBut(null);
   }
 
-  /** Returns the same, whatever this node does. */
+  /** Returns the same, ignoring the given node. */
   public boolean allHaveBeatenBut(NodeId node) {
     return status.nodes().stream().filter(other -> other.state().isAlive() && !other.node().equals(node))
         .allMatch(other -> ages.hasBeaten(other.node()));

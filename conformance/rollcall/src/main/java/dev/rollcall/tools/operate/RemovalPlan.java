@@ -11,11 +11,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The effect of a node's removal on the nodes that decide. Immutable.
+ * The effect of a node's removal on the quorum. Immutable.
  *
- * @param node that is to be removed
- * @param status of the cluster before
- * @param beating the Active nodes that were seen to beat, of which that node is none
+ * @param node the node to remove
+ * @param status the cluster before the removal
+ * @param beating the other Active nodes that were seen to send a heartbeat
  */
 public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeId> beating) {
 
@@ -30,11 +30,11 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
     return status.electorate().without(node.node());
   }
 
-  private boolean hasSeat() {
+  private boolean countsTowardsQuorum() {
     return status.electorate().living().contains(node.node());
   }
 
-  /** Returns the others that have a seat and were not seen to beat: dead, or only cut off. */
+  /** Returns the other nodes that count towards the quorum and sent no heartbeat: they are dead or partitioned. */
   public SortedSet<NodeId> notBeating() {
     SortedSet<NodeId> rest = new TreeSet<>(after().living());
     rest.removeAll(beating);
@@ -42,39 +42,40 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
   }
 
   /**
-   * Returns whether a person has to agree: if fewer nodes make a quorum afterwards, or if others that have a seat do
-   * not beat either. Otherwise nodes that were only cut off could be outvoted by fewer than before.
+   * Returns whether the operator must confirm: if the quorum becomes smaller, or if other nodes that count towards it
+   * also sent no heartbeat. In both cases, nodes that are only partitioned could be outvoted by fewer nodes than
+   * before.
    */
   public boolean needsConsent() {
-    return hasSeat() && (after().quorumSize() < status.electorate().quorumSize() || !notBeating().isEmpty());
+    return countsTowardsQuorum() && (after().quorumSize() < status.electorate().quorumSize() || !notBeating().isEmpty());
   }
 
   public List<String> lines() {
     List<String> lines = new ArrayList<>();
     lines.add("Removing " + node.node() + ", " + node.state().specName() + " in incarnation " + node.incarnation()
         + ", address " + node.address());
-    if (!hasSeat()) {
-      lines.add("  it has no seat, so the quorum stays " + quorum(status.electorate()));
+    if (!countsTowardsQuorum()) {
+      lines.add("  it does not count towards the quorum, which stays " + quorum(status.electorate()));
     } else {
       lines.add("  living             " + status.electorate().living().size() + " now, " + after().living().size()
           + " afterwards");
       lines.add("  quorum             " + status.electorate().quorumSize() + " now, " + after().quorumSize()
           + " afterwards");
-      lines.add("  others that beat   " + beating.size() + (after().living().isEmpty() ? ""
+      lines.add("  others alive       " + beating.size() + (after().living().isEmpty() ? ""
           : beating.size() < after().quorumSize() ? ", which is NO QUORUM afterwards either"
               : ", which is a quorum afterwards"));
     }
     if (!notBeating().isEmpty()) {
-      lines.add("  that do not        " + notBeating().stream()
+      lines.add("  no heartbeat from  " + notBeating().stream()
           .map(NodeId::value).collect(Collectors.joining(", ")));
     }
     status.primary().filter(primary -> primary.node().equals(node.node())).ifPresent(primary -> lines
-        .add("  it is primary of term " + primary.term() + "; the office will be vacant until the next election"));
+        .add("  it is primary of term " + primary.term() + "; there will be no primary until the next election"));
     return lines;
   }
 
   private static String quorum(Electorate electorate) {
-    return electorate.living().isEmpty() ? "as it is: no node lives"
+    return electorate.living().isEmpty() ? "unchanged: there are no living nodes"
         : electorate.quorumSize() + " of " + electorate.living().size();
   }
 }

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Looks at a cluster again and again, so as to see how old heartbeats are. Not thread-safe. */
+/** Polls a cluster repeatedly to measure the age of its heartbeats. Not thread-safe. */
 public final class Sampler {
-  /** The pause between two polls: ages are known this closely. */
+  /** The pause between two polls, and so the resolution of the ages. */
   private static final Duration PAUSE = Duration.ofMillis(250);
 
   private final StatusReader reader;
@@ -18,7 +18,7 @@ public final class Sampler {
   private HeartbeatAges ages = HeartbeatAges.NONE;
 
   /**
-   * @param sample how long to look, and so for how long a heartbeat is taken for fresh; zero for a single poll
+   * @param sample how long to poll, and how long a heartbeat counts as recent; zero for a single poll
    */
   public Sampler(StatusReader reader, CommandClock clock, Duration sample) {
     this.reader = reader;
@@ -26,7 +26,7 @@ public final class Sampler {
     this.sample = sample;
   }
 
-  /** Polls once; empty if the cluster is not there. Throws what {@link StatusReader#read} throws. */
+  /** Polls once; empty if the cluster does not exist. Throws what {@link StatusReader#read} throws. */
   public Optional<ObservedCluster> poll() {
     long began = clock.nanos();
     Optional<ClusterStatus> status = reader.read();
@@ -35,7 +35,7 @@ public final class Sampler {
     return status.map(found -> new ObservedCluster(found, ages, sample, clock.now()));
   }
 
-  /** Looks until every node was seen to beat, or the sample is over, or the pause says to end. */
+  /** Polls until every node has sent a heartbeat, the sample time has passed, or the command is interrupted. */
   public Optional<ObservedCluster> sample() {
     long begun = clock.nanos();
     Optional<ObservedCluster> seen = poll();
@@ -47,9 +47,9 @@ public final class Sampler {
   }
 
   /**
-   * Looks for so long.
+   * Polls for the given time.
    *
-   * @return what was seen last; empty if the cluster is not there, or the pause says to end
+   * @return the latest result; empty if the cluster does not exist, or the command is interrupted
    */
   public Optional<ObservedCluster> lookFor(Duration time) {
     long begun = clock.nanos();

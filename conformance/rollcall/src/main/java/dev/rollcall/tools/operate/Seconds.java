@@ -3,7 +3,7 @@ package dev.rollcall.tools.operate;
 import java.time.Duration;
 import java.util.Locale;
 
-/** Durations as people and machines read them, in seconds. */
+/** Formats durations in seconds. */
 public final class Seconds {
   private Seconds() {}
 

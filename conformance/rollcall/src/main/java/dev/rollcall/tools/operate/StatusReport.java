@@ -22,20 +22,20 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A cluster as people and as programs read it. {@code docs/operating/inspecting.md} lists the fields. Stateless. */
+/** Formats a status as text and as JSON. {@code docs/operating/inspecting.md} lists the JSON fields. Stateless. */
 public final class StatusReport {
-  /** More members than that are in the table only. */
+  /** The members of a larger view are listed only in the table. */
   private static final int MEMBERS_IN_LINE = 12;
 
   private StatusReport() {}
 
-  /** Returns what people read, line by line. */
+  /** Returns the lines of the text report. */
   public static List<String> lines(ObservedCluster observed) {
     return Stream.of(summary(observed), nodes(observed), suspicions(observed.status()), actors(observed.status()),
         elections(observed.status())).flatMap(List::stream).toList();
   }
 
-  /** Returns what holds for the cluster as a whole, for people, line by line. */
+  /** Returns the lines that summarize the whole cluster. */
   public static List<String> summary(ObservedCluster observed) {
     ClusterStatus status = observed.status();
     return List.of(
@@ -64,11 +64,11 @@ public final class StatusReport {
     String others = " (doomed " + electorate.doomed().size() + ", Joining " + electorate.joining().size() + ", Failed "
         + observed.status().failed().size() + ")";
     if (electorate.living().isEmpty()) {
-      return "no node lives; the next to join needs none" + others;
+      return "no living nodes; the next node joins without a quorum" + others;
     }
     long beating = observed.activeThatBeat().stream().filter(electorate.living()::contains).count();
     return electorate.quorumSize() + " of the " + electorate.living().size() + " living" + others
-        + (observed.sample().isZero() ? "" : "; living and seen to beat: " + beating
+        + (observed.sample().isZero() ? "" : "; living with a recent heartbeat: " + beating
             + (beating < electorate.quorumSize() ? ", which is NO QUORUM until the others are doomed" : ""));
   }
 
@@ -91,7 +91,7 @@ public final class StatusReport {
         return "not watched";
       }
       return observed.isFresh(node.node())
-          ? "beat within " + Seconds.text(age.beatWithin().orElseThrow()) : "still for " + Seconds.text(age.still());
+          ? "seen within " + Seconds.text(age.beatWithin().orElseThrow()) : "none for " + Seconds.text(age.still());
     }).orElse("none");
   }
 
@@ -100,7 +100,7 @@ public final class StatusReport {
         .collect(Collectors.groupingBy(SuspicionStatus::target, TreeMap::new, Collectors.toList()));
     List<String> lines = new ArrayList<>(byTarget.isEmpty() ? List.of() : List.of(""));
     byTarget.forEach((target, votes) -> lines.add("Suspected: " + target + ", by " + votes.stream()
-        .map(vote -> vote.voter() + (vote.counts() ? "" : " (counts no more)")).collect(Collectors.joining(", "))));
+        .map(vote -> vote.voter() + (vote.counts() ? "" : " (no longer counts)")).collect(Collectors.joining(", "))));
     return lines;
   }
 
@@ -159,7 +159,7 @@ public final class StatusReport {
     }
   }
 
-  /** Returns what programs read: one JSON object in one line of ASCII. */
+  /** Returns the report as one line of ASCII JSON. */
   public static String json(ObservedCluster observed) {
     ClusterStatus status = observed.status();
     Electorate electorate = status.electorate();

@@ -71,9 +71,9 @@ class CompatibilityTest {
   void when_a_script_runs_a_command_then_it_finds_what_earlier_releases_offered() throws IOException {
     Listing offered = new Listing();
     CommandListing.add("rollcall", Rollcall.commandLine(), offered);
-    FieldListing.add("status --json", DOCS.resolve("operating/inspecting.md"), "Seeing what is there", offered);
-    FieldListing.add("doctor --json", DOCS.resolve("operating/damaged-data.md"), "Damaged data", offered);
-    FieldListing.add("journal", DOCS.resolve("reference/formats.md"), "Lines of the journal", offered);
+    FieldListing.add("status --json", DOCS.resolve("operating/inspecting.md"), "Cluster status", offered);
+    FieldListing.add("doctor --json", DOCS.resolve("operating/damaged-data.md"), "JSON output", offered);
+    FieldListing.add("journal", DOCS.resolve("reference/formats.md"), "Journal lines", offered);
     FieldListing.add("metrics", DOCS.resolve("guides/health-and-metrics.md"), "Metrics", offered);
     FieldListing.add("verdict.json",
         new ObjectMapper().readTree(Verdict.class.getResourceAsStream("verdict.schema.json")), offered);

@@ -144,10 +144,10 @@ class DoctorCommandTest {
     assertThat(run.out()).startsWith("""
         orphaned  cluster/orders/heartbeats/n9
           what   n9 is Left, and such nodes send no heartbeats
-          to do  nothing needs it, and it can be removed
+          to do  it is not needed and can be removed
         damaged  cluster/orders/primary
           what   its term is -1, but must be at least 1
-          to do  stop all processes, and write a vacant primary with a term above all that were used
+          to do  stop all processes, and write a vacant primary with a term higher than any used so far
         """).endsWith("entries read, 2 defects (1 orphaned, 1 damaged), 1 of them removable.\n");
     assertThat(run.exit()).isEqualTo(1);
     assertThat(world.questions).isEmpty();
@@ -234,7 +234,7 @@ class DoctorCommandTest {
     assertThat(json.get("cluster").asText()).isEqualTo("orders");
     assertThat(json.at("/defects/0")).hasToString("{\"kind\":\"orphaned\",\"key\":\"cluster/orders/heartbeats/n9\","
         + "\"problem\":\"n9 is Left, and such nodes send no heartbeats\","
-        + "\"advice\":\"nothing needs it, and it can be removed\",\"removable\":true,\"removal\":\"removed\"}");
+        + "\"advice\":\"it is not needed and can be removed\",\"removable\":true,\"removal\":\"removed\"}");
     assertThat(json.at("/defects/1/removable").asBoolean()).isFalse();
     assertThat(json.at("/defects/1/removal").isMissingNode()).isTrue();
     List<String> fields = new ArrayList<>();

@@ -50,7 +50,7 @@ class ForgetCommandTest {
         Removing n3, Active in incarnation 4, address host-of-n3
           living             3 now, 2 afterwards
           quorum             2 now, 2 afterwards
-          others that beat   2, which is a quorum afterwards
+          others alive       2, which is a quorum afterwards
         Removed n3.
         Cluster  orders, format 1, at 2026-01-02T03:04:20Z
         Primary  n1, incarnation 2, term 1, elected 2026-01-02T03:04:05Z
@@ -72,7 +72,7 @@ class ForgetCommandTest {
     CommandRun run = forget("n3");
     assertThat(run.exit()).isZero();
     assertThat(run.out()).startsWith("Removing n3, Failed in incarnation 4").contains(
-        "it has no seat, so the quorum stays 2 of 2");
+        "it does not count towards the quorum, which stays 2 of 2");
     assertThat(state("n3")).isEqualTo(NodeState.LEFT);
     assertThat(Duration.ofNanos(world.nanos() - begun)).isLessThan(Duration.ofSeconds(4));
   }
@@ -86,7 +86,7 @@ class ForgetCommandTest {
     for (String node : List.of("n2", "n3")) {
       CommandRun run = forget(node);
       assertThat(run.exit()).as(run.err()).isZero();
-      assertThat(run.out()).contains("it has no seat, so the quorum stays 1 of 1");
+      assertThat(run.out()).contains("it does not count towards the quorum, which stays 1 of 1");
       assertThat(state(node)).isEqualTo(NodeState.LEFT);
     }
     assertThat(world.questions).isEmpty();
@@ -163,8 +163,8 @@ class ForgetCommandTest {
         Removing n3, Active in incarnation 4, address host-of-n3
           living             5 now, 4 afterwards
           quorum             3 now, 3 afterwards
-          others that beat   2, which is NO QUORUM afterwards either
-          that do not        n4, n5
+          others alive       2, which is NO QUORUM afterwards either
+          no heartbeat from  n4, n5
         Nothing was changed.
         """);
     assertThat(state("n3")).isEqualTo(NodeState.ACTIVE);
@@ -219,7 +219,7 @@ class ForgetCommandTest {
     world.die("n1");
     CommandRun run = forget("n1");
     assertThat(run.exit()).isZero();
-    assertThat(run.out()).contains("it is primary of term 1; the office will be vacant", "Primary  none since term 1");
+    assertThat(run.out()).contains("it is primary of term 1; there will be no primary", "Primary  none since term 1");
   }
 
   @Test
@@ -229,7 +229,7 @@ class ForgetCommandTest {
     CommandRun run = forget("--yes", "n1");
     assertThat(run.exit()).isZero();
     assertThat(run.out()).contains("living             1 now, 0 afterwards",
-        "Quorum   no node lives; the next to join needs none");
+        "Quorum   no living nodes; the next node joins without a quorum");
   }
 
   @Test

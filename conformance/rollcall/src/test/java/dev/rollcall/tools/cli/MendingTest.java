@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What docs/operating/damaged-data.md says to do about damaged data makes a cluster whole again. */
+/** A cluster recovers after each repair that docs/operating/damaged-data.md describes. */
 class MendingTest {
   private static final long UNUSED = 1L << 40;
   private static final Bytes JUNK = Bytes.of((byte) 9);

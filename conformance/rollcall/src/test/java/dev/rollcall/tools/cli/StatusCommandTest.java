@@ -65,12 +65,12 @@ class StatusCommandTest {
         Cluster  orders, format 1, at 2026-01-02T03:04:08Z
         Primary  n1, incarnation 2, term 1, elected 2026-01-02T03:04:05Z
         View     number 3, members 3: n1 n2 n3
-        Quorum   2 of the 3 living (doomed 0, Joining 0, Failed 0); living and seen to beat: 3
+        Quorum   2 of the 3 living (doomed 0, Joining 0, Failed 0); living with a recent heartbeat: 3
 
         node  state   incarnation  heartbeat          lease   address     tags
-        n1    Active  2            beat within 0.3 s  10.0 s  host-of-n1  rack=r7 zone=z1
-        n2    Active  3            beat within 0.3 s  10.0 s  host-of-n2  rack=r7 zone=z1
-        n3    Active  4            beat within 0.3 s  10.0 s  host-of-n3  rack=r7 zone=z1
+        n1    Active  2            seen within 0.3 s  10.0 s  host-of-n1  rack=r7 zone=z1
+        n2    Active  3            seen within 0.3 s  10.0 s  host-of-n2  rack=r7 zone=z1
+        n3    Active  4            seen within 0.3 s  10.0 s  host-of-n3  rack=r7 zone=z1
         """);
   }
 
@@ -80,26 +80,26 @@ class StatusCommandTest {
     CommandRun run = status();
     assertThat(run.out()).contains("""
         View     number 5, members 3: n1 n3 n4
-        Quorum   2 of the 2 living (doomed 1, Joining 0, Failed 1); living and seen to beat: 2
+        Quorum   2 of the 2 living (doomed 1, Joining 0, Failed 1); living with a recent heartbeat: 2
 
         node  state   incarnation  heartbeat          lease   address     tags
         """).contains("n2    Failed  3            none               10.0 s  host-of-n2  rack=r7 zone=z1\n",
-        "n3    Active  4            still for 4.0 s    10.0 s  host-of-n3  rack=r7 zone=z1\n",
+        "n3    Active  4            none for 4.0 s     10.0 s  host-of-n3  rack=r7 zone=z1\n",
         "\nSuspected: n3, by n1, n4\n");
     world.beats("n3");
     assertThat(status().out()).doesNotContain("Suspected");
     world.die("n1", "n3");
     world.passes(Duration.ofSeconds(5));
     assertThat(status().out())
-        .contains("Quorum   2 of the 3 living (doomed 0, Joining 0, Failed 1); living and seen to "
-            + "beat: 1, which is NO QUORUM until the others are doomed\n");
+        .contains("Quorum   2 of the 3 living (doomed 0, Joining 0, Failed 1); living with a recent "
+            + "heartbeat: 1, which is NO QUORUM until the others are doomed\n");
   }
 
   @Test
   void a_vote_of_a_node_that_leaves_counts_no_more() {
     someTroubles();
     world.does(new NodeLeave(), "n4", null);
-    assertThat(status().out()).contains("\nSuspected: n3, by n1, n4 (counts no more)\n");
+    assertThat(status().out()).contains("\nSuspected: n3, by n1, n4 (no longer counts)\n");
   }
 
   @Test
@@ -214,7 +214,7 @@ class StatusCommandTest {
   void the_sample_is_as_long_as_the_option_says() {
     world.join("n1");
     world.die("n1");
-    assertThat(status("--sample", "1500ms").out()).contains("still for 1.5 s");
+    assertThat(status("--sample", "1500ms").out()).contains("none for 1.5 s");
     assertThat(world.nanos()).isEqualTo(1_500_000_000L);
   }
 
@@ -252,7 +252,7 @@ class StatusCommandTest {
     Set<String> fields = new TreeSet<>();
     collect("", new ObjectMapper().readTree(status("--json").out()), fields);
     String page = Files.readString(Path.of("..", "..", "docs", "operating", "inspecting.md"));
-    String section = page.substring(page.indexOf("## Seeing what is there"), page.indexOf("## The journal"));
+    String section = page.substring(page.indexOf("## Cluster status"), page.indexOf("## The journal"));
     Set<String> listed = section.lines().filter(line -> line.startsWith("| `"))
         .flatMap(line -> FIELD.matcher(line.split("\\|")[1]).results()).map(found -> found.group(1))
         .collect(Collectors.toCollection(TreeSet::new));
@@ -317,7 +317,7 @@ class StatusCommandTest {
         "status", "--cluster", "orders", "--watch");
     assertThat(run.exit()).isZero();
     assertThat(run.err()).contains("the store cannot be reached");
-    assertThat(run.out()).contains("still for 4.0 s", "still for 11.");
+    assertThat(run.out()).contains("none for 4.0 s", "none for 11.");
   }
 
   @Test
