@@ -12,7 +12,8 @@ final class Advice {
   static final String HEARTBEAT =
       "the next heartbeat of its process writes it; if the process is gone, write a heartbeat "
           + "of the record's incarnation with a counter that was never used";
-  static final String PRIMARY = "stop all processes, and write a vacant primary with a term higher than any used so far";
+  static final String PRIMARY =
+      "stop all processes, and write a vacant primary with a term higher than any used so far";
   static final String INDEX = "the actor would not move if its host failed: write the key with an empty value";
   static final String INDEX_OF_ELECTIONS =
       "status and the primary's clean-up miss this election: write the key with an empty value";
@@ -64,7 +65,8 @@ final class Advice {
       case EPOCH_FLOOR ->
           "no actor without a placement can be activated: write a number higher than any epoch used so far";
       case VACANCIES -> VACANCIES;
-      case GROUP_VACANCIES -> "only changes of the value matter: write any number, and write the sum of all groups to vacancies";
+      case GROUP_VACANCIES ->
+          "only changes of the value matter: write any number, and write the sum of all groups to vacancies";
       case JOURNAL -> "journal readers stop at this event: skip it with --after until it expires";
       case SUSPICION, RECEIPT, FAILURES, EVICTION, AVAILABILITY, CHANGE -> REMOVE;
     };

@@ -34,8 +34,8 @@ public final class Proofs {
   }
 
   /**
-   * Proves the INVARIANTS and PROPERTIES of a configuration, and prints which are proved, which are left to TLC, and how
-   * far TLC got.
+   * Proves the INVARIANTS and PROPERTIES of a configuration, and prints which are proved, which are left to TLC, and
+   * how far TLC got.
    *
    * @param spec the root module, {@code Name.tla}
    * @param cfg the TLC configuration; its bounds apply only to the cross-check

@@ -47,7 +47,8 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
    * before.
    */
   public boolean needsConsent() {
-    return countsTowardsQuorum() && (after().quorumSize() < status.electorate().quorumSize() || !notBeating().isEmpty());
+    return countsTowardsQuorum()
+        && (after().quorumSize() < status.electorate().quorumSize() || !notBeating().isEmpty());
   }
 
   public List<String> lines() {
