@@ -1,5 +1,8 @@
 package dev.rollcall.conformance.replay;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rollcall.conformance.replay.Difference.VariableDifference;
 import dev.rollcall.conformance.replay.ReplayResult.Details;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
@@ -14,11 +17,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,11 +70,39 @@ public record DivergenceReport(
     TextLayout details = new TextLayout(WIDTH);
     writeDetails(details, diverged);
     TraceHeader header = trace.header().withNote("divergence", headline(diverged)).withNote("found-in", traceName)
-        .withNote("details", details.toString().strip()).withNote("command", command);
+        .withNote("details", details.toString().strip()).withNote("command", command)
+        .withNote("kind", diverged.kind().name()).withNote("implementation", implementationState())
+        .withNote("violations", diverged.details().violations().stream()
+            .map(violation -> violation.name() + ": " + violation.explanation()).collect(Collectors.joining("\n")));
     if (diverged.tried().isPresent()) {
       header = header.withNote("tried", diverged.tried().get().step());
     }
     ItfWriter.write(new Trace(header, trace.states()), file, ItfWriter.Layout.READABLE);
+  }
+
+  /**
+   * Returns the implementation's variables that differ from the last state of the trace, as an ITF state. Empty if the
+   * implementation was not compared with that state.
+   */
+  private String implementationState() throws IOException {
+    Diverged diverged = failure.diverged();
+    List<TraceState> states = failure.trace().states();
+    Map<String, Value> last = states.get(states.size() - 1).vars();
+    // After a refusal, the latest state that was observed is the one before the step.
+    List<VariableDifference> differences = diverged.kind() == Kind.REFUSED && diverged.tried().isEmpty()
+        && states.size() > 1 ? Difference.betweenStates(last, states.get(states.size() - 2).vars())
+            : diverged.details().differences();
+    if (differences.isEmpty() || diverged.kind() == Kind.NOT_ONE_EXECUTION || differences.stream()
+        .anyMatch(each -> each.actual() == null || !each.expected().equals(last.get(each.variable())))) {
+      return "";
+    }
+    Map<String, Value> actual = new LinkedHashMap<>();
+    differences.forEach(each -> actual.put(each.variable(), each.actual()));
+    Trace alone = new Trace(TraceHeader.of("", "", "", List.copyOf(actual.keySet())),
+        List.of(new TraceState(0, TraceState.INIT, Map.of(), actual)));
+    ObjectNode state =
+        (ObjectNode) new ObjectMapper().readTree(ItfWriter.toString(alone, ItfWriter.Layout.COMPACT)).at("/states/0");
+    return state.retain(actual.keySet()).toString();
   }
 
   private static String headline(Diverged diverged) {

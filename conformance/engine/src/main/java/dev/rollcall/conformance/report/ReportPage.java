@@ -24,6 +24,8 @@ import java.util.function.IntUnaryOperator;
  */
 public final class ReportPage {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final List<String> SCRIPTS =
+      List.of("player.js", "graph.js", "layout.js", "overview.js", "failure.js", "report.js");
 
   /** How a track looks: as any other, as one to notice, or as a fault of the environment. */
   public enum Style {
@@ -44,7 +46,16 @@ public final class ReportPage {
   }
 
   /**
-   * A part of a guard that is false where a step was taken all the same.
+   * A property that the page shows first, with its evidence. The implementation's adapter must assert it in every model
+   * that checks it: the page counts the states of those models as asserted.
+   *
+   * @param property its name in the spec
+   * @param statement what it guarantees, in one sentence
+   */
+  public record Guarantee(String property, String statement) {}
+
+  /**
+   * A part of a guard that is false in a state in which the implementation took the step.
    *
    * @param formula as the spec writes it
    * @param module where it stands
@@ -61,7 +72,7 @@ public final class ReportPage {
   public record Excerpt(String module, int line, String text) {}
 
   /**
-   * What is to be said of a trace, besides the notes in its header.
+   * What the page shows about a trace, besides the notes in its header.
    *
    * @param group the heading under which it is listed
    * @param guards why the spec forbids the step that was tried at the end of the trace
@@ -91,7 +102,7 @@ public final class ReportPage {
     put("tracks", tracks);
   }
 
-  /** Gives the page anything that Jackson can write; {@code report.js} says what it reads. */
+  /** Gives the page anything that Jackson can write; its scripts read it as a field of {@code data}. */
   public void put(String name, Object value) {
     data.set(name, JSON.valueToTree(value));
   }
@@ -143,8 +154,12 @@ public final class ReportPage {
     put("graphs", graphs);
     // Within a script element, only this character can end the data.
     String json = JSON.writeValueAsString(data).replace("<", "\\u003c");
+    StringBuilder script = new StringBuilder();
+    for (String name : SCRIPTS) {
+      script.append(resource(name));
+    }
     String page = resource("report.html").replace("/*style*/", resource("report.css"))
-        .replace("/*script*/", resource("player.js") + resource("graph.js") + resource("report.js"))
+        .replace("/*script*/", script.toString())
         .replace("/*data*/", json);
     Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
     Files.writeString(file, page);

@@ -12,30 +12,31 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * All that a verification found, for machines; {@link Summary} shows it to people. Its JSON has the schema {@code
+ * The machine-readable result of a verification; {@link Summary} formats it as text. Its JSON has the schema {@code
  * verdict.schema.json} beside this class. Immutable.
  *
- * @param verified whether nothing is wrong
+ * @param verified whether the run found no problem
  * @param set how much was checked: quick, standard or full
  * @param seed of the random walks
- * @param models one row a model
+ * @param models one row per model
  * @param neverTaken actions that no model took
- * @param witnesses one row a situation
- * @param walks one row a model walked at random
- * @param explorations one row a model that production was taken through while TLC explored it
- * @param suites one row a kind of trace that was replayed
- * @param notRun one row a part that this run was not asked for, which is neither good nor bad
+ * @param witnesses one row per witness
+ * @param walks one row per model walked at random
+ * @param explorations one row per model against which the implementation was checked exhaustively
+ * @param suites one row per kind of trace that was replayed
+ * @param notRun one row per check that was not run, and so neither passed nor failed
  * @param specTaken transitions per action in the spec, over all models
- * @param productionTaken steps per action that production took as the spec says
- * @param refusals refused tries per action and reason
- * @param specMutants one row a mutant of the spec
- * @param productionMutants one row a mutant of production
- * @param problems everything that is wrong, each a sentence
+ * @param productionTaken steps per action that the implementation took in conformance with the spec
+ * @param refusals refused attempts per action and reason
+ * @param specMutants one row per mutant of the spec
+ * @param productionMutants one row per mutant of the implementation
+ * @param problems all problems that were found
  * @param badInput whether the spec itself could not be read, so that nothing was decided
- * @param kept the names of models, walks, witnesses and mutants of the spec whose results are from an earlier run, as
- *     nothing that they depend on has changed since; their seconds are those of that run
- * @param proofs one row a model whose properties are proved for any values of its constants
+ * @param kept the names of models, walks, witnesses and mutants of the spec whose results are cached, because
+ *     their inputs have not changed since an earlier run; their seconds are those of that run
+ * @param proofs one row per model whose properties are proved for any values of its constants
  * @param seconds wall-clock time
+ * @param checkout the version of the sources when the run started
  */
 @JsonInclude(JsonInclude.Include.ALWAYS)
 public record Verdict(
@@ -43,7 +44,21 @@ public record Verdict(
     List<WitnessRow> witnesses, List<WalkRow> walks, List<ExplorationRow> explorations, List<SuiteRow> suites,
     List<NotRun> notRun, Map<String, Long> specTaken, Map<String, Long> productionTaken,
     Map<String, ? extends Map<String, Long>> refusals, List<MutantRow> specMutants, List<MutantRow> productionMutants,
-    List<String> problems, boolean badInput, List<String> kept, List<ProofRow> proofs, double seconds) {
+    List<String> problems, boolean badInput, List<String> kept, List<ProofRow> proofs, double seconds,
+    Checkout checkout) {
+
+  /** A verdict on sources of an unknown version. */
+  public Verdict(
+      boolean verified, String set, long seed, List<ModelRow> models, List<String> neverTaken,
+      List<WitnessRow> witnesses, List<WalkRow> walks, List<ExplorationRow> explorations, List<SuiteRow> suites,
+      List<NotRun> notRun, Map<String, Long> specTaken, Map<String, Long> productionTaken,
+      Map<String, ? extends Map<String, Long>> refusals, List<MutantRow> specMutants,
+      List<MutantRow> productionMutants, List<String> problems, boolean badInput, List<String> kept,
+      List<ProofRow> proofs, double seconds) {
+    this(verified, set, seed, models, neverTaken, witnesses, walks, explorations, suites, notRun, specTaken,
+        productionTaken, refusals, specMutants, productionMutants, problems, badInput, kept, proofs, seconds,
+        Checkout.UNKNOWN);
+  }
 
   /** A verdict without proofs. */
   public Verdict(
@@ -61,7 +76,7 @@ public record Verdict(
       List<ModelRow> models, List<String> neverTaken, List<WitnessRow> witnesses, List<WalkRow> walks,
       List<MutantRow> mutants, Map<String, Long> taken, boolean badInput, List<String> kept, List<ProofRow> proofs) {}
 
-  /** What a run shows of production, each component as in the verdict. */
+  /** What a run shows of the implementation, each component as in the verdict. */
   public record OfProduction(
       List<ExplorationRow> explorations, List<SuiteRow> suites, List<NotRun> notRun, List<MutantRow> mutants,
       Map<String, Long> taken, Map<String, ? extends Map<String, Long>> refusals) {}
@@ -80,7 +95,7 @@ public record Verdict(
    * @param passed whether it shows all that the manifest says, numbers included
    * @param explored whether TLC looked at all of it and found every property to hold
    * @param violated the property it violates; empty if none
-   * @param warnings why its passing says less than it seems to
+   * @param warnings reasons why the result is weaker than it appears
    */
   public record ModelRow(
       String name, String about, boolean passed, boolean explored, String violated, List<String> properties,
@@ -147,15 +162,15 @@ public record Verdict(
   public record WalkRow(String name, boolean passed, long traces, long steps) {}
 
   /**
-   * A model whose every transition production took.
+   * A model in which the implementation took every transition.
    *
    * @param performed steps that led where the spec says
    * @param excluded of these, how many lead out of the model's bounds
-   * @param refused tries of what the spec disables, all refused
+   * @param refused attempts of steps that the spec disables, all refused
    * @param unknown steps that were settled after an unknown outcome
-   * @param torn steps that failed at one of their store calls and left everything as it was
-   * @param audited states at which was compared what production remembers
-   * @param hiddenStates how many different things it remembers
+   * @param torn steps with an injected store failure that left the state unchanged
+   * @param audited states in which the implementation's hidden state was compared
+   * @param hiddenStates the number of distinct hidden states
    * @param reachedAgain states whose snapshot had no room
    */
   public record ExplorationRow(
@@ -163,7 +178,7 @@ public record Verdict(
       int hiddenStates, long reachedAgain) {}
 
   /**
-   * Traces that production was driven with.
+   * Traces that were replayed on the implementation.
    *
    * @param note what there is to say of the suite, such as how it covers its model
    */
@@ -187,8 +202,8 @@ public record Verdict(
   /**
    * A mutant.
    *
-   * @param by what noticed it: a property, or a divergence in a trace
-   * @param checks of exploration that noticed it; for mutants of production
+   * @param by what killed it: a property, or a divergence in a trace
+   * @param checks the conformance checks that killed it; empty for a mutant of the spec
    */
   public record MutantRow(String name, boolean killed, String by, List<String> checks) {}
 
@@ -205,6 +220,13 @@ public record Verdict(
   private static Verdict without(String set, long seed, String problem, boolean badInput) {
     return new Verdict(false, set, seed, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
         Map.of(), Map.of(), Map.of(), List.of(), List.of(), List.of(problem), badInput, List.of(), 0);
+  }
+
+  /** Returns the same verdict with the version of the sources that were verified. */
+  public Verdict withCheckout(Checkout verifiedSources) {
+    return new Verdict(verified, set, seed, models, neverTaken, witnesses, walks, explorations, suites, notRun,
+        specTaken, productionTaken, refusals, specMutants, productionMutants, problems, badInput, kept, proofs, seconds,
+        verifiedSources);
   }
 
   /** Writes this as JSON, and beside it as {@code junit.xml}. */

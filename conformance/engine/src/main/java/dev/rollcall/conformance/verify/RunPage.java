@@ -8,6 +8,7 @@ import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.report.ReportPage;
 import dev.rollcall.conformance.report.ReportPage.Comment;
 import dev.rollcall.conformance.report.ReportPage.Excerpt;
+import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.ReportPage.Guard;
 import dev.rollcall.conformance.report.ReportPage.Track;
 import dev.rollcall.conformance.tlc.CheckResult;
@@ -48,7 +49,7 @@ import java.util.stream.Stream;
 
 /** Makes pages from files: those that a run left, or traces that a user names. Not thread-safe. */
 public final class RunPage {
-  /** Larger state graphs are no pictures. */
+  /** Larger state graphs are unreadable. */
   private static final int MOST_STATES = 600;
 
   private final Path specDir;
@@ -111,6 +112,11 @@ public final class RunPage {
   public void addCode(List<ActionCode> code) {
     page.put("code", code.stream()
         .map(action -> Map.of("code", action, "definitions", text.of(action.action()))).toList());
+  }
+
+  /** Sets the properties that the page shows first, in this order. It omits those that the run did not check. */
+  public void addGuarantees(List<Guarantee> guarantees) {
+    page.put("guarantees", guarantees);
   }
 
   public void begin(String heading, String text) {

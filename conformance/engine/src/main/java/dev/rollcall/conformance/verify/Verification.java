@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.report.Checkout;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.Systems.UnknownSystemException;
@@ -63,6 +64,7 @@ public final class Verification {
    */
   public Verdict run() throws IOException, InterruptedException {
     long start = System.nanoTime();
+    Checkout checkout = Checkout.of(options.specDir());
     Manifest manifest = Manifest.read(options.specDir());
     List<SystemFindings> found = manifest.systems().stream().map(name -> findings(manifest, name)).toList();
     SpecStage tlc = new SpecStage(options, systems, manifest, progress, problems);
@@ -84,7 +86,8 @@ public final class Verification {
     while (done < stages.size() && !problems.areEnough()) {
       stages.get(done++).run();
     }
-    return verdict(tlc.findings(), found, done == stages.size(), (System.nanoTime() - start) / 1e9);
+    return verdict(tlc.findings(), found, done == stages.size(), (System.nanoTime() - start) / 1e9)
+        .withCheckout(checkout);
   }
 
   private void report(SpecStage tlc, SpecStage.Turn turn) {

@@ -1,4 +1,4 @@
-// State graphs: a column for each distance from the initial state. The way to the chosen state is played below.
+// State graphs: a column for each distance from the initial state. The path to the chosen state is played below.
 
 const SVG = "http://www.w3.org/2000/svg";
 
@@ -26,10 +26,10 @@ function graph(of) {
   const line = (a, b) => `M${places[a].x.toFixed()} ${places[a].y.toFixed()}L${places[b].x.toFixed()} ${places[b].y.toFixed()}`;
   const way = drawn("path", {class: "way"});
   const picture = drawn("svg", {viewBox: `0 0 1000 ${height}`, tabindex: 0, role: "application",
-    "aria-label": `State graph with ${of.states.length} states; arrow keys go from state to state`},
+    "aria-label": `State graph with ${of.states.length} states; use the arrow keys to select a state`},
     drawn("path", {class: "edges", d: of.edges.map(([a, b]) => line(a, b)).join("")}), way,
     ...places.map(({x, y}, i) => drawn("circle", {cx: x.toFixed(1), cy: y.toFixed(1), r: 3, "data-state": i})));
-  const player = createPlayer(`Way in ${of.name}`);
+  const player = createPlayer(`Path in ${of.name}`);
   let chosen;
 
   function choose(state) {
@@ -59,7 +59,7 @@ function graph(of) {
       next >= 0 && choose(next);
     }
   });
-  queueMicrotask(() => choose(columns.at(-1)[0]));
-  return [element("h3", {}, of.name), element("p", {}, `${of.states.length} states. `
-    + "A column for each number of steps. Choose a state to play the way there."), element("div", {class: "graph"}, picture), player.element];
+  queueMicrotask(() => choose(0));
+  return [element("h4", {}, of.name), element("p", {}, `${of.states.length} states, in columns by their distance `
+    + "from the initial state. Select a state to play the path to it."), element("div", {class: "graph"}, picture), player.element];
 }

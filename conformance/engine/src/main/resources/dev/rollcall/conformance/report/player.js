@@ -10,7 +10,7 @@ function element(tag, attributes = {}, ...children) {
       made.setAttribute(name, value === true ? "" : value);
     }
   }
-  made.append(...children.flat().filter(child => child !== undefined));
+  made.append(...children.flat(Infinity).filter(child => child !== undefined));
   return made;
 }
 
@@ -119,7 +119,7 @@ function breakable(name) {
   return name.split(/(?<=[a-z])(?=[A-Z])/).flatMap(word => [word, element("wbr")]);
 }
 
-/** In which lanes a step is told: in the first that it names, what happens; in the others, from where. */
+/** The text of a step in a lane: its action in the first lane that it names, and that lane in the others. */
 function eventIn(lane, step, names) {
   const [action, rest = ""] = step.split(/\((.*)/);
   const named = (rest.match(/[\w.-]+/g) ?? []).filter(word => names.includes(word));
@@ -174,7 +174,7 @@ function plainTable(headings, rows) {
     element("tbody", {}, rows.map(row => element("tr", {}, row.map(cell => element("td", {}, cell))))));
 }
 
-/** The guards that are false where a step was tried all the same. */
+/** The guards that are false in the state in which the implementation took the step. */
 function brokenGuards(guards) {
   return guards.map(({formula, module, line, values}) => element("p", {class: "guard"},
     element("strong", {class: "bad"}, "Broken guard: ", element("code", {}, formula)),
@@ -185,7 +185,7 @@ function brokenGuards(guards) {
 /**
  * A player without a trace.
  *
- * @param onstep is told each step that is shown
+ * @param onstep is called with each step that is shown
  * @returns {{element, play}} play(trace, step) plays a trace, from its last step on if none is given
  */
 function createPlayer(label, onstep = () => {}) {
@@ -217,10 +217,16 @@ function createPlayer(label, onstep = () => {}) {
     slider.value = step;
     slider.setAttribute("aria-valuetext", `${step} of ${steps.length - 1}: ${steps[step]}`);
     scroller.style.setProperty("--now", step);
-    const now = scroller.lastChild;
-    scroller.scrollLeft = now.offsetLeft - (scroller.clientWidth - now.offsetWidth) / 2;
+    centre();
     beside.replaceChildren(...state(step));
     onstep(trace, step);
+  }
+
+  function centre() {
+    const now = scroller.lastChild;
+    if (now) {
+      scroller.scrollLeft = now.offsetLeft - (scroller.clientWidth - now.offsetWidth) / 2;
+    }
   }
 
   /** What there is to read of a step: what is wrong with it, what it changes, and the whole state. */
@@ -229,17 +235,20 @@ function createPlayer(label, onstep = () => {}) {
     const before = step < states.length && states[trace.states[step].from];
     const changes = before ? Object.keys(now).flatMap(name => differences(name, before[name], now[name])) : [];
     return [
-      element("h3", {}, `${step} of ${steps.length - 1}: `, element("code", {}, steps[step])),
-      step === failed ? element("p", {class: "bad"}, `\u2717 ${findingOf(trace.notes)}`) : "",
+      element("h4", {}, `${step} of ${steps.length - 1}: `, element("code", {}, steps[step])),
+      step === failed ? element("p", {class: "bad"}, "\u2717 ", headline(trace)) : "",
       ...(step === failed ? brokenGuards(trace.comment.guards) : []),
-      step === failed && trace.notes.details ? element("pre", {tabindex: 0, "aria-label": "Details"}, trace.notes.details) : "",
-      changes.length ? plainTable(["what changes", "before", "after"],
+      step === failed && trace.notes.details ? element("details", {}, element("summary", {}, "Details"),
+        element("pre", {}, trace.notes.details)) : "",
+      changes.length ? plainTable(["Changed", "Before", "After"],
         changes.map(change => [change.path, change.before, change.after].map(text => element("code", {}, text)))) : "",
       element("details", {open: !before && step < states.length}, element("summary", {}, "All variables"),
-        plainTable(["variable", "value"],
+        plainTable(["Variable", "Value"],
           Object.entries(now).map(([name, value]) => [element("code", {}, name), element("code", {}, show(value))])))];
   }
 
+  // A folded player has no width until it is opened.
+  new ResizeObserver(centre).observe(scroller);
   scroller.addEventListener("click", event => {
     const columns = [...scroller.querySelectorAll("thead th")].slice(1);
     const column = columns.findIndex(cell => event.clientX < cell.getBoundingClientRect().right);

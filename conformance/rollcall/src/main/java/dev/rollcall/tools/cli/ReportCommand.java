@@ -1,5 +1,6 @@
 package dev.rollcall.tools.cli;
 
+import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.ReportPage.Style;
 import dev.rollcall.conformance.report.ReportPage.Track;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
@@ -41,6 +42,14 @@ import picocli.CommandLine.Parameters;
         "  scripts/rollcall report conformance/traces/ZombieReturns.itf.json",
         "  scripts/rollcall report target/rollcall/schedule-4.json --without SendHeartbeat.alive"})
 final class ReportCommand implements Callable<Integer> {
+  /** The properties that the page shows first. */
+  static final List<Guarantee> GUARANTEES = List.of(
+      new Guarantee("NoSplitBrain", "No two processes ever claim to be primary under a valid lease at the same time."),
+      new Guarantee("MembershipConsistency", "Two processes with the same view number see the same members."),
+      new Guarantee("JoinAtomicity", "A process becomes a member, gets its view and may act in one atomic step."),
+      new Guarantee("LeaveDetection", "The latest view lists exactly the current members: none that left or failed."),
+      new Guarantee("SingleActivation", "No two processes ever run the same actor under a valid lease at the same time."));
+
   /** How the player draws the variables of ClusterMembership and ActorMigration. */
   private static final List<Track> TRACKS = List.of(
       new Track("time", "time", Style.plain),
@@ -90,6 +99,7 @@ final class ReportCommand implements Callable<Integer> {
   static void write(Workspace workspace) throws IOException {
     RunPage page = newPage(workspace);
     page.addRun(workspace.tracesDir(), workspace.outDir());
+    page.addGuarantees(GUARANTEES);
     page.addCode(Stream.of(Protocol.standard().actions(), ActorActions.STANDARD.all(),
         List.of(ActorActions.OF_ELECTIONS.action(TakeDueActor.class)))
         .flatMap(List::stream).map(ReportCommand::code).toList());

@@ -1,0 +1,47 @@
+package dev.rollcall.conformance.report;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The version of the sources that a run verified.
+ *
+ * @param commit the full hash of HEAD; empty if it is not known
+ * @param dirty whether the working tree had uncommitted changes or untracked files
+ */
+public record Checkout(String commit, boolean dirty) {
+  public static final Checkout UNKNOWN = new Checkout("", false);
+
+  /** Returns the checkout that tracks files in this directory; {@link #UNKNOWN} if none does or Git is not installed. */
+  public static Checkout of(Path directory) throws InterruptedException {
+    // An archive may be unpacked inside an unrelated repository, whose commit says nothing about it.
+    if (git(directory, "ls-files").orElse("").isEmpty()) {
+      return UNKNOWN;
+    }
+    Optional<String> commit = git(directory, "rev-parse", "--verify", "HEAD");
+    Optional<String> changes = git(directory, "status", "--porcelain", "--untracked-files=normal");
+    return commit.isPresent() && changes.isPresent() ? new Checkout(commit.get(), !changes.get().isEmpty()) : UNKNOWN;
+  }
+
+  /** Returns the output of a Git command; empty if it fails. */
+  private static Optional<String> git(Path directory, String... arguments) throws InterruptedException {
+    // With optional locks, "status" could make a concurrent "git commit" of the user fail.
+    List<String> command = new ArrayList<>(List.of("git", "--no-optional-locks"));
+    command.addAll(List.of(arguments));
+    try {
+      Process git = new ProcessBuilder(command).directory(directory.toAbsolutePath().toFile())
+          .redirectError(ProcessBuilder.Redirect.DISCARD).start();
+      try (InputStream output = git.getInputStream()) {
+        String text = new String(output.readAllBytes(), StandardCharsets.UTF_8).strip();
+        return git.waitFor() == 0 ? Optional.of(text) : Optional.empty();
+      }
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,100 @@
+// What failed: the first failure in full, with the implementation's state beside the specification's.
+
+const isFailure = ({notes}) => findingOf(notes);
+const violationsOf = ({notes}) => notes.violations ? notes.violations.split("\n") : [];
+
+/** The text before and after the name of the step, by ReplayResult.Kind. */
+const DIVERGENCES = {
+  REFUSED: ["The implementation refuses ", ", which the specification allows"],
+  CRASHED: ["The implementation throws an exception in ", ""],
+  STATE_DIFFERS: ["After ", ", the implementation's state differs from the specification's"],
+  INVARIANT_VIOLATED: ["After ", ", the implementation violates a property"],
+  PERFORMED_THOUGH_DISABLED: ["The implementation takes ", " where the specification forbids it"],
+  CHANGED_THOUGH_REFUSED: ["The implementation refuses ", " but changes its state"],
+  HIDDEN_STATE_DIFFERS: ["After ", ", the implementation's hidden state depends on the path taken"],
+  NOT_ONE_EXECUTION: ["After an unknown commit outcome, ", " does not take effect exactly once"],
+  TORN: ["After an injected store failure, ", " leaves the implementation's state changed"]
+};
+
+function headline({notes, states, comment}) {
+  const words = DIVERGENCES[notes.kind ?? (notes.tried && comment.guards.length && "PERFORMED_THOUGH_DISABLED")];
+  return words ? [words[0], element("code", {}, notes.tried ?? states.at(-1).step), words[1]] : [findingOf(notes)];
+}
+
+/** The command that reproduces a failure. */
+function command(text) {
+  const copy = element("button", {type: "button", onclick: () =>
+    navigator.clipboard.writeText(text).then(() => copy.textContent = "Copied")}, "Copy");
+  return element("p", {class: "command"}, "To reproduce: ", element("code", {}, text), " ", copy);
+}
+
+/** By lane, the places where two states differ, and for context the other values that the timeline draws. */
+function comparedRows(specified, actual) {
+  const names = lanesOf(specified);
+  const lanes = new Map(["", ...names].map(name => [name, []]));
+  for (const [variable, value] of Object.entries(specified)) {
+    const track = data.tracks.find(each => each.variable === variable);
+    const parts = entries(value) ?? [];
+    const others = new Map(entries(actual[variable]));
+    const isByLane = parts.length && parts.length === others.size
+      && parts.every(([key]) => names.includes(key) && others.has(key));
+    for (const [lane, path, left, right] of isByLane
+      ? parts.map(([key, of]) => [key, `${variable}[${key}]`, of, others.get(key)]) : [["", variable, value, actual[variable]]]) {
+      lanes.get(lane).push(...differences(path, left, right));
+      if (track && brief(left) && show(left) === show(right)) {
+        lanes.get(lane).push({path, before: show(left), after: show(right)});
+      }
+    }
+  }
+  return [...lanes].filter(([, rows]) => rows.length);
+}
+
+/** Both states at the end of a trace; undefined if the trace does not record the implementation's. */
+function comparison(trace) {
+  const {implementation, kind, tried} = trace.notes;
+  if (!implementation) {
+    return undefined;
+  }
+  const specified = statesOf(trace).at(-1);
+  const row = ({path, before, after}) => element("tr", {class: before !== after && "differs"},
+    element("th", {scope: "row"}, breakable(path)), element("td", {}, element("div", {}, before)),
+    element("td", {}, before === after ? "" : element("span", {role: "img", "aria-label": "differs from"}, "\u2260")),
+    element("td", {}, element("div", {}, after)));
+  const head = (text, detail) => element("th", {scope: "col"}, text, " ", element("small", {}, detail));
+  return element("table", {class: "comparison", "aria-label": "State of the specification and of the implementation"},
+    element("thead", {}, element("tr", {}, element("td"), head("Specification", tried ? "unchanged" : "after the step"),
+      element("td"), head("Implementation", kind === "REFUSED" ? "before it refused" : "after the step"))),
+    comparedRows(specified, {...specified, ...JSON.parse(implementation)}).map(([lane, rows]) => element("tbody", {},
+      element("tr", {}, element("th", {scope: "rowgroup", colspan: 4}, lane || "shared")), rows.map(row))));
+}
+
+function failure(trace) {
+  const {tried, unproved, story, details, kind, command: again} = trace.notes;
+  const {guards, definitions} = trace.comment;
+  const states = comparison(trace);
+  const isExplained = states && ["STATE_DIFFERS", "PERFORMED_THOUGH_DISABLED"].includes(kind);
+  return element("article", {}, element("h3", {}, headline(trace)), element("div", {class: states && "beside"},
+    element("div", {},
+      unproved && story ? element("p", {}, story) : "",
+      brokenGuards(guards),
+      violationsOf(trace).map(text => element("p", {}, element("strong", {class: "bad"}, "Violated: "), text)),
+      definitions.map(text => definition(text, guards)),
+      again ? command(again) : "",
+      element("p", {}, linkTo(trace, 0, unproved ? "Show the states before and after this step"
+        : `Play the trace from the start (${counted(trace.states.length - (tried ? 0 : 1), "step")})`)),
+      details ? element("details", {open: !isExplained}, element("summary", {}, "Details"), element("pre", {}, details)) : ""),
+    states));
+}
+
+function failures() {
+  const [first] = data.traces.filter(isFailure);
+  const problems = verdict?.problems ?? [];
+  const list = element("ol", {}, problems.map((problem, i) => {
+    const [line, ...rest] = problem.split("\n");
+    return element("li", {}, rest.length ? element("details", {open: !first && !i}, element("summary", {}, line),
+      element("pre", {}, rest.join("\n").replace(/^\n+/, ""))) : line);
+  }));
+  return (first || problems.length) && section("failures", "What failed", first ? failure(first) : list,
+    first && problems.length ? element("details", {open: problems.length > 1},
+      element("summary", {}, `All problems (${problems.length})`), list) : "");
+}

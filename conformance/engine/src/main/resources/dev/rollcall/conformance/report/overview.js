@@ -1,0 +1,84 @@
+// The top of the page: the verdict, and the guarantees with their evidence.
+
+/** The names of the proved properties. A proof that failed establishes none, because its invariants depend on each other. */
+const provedBy = proof => proof.passed ? proof.properties.filter(p => p.status === "proved").map(p => p.name) : [];
+const provedProperties = () => new Set((verdict.proofs ?? []).flatMap(provedBy));
+
+/** What the run found about one property. */
+function evidenceOf(name) {
+  const models = verdict.models.filter(model => model.properties.includes(name));
+  const proofs = (verdict.proofs ?? []).filter(proof => proof.properties.some(property => property.name === name));
+  const checked = models.filter(model => model.explored);
+  return {
+    models, proofs, checked,
+    violatedIn: models.filter(model => model.violated === name),
+    provedIn: proofs.filter(proof => provedBy(proof).includes(name)),
+    isOpen: proofs.some(proof => proof.properties.some(p => p.name === name && p.status === "open")),
+    conforming: checked.filter(model => verdict.explorations.some(row => row.name === model.name && row.passed)),
+    isViolatedByImplementation: data.traces.some(trace => violationsOf(trace).some(line => line.startsWith(`${name}:`))),
+    mutants: verdict.specMutants.filter(mutant => mutant.killed && mutant.by === name)
+  };
+}
+
+function commit() {
+  const {commit: hash, dirty} = verdict.checkout ?? {};
+  return hash ? element("span", {id: "commit"}, "Commit ", element("code", {title: hash}, hash.slice(0, 10)),
+    dirty ? element("strong", {}, " with uncommitted changes") : "") : element("span", {id: "commit"}, "Commit unknown");
+}
+
+function conclusion() {
+  if (!verdict.verified) {
+    return `The run found ${counted(verdict.problems.length, "problem")}.`
+      + (verdict.problems.length > 1 ? " The first is explained below; the others may follow from it." : "");
+  }
+  const proved = provedProperties().size;
+  return (proved ? `${counted(proved, "property is", "properties are")} proved for any size. ` : "")
+    + `TLC found no violation in ${counted(verdict.models.length, "model")}. Within their bounds, every checked step of `
+    + "the implementation is a step of the specification.";
+}
+
+function header() {
+  if (!verdict) {
+    const {heading, text} = data.text ?? {heading: "Traces"};
+    document.title = heading;
+    return element("header", {}, element("h1", {}, heading), text ? element("pre", {}, text) : "");
+  }
+  const result = verdict.verified ? "Verified" : "Not verified";
+  document.title = `${result} (${verdict.set})`;
+  const ended = new Date(data.ended).toLocaleString("en-GB", {dateStyle: "medium", timeStyle: "short"});
+  return element("header", {class: verdict.verified ? "passed" : "failed"},
+    element("h1", {}, mark(verdict.verified), ` ${result}`),
+    element("p", {}, conclusion()),
+    element("p", {class: "facts quiet"}, commit(), [`${verdict.set} model set`, `seed ${verdict.seed}`,
+      `${verdict.seconds.toFixed(1)} s` + (verdict.kept?.length ? ` with ${counted(verdict.kept.length, "cached result")}` : "")]
+      .map(fact => element("span", {}, fact)), element("time", {datetime: data.ended}, ended)),
+    verdict.notRun.map(part => element("p", {class: "quiet"}, `Not run: ${part.name} (${part.reason}).`)));
+}
+
+function guarantee({property, statement}, found) {
+  const cell = (style, text, detail = "") => [element("span", {class: style}, text), " ", element("small", {}, detail)];
+  const {violatedIn, provedIn, isOpen, checked, conforming, isViolatedByImplementation, mutants} = found;
+  const hasFailed = isOpen || violatedIn.length > 0 || isViolatedByImplementation;
+  return [
+    // What passed in a failed run says nothing about the parts that failed or were skipped.
+    [element("strong", {}, marked(hasFailed ? false : verdict.verified || undefined, property)),
+      element("span", {class: "statement"}, statement)],
+    isOpen ? cell("bad", "Not proved") : provedIn.length ? cell("", "For any size", `in ${counted(provedIn.length, "proof")}`)
+      : cell("quiet", "No proof in this run"),
+    violatedIn.length ? cell("bad", "Violated", `in ${violatedIn.map(model => model.name).join(", ")}`)
+      : checked.length ? cell("", counted(checked.length, "model"), counted(sum(checked, "distinct"), "state"))
+        : cell("quiet", "Not checked"),
+    isViolatedByImplementation ? cell("bad", "Violated")
+      : conforming.length ? cell("", counted(sum(conforming, "distinct"), "state"), `of ${counted(conforming.length, "model")}`)
+        : cell("quiet", "Not checked"),
+    mutants.length ? cell("", counted(mutants.length, "mutant"), "of the specification") : cell("quiet", "None in this run")];
+}
+
+function guarantees() {
+  const columns = ["Guarantee", "Proved (Z3)", "Model-checked (TLC)", "Asserted on the implementation", "Mutants killed"];
+  const rows = (data.guarantees ?? []).map(each => [each, evidenceOf(each.property)])
+    .filter(([, found]) => found.models.length || found.proofs.length || found.isViolatedByImplementation)
+    .map(([each, found]) => guarantee(each, found));
+  return rows.length && section("guarantees", "Guarantees",
+    stackingTable("guarantees", "Guarantees", columns, columns.map(text => element("th", {scope: "col"}, text)), rows));
+}
