@@ -17,7 +17,7 @@ import java.util.Optional;
 public record Checkout(String commit, boolean dirty) {
   public static final Checkout UNKNOWN = new Checkout("", false);
 
-  /** Returns the checkout that tracks files in this directory; {@link #UNKNOWN} if none does or Git is not installed. */
+  /** Returns the checkout that tracks files in this directory; {@link #UNKNOWN} if none does or Git is missing. */
   public static Checkout of(Path directory) throws InterruptedException {
     // An archive may be unpacked inside an unrelated repository, whose commit says nothing about it.
     if (git(directory, "ls-files").orElse("").isEmpty()) {

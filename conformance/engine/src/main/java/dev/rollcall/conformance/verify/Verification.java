@@ -132,7 +132,7 @@ public final class Verification {
         .map(proof -> Verdict.NotRun.ofProof(proof.row().name(), proof.notRun()));
     List<Verdict.NotRun> notRun = isWhole
         ? Stream.concat(noProofs, found.stream().flatMap(f -> f.notRun().stream())).distinct().toList()
-        : List.of(new Verdict.NotRun("the rest", "the first problem ended the run; --no-fail-fast goes on"));
+        : List.of(new Verdict.NotRun("the rest", "the first problem ended the run; --no-fail-fast continues"));
     Verdict.OfSpec ofSpec = new Verdict.OfSpec(
         spec.models().stream().map(SpecFindings.Model::row).toList(),
         complete.stream().flatMap(f -> spec.of(f.name()).neverTaken().stream()).distinct().sorted().toList(),

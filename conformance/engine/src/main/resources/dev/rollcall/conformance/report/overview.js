@@ -29,7 +29,7 @@ function commit() {
 function conclusion() {
   if (!verdict.verified) {
     return `The run found ${counted(verdict.problems.length, "problem")}.`
-      + (verdict.problems.length > 1 ? " The first is explained below; the others may follow from it." : "");
+      + (verdict.problems.length > 1 ? " They may have the same cause." : "");
   }
   const proved = provedProperties().size;
   return (proved ? `${counted(proved, "property is", "properties are")} proved for any size. ` : "")
@@ -66,7 +66,7 @@ function guarantee({property, statement}, found) {
     isOpen ? cell("bad", "Not proved") : provedIn.length ? cell("", "For any size", `in ${counted(provedIn.length, "proof")}`)
       : cell("quiet", "No proof in this run"),
     violatedIn.length ? cell("bad", "Violated", `in ${violatedIn.map(model => model.name).join(", ")}`)
-      : checked.length ? cell("", counted(checked.length, "model"), counted(sum(checked, "distinct"), "state"))
+      : checked.length ? cell("", counted(checked.length, "model"), `with ${counted(sum(checked, "distinct"), "state")}`)
         : cell("quiet", "Not checked"),
     isViolatedByImplementation ? cell("bad", "Violated")
       : conforming.length ? cell("", counted(sum(conforming, "distinct"), "state"), `of ${counted(conforming.length, "model")}`)

@@ -225,7 +225,8 @@ function createPlayer(label, onstep = () => {}) {
   function centre() {
     const now = scroller.lastChild;
     if (now) {
-      scroller.scrollLeft = now.offsetLeft - (scroller.clientWidth - now.offsetWidth) / 2;
+      const width = now.offsetWidth;
+      scroller.scrollLeft = width * (slider.value - Math.floor((scroller.clientWidth / width - 2) / 2));
     }
   }
 
@@ -244,7 +245,7 @@ function createPlayer(label, onstep = () => {}) {
         changes.map(change => [change.path, change.before, change.after].map(text => element("code", {}, text)))) : "",
       element("details", {open: !before && step < states.length}, element("summary", {}, "All variables"),
         plainTable(["Variable", "Value"],
-          Object.entries(now).map(([name, value]) => [element("code", {}, name), element("code", {}, show(value))])))];
+          Object.entries(now).map(([name, value]) => [element("code", {}, breakable(name)), element("code", {}, show(value))])))];
   }
 
   // A folded player has no width until it is opened.

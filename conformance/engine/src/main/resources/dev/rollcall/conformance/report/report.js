@@ -15,7 +15,8 @@ function traces() {
     choice.value = data.traces.indexOf(trace);
     link.href = `#${encodeURIComponent(trace.name)}/${step}`;
   });
-  const start = trace => player.play(trace, isFailure(trace) ? undefined : 0);
+  // The last step is the point of a failure, and of each trace on the page that compares two specifications.
+  const start = trace => player.play(trace, isFailure(trace) || data.text ? undefined : 0);
   const made = fold("traces", "Trace player", `Step through ${counted(data.traces.length, "trace")} on a timeline`,
     element("p", {}, choice, " ", link), player.element);
   made.open = !verdict || Boolean(isFailure(data.traces[0]));

@@ -44,11 +44,11 @@ import picocli.CommandLine.Parameters;
 final class ReportCommand implements Callable<Integer> {
   /** The properties that the page shows first. */
   static final List<Guarantee> GUARANTEES = List.of(
-      new Guarantee("NoSplitBrain", "No two processes ever claim to be primary under a valid lease at the same time."),
+      new Guarantee("NoSplitBrain", "At most one process at a time is primary under a valid lease."),
       new Guarantee("MembershipConsistency", "Two processes with the same view number see the same members."),
-      new Guarantee("JoinAtomicity", "A process becomes a member, gets its view and may act in one atomic step."),
-      new Guarantee("LeaveDetection", "The latest view lists exactly the current members: none that left or failed."),
-      new Guarantee("SingleActivation", "No two processes ever run the same actor under a valid lease at the same time."));
+      new Guarantee("JoinAtomicity", "Membership, the first view and the right to act begin atomically."),
+      new Guarantee("LeaveDetection", "The latest view contains exactly the current members."),
+      new Guarantee("SingleActivation", "At most one process at a time runs an actor under a valid lease."));
 
   /** How the player draws the variables of ClusterMembership and ActorMigration. */
   private static final List<Track> TRACKS = List.of(
