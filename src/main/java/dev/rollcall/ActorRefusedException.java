@@ -21,7 +21,8 @@ public final class ActorRefusedException extends IllegalStateException {
       case NOT_IN_THIS_STATE -> "; the member has not joined, or is leaving";
       case PLACED_ELSEWHERE -> "; use Actors.locate to find its host";
       case TARGET_NOT_ACTIVE ->
-          "; the target must be an Active member that accepts actors and is not the current host";
+          "; the target must be an Active member other than the current host that accepts actors, is not leaving or "
+              + "failing, and is below its limit";
       case NO_LIVE_LEASE, CONFLICT, STORE_UNAVAILABLE -> "; try again later";
       default -> "";
     };

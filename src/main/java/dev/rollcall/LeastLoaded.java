@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.PriorityQueue;
@@ -60,6 +61,7 @@ public final class LeastLoaded implements PlacementStrategy {
    *     as 1
    */
   public static LeastLoaded byCapacity(String tag) {
+    Objects.requireNonNull(tag, "tag");
     return new LeastLoaded(Long.MAX_VALUE, node -> number(node.tags().values().get(tag)), node -> "");
   }
 
@@ -70,6 +72,7 @@ public final class LeastLoaded implements PlacementStrategy {
    * @param tag the name of the tag that holds a node's zone; nodes without the tag form one zone
    */
   public static LeastLoaded acrossZones(String tag) {
+    Objects.requireNonNull(tag, "tag");
     return new LeastLoaded(Long.MAX_VALUE, node -> 1, node -> node.tags().values().getOrDefault(tag, ""));
   }
 
