@@ -31,7 +31,7 @@ public interface ClusterLock {
    *
    * @param timeout the maximum time to wait; even a free lock takes a few transactions to acquire
    * @throws IllegalStateException if this thread has already acquired the lock and not closed it, or if the member is
-   *     closed or in a {@linkplain MemberHealth#needsRestart terminal state}, before or during the wait
+   *     leaving, closed or in a {@linkplain MemberHealth#needsRestart terminal state}, before or during the wait
    */
   Held acquire(Duration timeout) throws InterruptedException, TimeoutException;
 

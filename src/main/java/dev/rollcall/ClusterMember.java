@@ -164,7 +164,7 @@ public interface ClusterMember extends AutoCloseable {
     throw new UnsupportedOperationException("this member does not support elections");
   }
 
-  /** Returns the names of the elections that this member currently leads, in ascending order. */
+  /** Returns the names of the elections that this member currently leads, in ascending order, without locks. */
   default List<String> ledElections() {
     return List.of();
   }

@@ -179,6 +179,8 @@ class TestClusterTest {
     List<TestNode> others = cluster.start(2);
     others.get(0).hang();
     others.get(1).pause();
+    // Its clock has stopped, so no heartbeat is due any more.
+    others.get(1).member().actors().locate(CART);
     cluster.observe().link().hang();
     Await.until("calls hang", () -> others.stream().allMatch(node -> node.link().hasHeldTransactions()));
     assertThat(threads()).isNotEmpty();
