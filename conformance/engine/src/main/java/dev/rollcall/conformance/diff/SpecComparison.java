@@ -8,6 +8,7 @@ import dev.rollcall.conformance.explore.Exploration.Divergence;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModuleFiles;
@@ -43,6 +44,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Compares two versions of a spec: what they say, what their models allow, and what the implementation does of it. */
 public final class SpecComparison {
@@ -114,7 +116,11 @@ public final class SpecComparison {
 
   private Set<String> entryPoints() throws IOException {
     Set<String> names = new HashSet<>(ActionFiring.namesIn(String.join(" ", texts(after, "*.cfg").values())));
-    Manifest.read(after).witnesses().forEach(witness -> names.add(witness.name()));
+    Manifest manifest = Manifest.read(after);
+    Configurations configurations = Configurations.in(after);
+    Stream.<List<? extends Manifest.Configured>>of(manifest.models(), manifest.walks(), manifest.proofs())
+        .flatMap(List::stream).forEach(entry -> names.addAll(ActionFiring.namesIn(configurations.text(entry.cfg()))));
+    manifest.witnesses().forEach(witness -> names.add(witness.name()));
     return names;
   }
 
@@ -129,11 +135,13 @@ public final class SpecComparison {
   }
 
   private void compare(Manifest.Model model, ActionFiring firing) throws IOException {
-    if (!Files.exists(before.resolve(model.module() + ".tla")) || !Files.exists(before.resolve(model.cfg()))) {
+    Configurations earlier = Configurations.in(before);
+    if (!Files.exists(before.resolve(model.module() + ".tla")) || !earlier.has(model.cfg())) {
       addIncomparable(model.name(), "The earlier version lacks this model.");
       return;
     }
-    if (hasSameModules && Files.mismatch(before.resolve(model.cfg()), after.resolve(model.cfg())) < 0) {
+    boolean hasSameConfig = earlier.hasSame(model.cfg(), Configurations.in(after));
+    if (hasSameModules && hasSameConfig) {
       unchanged++;
       return;
     }
@@ -145,9 +153,9 @@ public final class SpecComparison {
     definitions.addActions(old.spec, now.spec);
     definitions.addProperties(oldConfig, newConfig);
     List<String> variables = DefinitionComparison.changes(old.spec.variables(), now.spec.variables());
-    if (old.definitions.equals(now.definitions) && variables.isEmpty()
-        && oldConfig.checkingNothing().equals(newConfig.checkingNothing())
-        && oldConfig.properties().equals(newConfig.properties())) {
+    if (old.definitions.equals(now.definitions) && variables.isEmpty() && (hasSameConfig
+        || (oldConfig.checkingNothing().equals(newConfig.checkingNothing())
+            && oldConfig.properties().equals(newConfig.properties())))) {
       unchanged++;
       return;
     }

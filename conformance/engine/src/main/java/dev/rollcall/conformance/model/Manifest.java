@@ -5,15 +5,10 @@ import static java.util.Objects.requireNonNullElse;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rollcall.conformance.explore.GraphDigest;
 import dev.rollcall.conformance.model.ModuleFiles.Definition;
 import dev.rollcall.conformance.tlc.ConfigFile;
-import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TextFile;
@@ -22,26 +17,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the models of a spec must show, as written in {@code models.json}. Only {@link #pin} writes numbers there.
+ * What the models of a spec must show, as written in {@code models.json}, with the generated {@link Pins}.
  * Immutable.
  *
- * <p>A list without entries may be left out. Each model, walk and witness names the implementation that takes its steps, its
- * system.
+ * <p>A list without entries may be left out. Each model, walk and witness names the implementation that takes its
+ * steps, its system. The file may omit a field that has a default, or that is marked as a {@link JsonProperty}.
  *
  * @param models to be explored exhaustively; all must pass
  * @param walks to be walked at random
@@ -55,17 +46,6 @@ public record Manifest(
   public static final String FILE = "models.json";
 
   private static final int SPEC_HASH_DIGITS = 16;
-  /** The length of a line that {@link #pin} writes, without its indentation. */
-  private static final int WIDTH = 115;
-  private static final Pattern STRING_OR_MARK = Pattern.compile("\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"|[:,]");
-
-  private static final JsonMapper JSON = JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-      .annotationIntrospector(new JacksonAnnotationIntrospector() {
-        @Override
-        public Boolean hasRequiredMarker(AnnotatedMember field) {
-          return !field.hasAnnotation(JsonProperty.class);
-        }
-      }).build();
 
   /** A module with a configuration. */
   public interface Configured {
@@ -77,7 +57,7 @@ public record Manifest(
 
     /** A run of TLC with its module and its configuration. */
     default TlcRun runIn(Path specDir) {
-      return TlcRun.of(specDir, module(), specDir.resolve(cfg()));
+      return TlcRun.of(specDir, module(), Configurations.in(specDir).file(cfg()));
     }
 
     /**
@@ -95,14 +75,7 @@ public record Manifest(
      * @throws BadManifestException if the file cannot be read
      */
     default ConfigFile config(Path specDir) {
-      Path file = specDir.resolve(cfg());
-      try {
-        return ConfigFile.read(file);
-      } catch (NoSuchFileException e) {
-        throw new BadManifestException(file, "no such configuration");
-      } catch (IOException e) {
-        throw new BadManifestException(file, "cannot be read: " + e);
-      }
+      return ConfigFile.of(Configurations.in(specDir).text(cfg()));
     }
   }
 
@@ -139,6 +112,11 @@ public record Manifest(
       actions = Collections.unmodifiableSortedMap(new TreeMap<>(actions));
     }
 
+    /** Returns whether its counts have been recorded. Every model has at least one state. */
+    public boolean isPinned() {
+      return distinct > 0;
+    }
+
     /** The pinned digest, if the spec is still the one that it belongs to. */
     public Optional<GraphDigest> digestOf(Path specDir) {
       return digest.isEmpty() || !specHash.equals(specHash(specDir))
@@ -147,8 +125,8 @@ public record Manifest(
 
     /** The hash of the modules and the configuration as they are now. */
     public String specHash(Path specDir) {
-      List<Path> files = new ArrayList<>(ModuleFiles.of(specDir, module));
-      files.add(specDir.resolve(cfg));
+      List<Object> files = new ArrayList<>(ModuleFiles.of(specDir, module));
+      files.add(Configurations.in(specDir).contents(cfg));
       return Hash.of(files.toArray()).substring(0, SPEC_HASH_DIGITS);
     }
   }
@@ -183,7 +161,7 @@ public record Manifest(
   public record Witness(
       String name, String system, String module, String cfg, Kind kind, int depth, @JsonProperty String story)
       implements OfSystem {
-    private Witness withStory(Path specDir) {
+    Witness withStory(Path specDir) {
       return story != null ? this : new Witness(name, system, module, cfg, kind, depth,
           ModuleFiles.definition(specDir.resolve(module + ".tla"), name)
               .or(() -> ModuleFiles.definition(specDir, module, name)).map(Definition::comment).orElse(""));
@@ -262,16 +240,12 @@ public record Manifest(
    * Reads the manifest of a spec directory and checks it against the files there.
    *
    * @throws BadManifestException if it is missing or malformed, names a file that does not exist, names one
-   *     thing twice, or fails to list a configuration or a mutant
+   *     thing twice, or fails to list a configuration or a mutant; it has one line for each problem
    */
   public static Manifest read(Path specDir) {
     Path file = specDir.resolve(FILE);
     try {
-      Manifest manifest = JSON.readValue(TextFile.read(file), Manifest.class);
-      manifest.check(specDir, file);
-      return new Manifest(manifest.models, manifest.walks,
-          manifest.witnesses.stream().map(witness -> witness.withStory(specDir)).toList(), manifest.mutants,
-          manifest.proofs);
+      return new ManifestReader(specDir).read();
     } catch (NoSuchFileException e) {
       throw new BadManifestException(file, "no such file; give the directory of the spec with --spec");
     } catch (JsonProcessingException e) {
@@ -284,53 +258,14 @@ public record Manifest(
   /** The names of the models in a manifest of any version; none if there is no manifest. A new list. */
   public static List<String> modelsNamedIn(Path specDir) throws IOException {
     Path file = specDir.resolve(FILE);
-    return Files.exists(file) ? new ArrayList<>(JSON.readTree(file.toFile()).path("models").findValuesAsText("name"))
+    return Files.exists(file)
+        ? new ArrayList<>(new JsonMapper().readTree(TextFile.read(file)).path("models").findValuesAsText("name"))
         : new ArrayList<>();
   }
 
-  /**
-   * Writes into the manifest's file what TLC has found of a model: counts, the digest of its state graph, and the hash of
-   * the spec that it belongs to. The rest of the file stays as it is.
-   *
-   * @throws BadManifestException if the model is not written there
-   */
+  /** Records what TLC found for a model, see {@link Pins#write}. */
   public static void pin(Path specDir, ModelCheck.Result found) throws IOException {
-    Path file = specDir.resolve(FILE);
-    String text = TextFile.read(file);
-    Model model = found.model();
-    Matcher entry =
-        Pattern.compile("\\{\\s*\"name\"\\s*:\\s*\"" + Pattern.quote(model.name()) + "\"(\\{[^{}]*}|[^{}])*}")
-            .matcher(text);
-    if (!entry.find()) {
-      throw new BadManifestException(file, "has no model " + model.name());
-    }
-    RunStats stats = found.result().stats();
-    ObjectNode pinned = (ObjectNode) JSON.readTree(entry.group());
-    pinned.put("distinct", stats.distinct()).put("transitions", stats.transitions())
-        .put("depth", model.workers() == 1 ? stats.depth() : 0).set("actions", JSON.valueToTree(found.taken()));
-    found.digest().ifPresent(
-        digest -> pinned.put("digest", digest.toString()).put("specHash", model.specHash(specDir)));
-    // In one piece: a run that is ended here leaves the old manifest or the new one.
-    Path written = Files.writeString(
-        specDir.resolve("." + FILE), text.substring(0, entry.start()) + lines(pinned) + text.substring(entry.end()));
-    Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-  }
-
-  /** Returns an entry on lines of at most 120 characters with their indentation, broken between its fields. */
-  private static String lines(ObjectNode entry) throws IOException {
-    String fields = STRING_OR_MARK.matcher(JSON.writeValueAsString(entry)).replaceAll(part -> switch (part.group()) {
-      case ":" -> ": ";
-      case "," -> ",\n";
-      default -> Matcher.quoteReplacement(part.group());
-    });
-    StringBuilder lines = new StringBuilder();
-    int length = 0;
-    for (String field : fields.split("\n")) {
-      boolean fits = length + 1 + field.length() <= WIDTH;
-      lines.append(length == 0 ? "" : fits ? " " : "\n     ").append(field);
-      length = field.length() + (fits && length > 0 ? length + 1 : 0);
-    }
-    return lines.toString();
+    Pins.write(specDir, found);
   }
 
   public List<Model> modelsOf(ModelSet set) {
@@ -359,48 +294,9 @@ public record Manifest(
     return models.stream().filter(m -> m.name().equals(name)).findFirst();
   }
 
-  private void check(Path specDir, Path file) throws IOException {
-    Set<String> names = new HashSet<>();
-    Set<Path> listed = new HashSet<>();
-    Stream.<List<? extends Configured>>of(models, walks, witnesses, mutants, proofs).flatMap(List::stream)
-        .forEach(entry -> {
-          if (!names.add(entry.name())) {
-            throw new BadManifestException(file, "two entries are named " + entry.name());
-          }
-          listed.add(fileOf(entry, specDir, entry.module() + ".tla"));
-          listed.add(fileOf(entry, specDir, entry.cfg()));
-        });
-    for (Mutant mutant : mutants) {
-      if (!mutant.name().matches("\\w+\\.\\w+")) {
-        throw new BadManifestException(file, "mutant " + mutant.name() + " is not named Action.guard");
-      } else if (mutant.drops().isEmpty()) {
-        listed.add(fileOf(mutant, specDir, "mutants/" + mutant.name() + ".mutant"));
-      }
-    }
-    proofs.forEach(proof -> proof.covers().stream().filter(covered -> model(covered).isEmpty()).forEach(unknown -> {
-      throw new BadManifestException(file, proof.name() + " covers " + unknown + ", which is no model");
-    }));
-    if (models.isEmpty() && mutants.isEmpty()) {
-      return;
-    }
-    // What is not listed is not run, and must not look as if it were.
-    try (Stream<Path> files = Files.walk(specDir)) {
-      List<Path> unlisted = files.filter(f -> f.toString().endsWith(".cfg")
-          || f.toString().endsWith(".mutant") && f.getParent().equals(specDir.resolve("mutants")))
-          .filter(f -> !listed.contains(f)).sorted().toList();
-      if (!unlisted.isEmpty()) {
-        throw new BadManifestException(
-            file, "does not list " + unlisted + "; list them with what they must show, or delete them");
-      }
-    }
-  }
-
-  private static Path fileOf(Configured entry, Path specDir, String needed) {
-    Path file = specDir.resolve(needed);
-    if (!Files.isRegularFile(file)) {
-      throw new BadManifestException(
-          specDir.resolve(FILE), entry.name() + " needs " + needed + ", which is not there");
-    }
-    return file;
+  /** Finds a model, walk, witness, mutant or proof. */
+  public Optional<Configured> entry(String name) {
+    return Stream.<List<? extends Configured>>of(models, walks, witnesses, mutants, proofs)
+        .<Configured>flatMap(List::stream).filter(entry -> entry.name().equals(name)).findFirst();
   }
 }

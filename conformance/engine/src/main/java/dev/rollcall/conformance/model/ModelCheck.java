@@ -31,6 +31,9 @@ public final class ModelCheck {
   /** More states than any witness or mutant needs. */
   private static final long MOST_OF_QUESTIONS = 200_000;
 
+  /** Where the first run of a model stops, since it may be infinite. */
+  private static final long MOST_OF_UNPINNED = 2_000_000;
+
   private ModelCheck() {}
 
   /**
@@ -132,10 +135,13 @@ public final class ModelCheck {
     var stats = result.stats();
     if (result.outcome() instanceof Outcome.Cancelled) {
       problems
-          .add(describe(result.outcome()) + ": found " + stats.distinct() + " distinct states by then, the manifest "
-              + "says " + model.distinct());
+          .add(describe(result.outcome()) + ": found " + stats.distinct() + " distinct states by then, "
+              + (model.isPinned() ? "the manifest says " + model.distinct()
+                  : "and it is not pinned. Lower its bounds, or write an estimate as \"distinct\" in " + Pins.FILE));
     } else if (!result.passed()) {
       problems.add(describe(result.outcome()));
+    } else if (!model.isPinned()) {
+      problems.add("it is not pinned, so its counts cannot be compared; record them with check --pin " + model.name());
     } else {
       pinned(problems, "distinct states", stats.distinct(), model.distinct());
       pinned(problems, "transitions", stats.transitions(), model.transitions());
@@ -199,7 +205,7 @@ public final class ModelCheck {
 
   /** Returns how many distinct states a run of the model may find. More than that may be infinitely many. */
   public static long mostStates(Manifest.Model model) {
-    return 10 * model.distinct() + 50_000;
+    return model.isPinned() || model.set() == ModelSet.DEEP ? 10 * model.distinct() + 50_000 : MOST_OF_UNPINNED;
   }
 
   /** Cancels a run about a second after it has found more distinct states than these. */

@@ -26,7 +26,7 @@ import java.util.Set;
 public record ModelExploration(ModelCheck.Result verdict, Exploration exploration, String contradiction) {
   private static final String OTHER_GRAPH = "explored alone, production has another state graph than the spec, yet no "
       + "step diverges beside TLC. Either it does not do the same each time, or its ClosedSystem has other steps of the "
-      + "environment or other bounds than the spec, or the digest in " + Manifest.FILE + " is not the spec's, as the "
+      + "environment or other bounds than the spec, or the pinned digest is not the spec's, as the "
       + "command check would tell";
 
   private ModelExploration(ModelCheck.Result verdict, Exploration exploration) {

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.tlc;
 import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -55,6 +56,34 @@ public final class ConfigFile {
 
   public static ConfigFile read(Path file) throws IOException {
     return new ConfigFile(TextFile.read(file));
+  }
+
+  public static ConfigFile of(String text) {
+    return new ConfigFile(text);
+  }
+
+  public static boolean isKeyword(String word) {
+    return PROPERTIES.containsKey(word) || OTHER_SECTIONS.contains(word);
+  }
+
+  /** Splits the text of a configuration at its spaces and comments. A string is never split. */
+  public static List<String> words(String text) {
+    List<String> words = new ArrayList<>();
+    int comments = 0;
+    int end = -1;
+    Matcher tokens = TOKEN.matcher(text);
+    while (tokens.find()) {
+      String token = tokens.group();
+      if (token.equals("(*")) {
+        comments++;
+      } else if (comments > 0) {
+        comments -= token.equals("*)") ? 1 : 0;
+      } else if (!token.startsWith("\\*")) {
+        words.add(tokens.start() == end ? words.remove(words.size() - 1) + token : token);
+        end = tokens.end();
+      }
+    }
+    return words;
   }
 
   /** The names of what it checks, in the order of the file. */

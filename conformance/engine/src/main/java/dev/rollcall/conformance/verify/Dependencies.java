@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.verify;
 
+import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModuleFiles;
@@ -42,7 +43,7 @@ final class Dependencies {
    * @param others files and values on which it depends besides
    */
   String hash(Manifest.Configured entry, Object... others) {
-    List<Object> parts = new ArrayList<>(List.of(tlc, entry, specDir.resolve(entry.cfg())));
+    List<Object> parts = new ArrayList<>(List.of(tlc, entry, Configurations.in(specDir).contents(entry.cfg())));
     for (Path module : ModuleFiles.of(specDir, entry.module())) {
       parts.add(specDir.relativize(module).toString());
       parts.add(module);

@@ -106,7 +106,8 @@ final class SpecJobs {
     RunStats stats = checked.result().stats();
     Outcome outcome = checked.result().outcome();
     if (!checked.passed()) {
-      String shown = counterexample(model, checked.result().spec(), outcome) + again("check " + model.name());
+      String shown = counterexample(model, checked.result().spec(), outcome)
+          + again((model.isPinned() || !checked.result().passed() ? "check " : "check --pin ") + model.name());
       checked.problems().forEach(problem -> problems.add("model " + model.name() + ": " + problem + shown));
     }
     return new SpecFindings.Model(model.system(),

@@ -9,6 +9,7 @@ import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.Pins;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -287,6 +288,7 @@ final class SpecStage {
   private Map<String, String> version() {
     Map<String, String> hashes = new HashMap<>();
     hashes.put(Manifest.FILE, Hash.of(options.specDir().resolve(Manifest.FILE)));
+    hashes.put(Pins.FILE, Hash.of(options.specDir().resolve(Pins.FILE)));
     all.forEach(job -> hashes.put(job.name, job.hash.get()));
     return hashes;
   }

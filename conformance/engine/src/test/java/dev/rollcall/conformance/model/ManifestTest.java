@@ -77,8 +77,25 @@ class ManifestTest {
 
   @Test
   void when_a_field_is_missing_then_it_is_named() {
-    door.replacing("models.json", "\"distinct\": 21, ", "");
-    isRejected("distinct");
+    door.replacing("models.json", "\"count\": 3, ", "");
+    isRejected("line 6: walk Wander: \"count\" is missing; add the number of walks");
+  }
+
+  @Test
+  void when_there_are_several_problems_then_all_are_reported_with_their_entry_and_field() {
+    door.replacing("models.json", "\"models\": [", "\"models\": [{\"name\": \"New\", \"workers\": \"two\"},")
+        .replacing("models.json", "\"violates\": \"UsesAreLimited\"", "\"violate\": \"UsesAreLimited\"")
+        .replacing("models.json", "\"count\": 3", "\"count\": 0");
+    isRejected("line 2: model New: \"module\" is missing", "model New: \"system\" is missing",
+        "model New: \"workers\" is \"two\"; it must be an integer", "add CONFIG New to configs/*.cfgs",
+        "line 14: mutant Acquire.limit: unknown field \"violate\"", "mutant Acquire.limit: \"violates\" is missing",
+        "line 6: walk Wander: ", "a count and a length of at least 1");
+  }
+
+  @Test
+  void when_a_list_is_unknown_or_holds_no_objects_then_it_is_named() {
+    door.replacing("models.json", "\"walks\"", "\"wlaks\"").replacing("models.json", "\"models\": [", "\"models\": [1,");
+    isRejected("line 5: \"wlaks\" is not one of the lists", "line 2: an entry of \"models\" must be an object");
   }
 
   @Test
@@ -169,6 +186,7 @@ class ManifestTest {
     assertThat(door.small().digestOf(door.directory())).isPresent();
     Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
     assertThat(door.file("models.json")).hasContent(after);
+    assertThat(door.file(Pins.FILE)).doesNotExist();
   }
 
   @Test

@@ -1,8 +1,10 @@
 package dev.rollcall.tools.cli;
 
+import dev.rollcall.conformance.model.Configurations;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.Pins;
 import dev.rollcall.conformance.report.Table;
 import dev.rollcall.conformance.tlc.Distributed.ClusterListener;
 import dev.rollcall.conformance.tlc.Distributed.DistributedRun;
@@ -34,9 +36,13 @@ final class CheckCommand implements Callable<Integer> {
   private List<String> names = List.of();
 
   @Option(names = "--pin",
-      description = "Write the counts that are found, and the digest of the state graph, into models.json. For a spec that "
-          + "was meant to change.")
+      description = "Write the counts that are found, and the digest of the state graph, into pins.json. For a new "
+          + "model, or a spec that was meant to change.")
   private boolean pin;
+
+  @Option(names = "--print-cfg", paramLabel = "NAME",
+      description = "Print the plain TLC configuration of a model, walk, witness, mutant or proof, and check nothing.")
+  private String printed;
 
   @ArgGroup(exclusive = false, heading = "%nWith workers in other processes:%n")
   private ClusterOptions cluster;
@@ -53,6 +59,9 @@ final class CheckCommand implements Callable<Integer> {
     if (list.isWanted()) {
       return ListOption.print(manifest);
     }
+    if (printed != null) {
+      return printConfiguration(manifest);
+    }
     if (cluster != null) {
       cluster.requireOne(names);
     }
@@ -65,13 +74,20 @@ final class CheckCommand implements Callable<Integer> {
       if (verdict.isSpecError()) {
         return Rollcall.BAD_INPUT;
       } else if (isPinned(verdict)) {
-        Manifest.pin(workspace.specDir(), verdict);
-        System.out.println("     pinned in " + workspace.specDir().resolve(Manifest.FILE));
+        System.out.println("     pinned in " + Pins.write(workspace.specDir(), verdict));
       } else if (!verdict.passed()) {
         exit = Rollcall.VIOLATION;
       }
     }
     return exit;
+  }
+
+  private int printConfiguration(Manifest manifest) {
+    Manifest.Configured entry = manifest.entry(printed).orElseThrow(() -> ListOption.unknown(
+        "model", printed, manifest.models().stream().map(Manifest.Model::name).toList(), "check"));
+    System.out.println("\\* For the module " + entry.module() + ".tla");
+    System.out.print(Configurations.in(workspace.specDir()).text(entry.cfg()));
+    return Rollcall.VERIFIED;
   }
 
   /** Other numbers than before are no failure if they are to be pinned. */
@@ -89,7 +105,9 @@ final class CheckCommand implements Callable<Integer> {
     verdict.result().coverage().forEach(
         row -> actions.row("     " + row.action(), row.taken(), row.taken() == 0 ? "never taken" : ""));
     actions.lines().forEach(System.out::println);
-    verdict.problems().forEach(problem -> System.out.println("     " + problem));
+    if (verdict.model().isPinned() || !isPinned(verdict) || verdict.result().hasAnonymousAction()) {
+      verdict.problems().forEach(problem -> System.out.println("     " + problem));
+    }
     verdict.result().warnings().forEach(warning -> System.out.println("     warning: " + warning));
     workspace.printCounterexample(verdict);
   }

@@ -1,0 +1,114 @@
+package dev.rollcall.conformance.model;
+
+import dev.rollcall.conformance.tlc.ConfigFile;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/** The sections of a TLC configuration, to which a derived configuration applies its changes. Not thread-safe. */
+final class ConfigSections {
+  private static final String WITHOUT = "WITHOUT";
+  private static final String CONSTANTS = "CONSTANTS";
+  private static final Map<String, String> SYNONYMS = Map.of("CONSTANT", CONSTANTS, "INVARIANT", "INVARIANTS",
+      "PROPERTY", "PROPERTIES", "CONSTRAINTS", "CONSTRAINT", "ACTION_CONSTRAINTS", "ACTION_CONSTRAINT");
+  /** Sections that TLC adds to when they are repeated. Any other section has one value. */
+  private static final Set<String> LISTS = Set.of("CONSTRAINT", "ACTION_CONSTRAINT", "INVARIANTS", "PROPERTIES");
+  private static final List<String> ORDER = List.of("SPECIFICATION", "INIT", "NEXT", CONSTANTS, "CONSTRAINT",
+      "ACTION_CONSTRAINT", "SYMMETRY", "VIEW", "INVARIANTS", "PROPERTIES");
+  private static final Pattern STRING_OR_ASSIGNMENT =
+      Pattern.compile("\"[^\"]*\"|(\\w+(?: ?\\([^()]*\\))?) ?(?:=|<-)");
+
+  /** By keyword, then by the name of a constant or a definition: what is written for it. */
+  private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
+
+  ConfigSections() {
+    ORDER.forEach(keyword -> sections.put(keyword, new LinkedHashMap<>()));
+  }
+
+  /**
+   * Applies the sections of a text in their order.
+   *
+   * @throws IllegalArgumentException if the text is malformed, or removes something that is not there
+   */
+  void apply(String text) {
+    String keyword = "";
+    List<String> words = new ArrayList<>();
+    for (String word : ConfigFile.words(text)) {
+      boolean isRemovedSection = keyword.equals(WITHOUT) && words.isEmpty() && ConfigFile.isKeyword(word);
+      if (!isRemovedSection && (word.equals(WITHOUT) || ConfigFile.isKeyword(word))) {
+        apply(keyword, words);
+        keyword = SYNONYMS.getOrDefault(word, word);
+        words.clear();
+      } else {
+        words.add(word);
+      }
+    }
+    apply(keyword, words);
+  }
+
+  private void apply(String keyword, List<String> words) {
+    if (keyword.isEmpty()) {
+      if (!words.isEmpty()) {
+        throw new IllegalArgumentException("expected a keyword such as CONSTANTS before " + words.get(0));
+      }
+    } else if (keyword.equals(WITHOUT)) {
+      words.forEach(this::remove);
+    } else if (keyword.equals(CONSTANTS)) {
+      assign(String.join(" ", words));
+    } else {
+      Map<String, String> section = sections.computeIfAbsent(keyword, any -> new LinkedHashMap<>());
+      if (!LISTS.contains(keyword)) {
+        section.clear();
+      }
+      words.forEach(name -> section.put(name, name));
+    }
+  }
+
+  private void remove(String name) {
+    String key = SYNONYMS.getOrDefault(name, name);
+    boolean wasThere = false;
+    for (Map.Entry<String, Map<String, String>> section : sections.entrySet()) {
+      Set<String> names = section.getValue().keySet();
+      wasThere |= names.removeIf(entry -> section.getKey().equals(key) || entry.equals(name));
+    }
+    if (!wasThere) {
+      throw new IllegalArgumentException("WITHOUT " + name + ": its base has no " + name + "; delete that word");
+    }
+  }
+
+  /** A constant keeps its position, because TLC orders model values by their first occurrence. */
+  private void assign(String text) {
+    List<MatchResult> names =
+        STRING_OR_ASSIGNMENT.matcher(text).results().filter(found -> found.group(1) != null).toList();
+    if (!text.isEmpty() && (names.isEmpty() || names.get(0).start() > 0)) {
+      throw new IllegalArgumentException("expected Name = value or Name <- Definition after CONSTANTS, not " + text);
+    }
+    for (int i = 0; i < names.size(); i++) {
+      int end = i + 1 < names.size() ? names.get(i + 1).start() : text.length();
+      sections.computeIfAbsent(CONSTANTS, any -> new LinkedHashMap<>())
+          .put(names.get(i).group(1), text.substring(names.get(i).start(), end).strip());
+    }
+  }
+
+  /** Returns whether both have the same entries, in whatever order. */
+  boolean isSame(ConfigSections other) {
+    return sections.equals(other.sections);
+  }
+
+  /** Returns a plain configuration for TLC. */
+  String text() {
+    StringBuilder text = new StringBuilder();
+    sections.forEach((keyword, entries) -> {
+      if (!Set.of(CONSTANTS, "INVARIANTS", "PROPERTIES").contains(keyword)) {
+        entries.values().forEach(entry -> text.append(keyword).append(' ').append(entry).append('\n'));
+      } else if (!entries.isEmpty()) {
+        text.append(keyword).append("\n  ").append(String.join("\n  ", entries.values())).append('\n');
+      }
+    });
+    return text.toString();
+  }
+}

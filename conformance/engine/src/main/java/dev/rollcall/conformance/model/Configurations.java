@@ -1,0 +1,203 @@
+package dev.rollcall.conformance.model;
+
+import dev.rollcall.conformance.trace.TextFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The TLC configurations of a spec directory. {@code NAME.cfg} is either a plain file, or is derived from a block in
+ * {@code configs/*.cfgs} that lists only what differs from its base:
+ *
+ * <pre>
+ * CONFIG QuickCuts EXTENDS Quick
+ *   WITHOUT SYMMETRY
+ *   CONSTANTS Faults = {"cut"}
+ * </pre>
+ *
+ * <p>Immutable.
+ */
+public final class Configurations {
+  /** Where derived configurations are, relative to the directory of the spec. */
+  static final String FILES = "configs/*.cfgs";
+  private static final String SUFFIX = ".cfg";
+  private static final Pattern HEAD = Pattern.compile("CONFIG +([\\w/]+)(?: +EXTENDS +([\\w/]+))? *(?:\\\\\\*.*)?");
+  /** The files that were written for TLC in this process, by name and text. Guarded by the class. */
+  private static final Map<List<String>, Path> WRITTEN = new HashMap<>();
+
+  private final Path specDir;
+  private final Map<String, Block> blocks = new LinkedHashMap<>();
+
+  private record Block(Path file, int line, String name, Optional<String> base, String changes) {
+    BadManifestException error(String problem) {
+      return new BadManifestException(file, "line " + line + ": CONFIG " + name + ": " + problem);
+    }
+  }
+
+  private Configurations(Path specDir) {
+    this.specDir = specDir;
+  }
+
+  /**
+   * Reads the derived configurations of a directory, if it has any.
+   *
+   * @throws BadManifestException if a file cannot be read, or a configuration is defined twice
+   */
+  public static Configurations in(Path specDir) {
+    Configurations all = new Configurations(specDir);
+    Path directory = specDir.resolve("configs");
+    if (Files.isDirectory(directory)) {
+      try (Stream<Path> files = Files.list(directory)) {
+        for (Path file : files.filter(path -> path.toString().endsWith(".cfgs")).sorted().toList()) {
+          all.read(file);
+        }
+      } catch (IOException e) {
+        throw new BadManifestException(directory, "cannot be read: " + e);
+      }
+    }
+    return all;
+  }
+
+  private void read(Path file) throws IOException {
+    List<String> lines = TextFile.lines(file);
+    int end = lines.size();
+    for (int i = end - 1; i >= 0; i--) {
+      String line = lines.get(i);
+      Matcher head = HEAD.matcher(line);
+      if (head.matches()) {
+        add(new Block(file, i + 1, head.group(1), Optional.ofNullable(head.group(2)).map(base -> base + SUFFIX),
+            String.join("\n", lines.subList(i + 1, end))));
+        end = i;
+      } else if (line.stripLeading().startsWith("CONFIG ")) {
+        throw malformed(file, i);
+      }
+    }
+    for (int i = 0; i < end; i++) {
+      if (!lines.get(i).isBlank() && !lines.get(i).startsWith("\\*")) {
+        throw malformed(file, i);
+      }
+    }
+  }
+
+  private static BadManifestException malformed(Path file, int index) {
+    return new BadManifestException(file,
+        "line " + (index + 1) + ": expected CONFIG Name or CONFIG Name EXTENDS Base, unindented on a line of its own");
+  }
+
+  private void add(Block block) {
+    Block other = blocks.put(block.name + SUFFIX, block);
+    if (other != null) {
+      throw block.error("it is also defined in " + other.file + ", line " + other.line + "; rename one of them");
+    }
+  }
+
+  /** Returns whether there is a configuration with this name, such as {@code Quick.cfg}. */
+  public boolean has(String cfg) {
+    return blocks.containsKey(cfg) || Files.isRegularFile(specDir.resolve(cfg));
+  }
+
+  /**
+   * Returns a configuration as TLC reads it.
+   *
+   * @throws BadManifestException if there is none with this name, or it cannot be derived
+   */
+  public String text(String cfg) {
+    return blocks.containsKey(cfg) ? sections(cfg).text() : plain(cfg);
+  }
+
+  private ConfigSections sections(String cfg) {
+    ConfigSections sections = new ConfigSections();
+    List<String> lineage = lineage(cfg);
+    for (int i = lineage.size() - 1; i >= 0; i--) {
+      Block block = blocks.get(lineage.get(i));
+      try {
+        sections.apply(block == null ? plain(lineage.get(i)) : block.changes);
+      } catch (IllegalArgumentException e) {
+        String problem = String.valueOf(e.getMessage());
+        throw block == null ? new BadManifestException(specDir.resolve(lineage.get(i)), problem) : block.error(problem);
+      }
+    }
+    return sections;
+  }
+
+  private String plain(String cfg) {
+    Path file = specDir.resolve(cfg);
+    try {
+      if (!Files.exists(file)) {
+        throw new BadManifestException(file, "no such configuration");
+      }
+      return TextFile.read(file);
+    } catch (IOException e) {
+      throw new BadManifestException(file, "cannot be read: " + e);
+    }
+  }
+
+  /** Returns whether a configuration is the same in another directory; if it is derived, in whatever layout. */
+  public boolean hasSame(String cfg, Configurations other) {
+    if (!blocks.containsKey(cfg) && !other.blocks.containsKey(cfg)) {
+      return text(cfg).equals(other.text(cfg));
+    }
+    return sections(cfg).isSame(other.sections(cfg));
+  }
+
+  /** Returns a configuration and its bases, the nearest first. */
+  List<String> lineage(String cfg) {
+    List<String> lineage = new ArrayList<>(List.of(cfg));
+    for (Block block = blocks.get(cfg); block != null; block = block.base.map(blocks::get).orElse(null)) {
+      if (Files.exists(specDir.resolve(block.name + SUFFIX))) {
+        throw block.error("there is also a file " + block.name + SUFFIX + "; delete one of them");
+      } else if (block.base.isPresent() && !has(block.base.get())) {
+        throw block.error("its base " + block.base.get() + " is neither a file nor in " + FILES);
+      } else if (block.base.filter(lineage::contains).isPresent()) {
+        throw block.error("its bases form a cycle, " + lineage + "; extend another configuration");
+      }
+      block.base.ifPresent(lineage::add);
+    }
+    return lineage;
+  }
+
+  /** Returns one error message for each derived configuration that is not among these. */
+  List<String> unused(Set<String> used) {
+    return blocks.entrySet().stream().filter(block -> !used.contains(block.getKey()))
+        .map(block -> block.getValue().error("no entry of " + Manifest.FILE + " uses it; add one, or delete it"))
+        .map(BadManifestException::getMessage).toList();
+  }
+
+  /** Returns what {@link Hash} takes for a configuration. Equal texts hash alike, whether plain or derived. */
+  public Object contents(String cfg) {
+    return blocks.containsKey(cfg) ? text(cfg) : specDir.resolve(cfg);
+  }
+
+  /** Returns a file for TLC. That of a derived configuration is temporary, and lasts until this process ends. */
+  Path file(String cfg) {
+    return blocks.containsKey(cfg) ? written(cfg.substring(cfg.lastIndexOf('/') + 1), text(cfg)) : specDir.resolve(cfg);
+  }
+
+  private static synchronized Path written(String name, String text) {
+    Path file = WRITTEN.get(List.of(name, text));
+    try {
+      if (file == null || !Files.exists(file)) {
+        // A directory for each, because TLC's messages and the traces name a model after its file.
+        Path directory = Files.createTempDirectory("rollcall-cfg");
+        directory.toFile().deleteOnExit();
+        file = Files.writeString(directory.resolve(name), text);
+        file.toFile().deleteOnExit();
+        WRITTEN.put(List.of(name, text), file);
+      }
+      return file;
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + name + " to the temporary directory", e);
+    }
+  }
+}

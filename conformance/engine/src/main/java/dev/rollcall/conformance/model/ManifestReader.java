@@ -1,0 +1,287 @@
+package dev.rollcall.conformance.model;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rollcall.conformance.model.Manifest.Configured;
+import dev.rollcall.conformance.model.Manifest.Model;
+import dev.rollcall.conformance.model.Manifest.Mutant;
+import dev.rollcall.conformance.model.Manifest.Proof;
+import dev.rollcall.conformance.model.Manifest.Walk;
+import dev.rollcall.conformance.model.Manifest.Witness;
+import dev.rollcall.conformance.trace.TextFile;
+import java.io.IOException;
+import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.stream.Stream;
+
+/**
+ * Reads a manifest: adds defaults and pins to its entries, and checks them against the files of the spec. It reports
+ * all problems together, each with its line, its entry and its field. Used once, by one thread.
+ */
+final class ManifestReader {
+  private static final JsonMapper JSON = new JsonMapper();
+  private static final Map<String, Class<? extends Configured>> LISTS = Map.of("models", Model.class, "walks",
+      Walk.class, "witnesses", Witness.class, "mutants", Mutant.class, "proofs", Proof.class);
+  private static final Map<String, Object> MODEL_DEFAULTS =
+      Map.of("workers", 1, "covering", false, "liveness", false, "faults", false, "mutants", false, "about", "");
+  private static final Map<String, Object> NO_PINS =
+      Map.of("distinct", 0, "transitions", 0, "depth", 0, "digest", "", "specHash", "", "actions", Map.of());
+  private static final Map<String, String> MEANINGS = Map.of(
+      "module", "the TLA+ module that TLC loads, without .tla",
+      "system", "the implementation that takes its steps; it is inherited only from an entry with the same module",
+      "violates", "the property that must refute the mutant",
+      "count", "the number of walks", "length", "the number of steps in each walk");
+
+  private final Path specDir;
+  private final Path file;
+  private final Configurations configurations;
+  private final Set<String> problems = new LinkedHashSet<>();
+  private final Set<String> usedFiles = new HashSet<>();
+
+  /** An object in one of the lists, with its position in the text. */
+  record Entry(String list, int line, int start, int end, ObjectNode fields) {
+    String name() {
+      return text("name");
+    }
+
+    String text(String field) {
+      return fields.path(field).asText("");
+    }
+  }
+
+  ManifestReader(Path specDir) {
+    this.specDir = specDir;
+    this.file = specDir.resolve(Manifest.FILE);
+    this.configurations = Configurations.in(specDir);
+  }
+
+  /** Returns the entries of a manifest, and adds to {@code problems} what is not a known list of objects. */
+  static List<Entry> entries(String text, List<String> problems) throws IOException {
+    List<Entry> entries = new ArrayList<>();
+    try (JsonParser parser = JSON.createParser(text)) {
+      if (parser.nextToken() != JsonToken.START_OBJECT) {
+        throw new JsonParseException(parser, "expected an object such as {\"models\": [...]}");
+      }
+      for (String list = parser.nextFieldName(); list != null; list = parser.nextFieldName()) {
+        JsonToken value = parser.nextToken();
+        if (!LISTS.containsKey(list) || (value != JsonToken.START_ARRAY && value != JsonToken.VALUE_NULL)) {
+          problems.add("line " + parser.currentTokenLocation().getLineNr() + ": \"" + list
+              + "\" is not one of the lists " + LISTS.keySet().stream().sorted().toList());
+          parser.skipChildren();
+          continue;
+        }
+        while (value == JsonToken.START_ARRAY && parser.nextToken() != JsonToken.END_ARRAY) {
+          int line = parser.currentTokenLocation().getLineNr();
+          int start = (int) parser.currentTokenLocation().getCharOffset();
+          JsonNode entry = JSON.readTree(parser);
+          if (entry instanceof ObjectNode fields) {
+            entries.add(new Entry(list, line, start, (int) parser.currentLocation().getCharOffset(), fields));
+          } else {
+            problems.add("line " + line + ": an entry of \"" + list + "\" must be an object");
+          }
+        }
+      }
+    }
+    return entries;
+  }
+
+  Manifest read() throws IOException {
+    List<String> malformed = new ArrayList<>();
+    List<Entry> entries = entries(TextFile.read(file), malformed);
+    malformed.forEach(problem -> problems.add(file + ": " + problem));
+    ObjectNode pins = Pins.read(specDir);
+    entries.forEach(entry -> inherit(entry, "system", entries));
+    entries.stream().filter(ManifestReader::isModel).forEach(entry -> inherit(entry, "liveness", entries));
+    List<Configured> read = new ArrayList<>();
+    Set<String> names = new HashSet<>();
+    for (Entry entry : entries) {
+      addDefaults(entry, pins.path(entry.name()));
+      convert(entry).ifPresent(read::add);
+      if (!entry.name().isEmpty() && !names.add(entry.name())) {
+        report(entry, "two entries are named " + entry.name() + "; rename one of them");
+      }
+      checkReferences(entry, entries);
+    }
+    if (malformed.isEmpty() && entries.stream().anyMatch(entry -> isModel(entry) || entry.list.equals("mutants"))) {
+      checkNothingIsUnused();
+    }
+    if (!problems.isEmpty()) {
+      throw new BadManifestException(List.copyOf(problems));
+    }
+    return new Manifest(all(read, Model.class), all(read, Walk.class),
+        all(read, Witness.class).stream().map(witness -> witness.withStory(specDir)).toList(),
+        all(read, Mutant.class), all(read, Proof.class));
+  }
+
+  private static boolean isModel(Entry entry) {
+    return entry.list.equals("models");
+  }
+
+  private static <T> List<T> all(List<Configured> entries, Class<T> type) {
+    return entries.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** Takes a field that is a fact about the module from the first entry with that module that has it. */
+  private static void inherit(Entry entry, String field, List<Entry> entries) {
+    if (!entry.fields.has(field) && components(entry).anyMatch(known -> known.getName().equals(field))) {
+      entries.stream().filter(other -> other.fields.has(field) && other.text("module").equals(entry.text("module")))
+          .findFirst().ifPresent(other -> entry.fields.set(field, other.fields.get(field)));
+    }
+  }
+
+  private void addDefaults(Entry entry, JsonNode pins) {
+    addMissing(entry, Map.of("cfg", entry.name() + ".cfg"));
+    if (!entry.list.equals("witnesses")) {
+      addMissing(entry, Map.of("set", ModelSet.STANDARD.toString()));
+    }
+    if (entry.list.equals("walks")) {
+      addMissing(entry, Map.of("about", ""));
+    } else if (isModel(entry)) {
+      if (Pins.areIn(entry.fields) && !pins.isMissingNode()) {
+        report(entry, "it has pins both here and in " + Pins.FILE + "; delete " + Pins.FIELDS + " here");
+      }
+      for (String field : Pins.FIELDS) {
+        if (pins.has(field) && fits(pins.get(field), component(entry, field).orElseThrow())) {
+          entry.fields.set(field, pins.get(field));
+        } else if (pins.has(field)) {
+          problems.add(specDir.resolve(Pins.FILE) + ": model " + entry.name() + ": \"" + field
+              + "\" is malformed; delete the model's pins, and run check --pin " + entry.name());
+        }
+      }
+      addMissing(entry, MODEL_DEFAULTS);
+      addMissing(entry, NO_PINS);
+    }
+  }
+
+  private static void addMissing(Entry entry, Map<String, Object> defaults) {
+    defaults.forEach((field, value) -> entry.fields.putIfAbsent(field, JSON.valueToTree(value)));
+  }
+
+  private static Stream<RecordComponent> components(Entry entry) {
+    return Arrays.stream(LISTS.get(entry.list).getRecordComponents());
+  }
+
+  private static Optional<RecordComponent> component(Entry entry, String field) {
+    return components(entry).filter(known -> known.getName().equals(field)).findFirst();
+  }
+
+  private Optional<Configured> convert(Entry entry) {
+    List<String> wrong = new ArrayList<>();
+    List<String> known = components(entry).map(RecordComponent::getName).toList();
+    entry.fields.properties().stream().map(Map.Entry::getKey).filter(field -> !known.contains(field))
+        .forEach(field -> wrong.add("unknown field \"" + field + "\"; the fields are " + String.join(", ",
+            known.stream().filter(name -> !isModel(entry) || !Pins.FIELDS.contains(name)).toList())));
+    components(entry).forEach(field -> {
+      JsonNode value = entry.fields.path(field.getName());
+      String name = '"' + field.getName() + '"';
+      if (value.isMissingNode() || value.isNull()) {
+        if (!field.getAccessor().isAnnotationPresent(JsonProperty.class)) {
+          wrong.add(name + " is missing; add " + MEANINGS.getOrDefault(field.getName(), expected(field.getType())));
+        }
+      } else if (!fits(value, field)) {
+        wrong.add(name + " is " + value + "; it must be " + expected(field.getType()));
+      }
+    });
+    wrong.forEach(problem -> report(entry, problem));
+    try {
+      return wrong.isEmpty() ? Optional.of(JSON.treeToValue(entry.fields, LISTS.get(entry.list))) : Optional.empty();
+    } catch (JsonProcessingException e) {
+      report(entry, e.getCause() == null ? e.getOriginalMessage() : String.valueOf(e.getCause().getMessage()));
+      return Optional.empty();
+    }
+  }
+
+  private static boolean fits(JsonNode value, RecordComponent field) {
+    try {
+      return JSON.treeToValue(value, JSON.constructType(field.getGenericType())) != null;
+    } catch (JsonProcessingException e) {
+      return false;
+    }
+  }
+
+  private static String expected(Class<?> type) {
+    if (type.isEnum()) {
+      return "one of " + Arrays.toString(type.getEnumConstants());
+    }
+    return Map.<Class<?>, String>of(String.class, "a string", boolean.class, "true or false", Set.class,
+        "a list of names", SortedMap.class, "an object with a count for each action").getOrDefault(type, "an integer");
+  }
+
+  private void checkReferences(Entry entry, List<Entry> entries) {
+    if (entry.name().isEmpty()) {
+      return;
+    }
+    if (!entry.text("module").isEmpty()) {
+      require(entry, entry.text("module") + ".tla", "correct \"module\"");
+    }
+    checkConfiguration(entry, entry.text("cfg"));
+    if (entry.list.equals("mutants") && !entry.name().matches("\\w+\\.\\w+")) {
+      report(entry, "\"name\" must have the form Action.guard");
+    } else if (entry.list.equals("mutants") && entry.text("drops").isEmpty()) {
+      require(entry, "mutants/" + entry.name() + ".mutant", "write it, or name a conjunct in \"drops\"");
+    }
+    for (JsonNode covered : entry.fields.path("covers")) {
+      if (entries.stream().noneMatch(other -> isModel(other) && other.name().equals(covered.asText()))) {
+        report(entry, entry.name() + " covers " + covered.asText() + ", which is no model; correct \"covers\"");
+      }
+    }
+  }
+
+  private void checkConfiguration(Entry entry, String cfg) {
+    if (!configurations.has(cfg)) {
+      require(entry, cfg, "write that file, add CONFIG " + cfg.replaceFirst("\\.cfg$", "") + " to "
+          + Configurations.FILES + ", or correct \"cfg\"");
+    } else {
+      usedFiles.add(cfg);
+      try {
+        usedFiles.addAll(configurations.lineage(cfg));
+        configurations.contents(cfg);
+      } catch (BadManifestException e) {
+        problems.add(e.getMessage());
+      }
+    }
+  }
+
+  private void require(Entry entry, String needed, String remedy) {
+    usedFiles.add(needed);
+    if (!Files.isRegularFile(specDir.resolve(needed))) {
+      report(entry, entry.name() + " needs " + needed + ", which is not there; " + remedy);
+    }
+  }
+
+  /** What is not listed is not run, and must not look as if it were. A {@code .local.cfg} is a scratch copy. */
+  private void checkNothingIsUnused() throws IOException {
+    List<Path> used = usedFiles.stream().map(specDir::resolve).toList();
+    try (Stream<Path> files = Files.walk(specDir)) {
+      List<Path> unlisted = files.filter(f -> (f.toString().endsWith(".cfg") && !f.toString().endsWith(".local.cfg"))
+          || (f.toString().endsWith(".mutant") && specDir.resolve("mutants").equals(f.getParent())))
+          .filter(f -> !used.contains(f)).sorted().toList();
+      if (!unlisted.isEmpty()) {
+        problems.add(file + ": does not list " + unlisted + "; list them with what they must show, or delete them");
+      }
+    }
+    problems.addAll(configurations.unused(usedFiles));
+  }
+
+  private void report(Entry entry, String problem) {
+    String kind = LISTS.get(entry.list).getSimpleName().toLowerCase(Locale.ROOT);
+    problems.add(file + ": line " + entry.line + ": " + (kind + " " + entry.name()).strip() + ": " + problem);
+  }
+}

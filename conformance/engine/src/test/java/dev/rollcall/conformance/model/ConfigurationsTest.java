@@ -1,0 +1,84 @@
+package dev.rollcall.conformance.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ConfigurationsTest {
+  @TempDir
+  private Path temp;
+  private DoorSpec door;
+
+  @BeforeEach
+  void copyTheSpec() throws IOException {
+    door = DoorSpec.in(temp);
+    Files.createDirectory(door.file("configs"));
+  }
+
+  private Configurations with(String... lines) {
+    return Configurations.in(door.with("configs/door.cfgs", lines).directory());
+  }
+
+  @Test
+  void when_a_configuration_extends_another_then_it_overrides_values_adds_to_lists_and_removes_by_name() {
+    door.with("Base.cfg", "SPECIFICATION Spec (* (* VIEW *) V *)", "CONSTANT A = {\"x = 1\", \"VIEW\"} B=1",
+        "  C <- Other \\* D = 4", "CONSTRAINTS Low High", "SYMMETRY Same", "INVARIANT I J", "PROPERTY P");
+    Configurations all = with("\\* Two levels.", "CONFIG One EXTENDS Base", "  WITHOUT SYMMETRY",
+        "  WITHOUT PROPERTIES", "  WITHOUT I Low C", "  CONSTANTS E = e  B <- Two", "CONFIG sub/Two EXTENDS One",
+        "  SPECIFICATION Fair", "  INVARIANTS K");
+    assertThat(all.text("sub/Two.cfg")).isEqualTo("""
+        SPECIFICATION Fair
+        CONSTANTS
+          A = {"x = 1", "VIEW"}
+          B <- Two
+          E = e
+        CONSTRAINT High
+        INVARIANTS
+          J
+          K
+        """);
+    assertThat(all.file("sub/Two.cfg")).hasFileName("Two.cfg").hasContent(all.text("sub/Two.cfg"));
+  }
+
+  @Test
+  void when_a_plain_file_becomes_a_derived_configuration_then_only_its_entries_are_compared() throws IOException {
+    DoorSpec earlier = DoorSpec.in(Files.createDirectory(temp.resolve("earlier")))
+        .with("Mine.cfg", "CONSTANT B = 2 A = 1", "CONSTRAINTS Low High");
+    Configurations plain = Configurations.in(earlier.directory());
+    assertThat(with("CONFIG Mine", "CONSTRAINT Low High", "CONSTANTS A = 1 B = 2").hasSame("Mine.cfg", plain)).isTrue();
+    assertThat(with("CONFIG Mine", "CONSTRAINT Low High", "CONSTANTS A = 1 B = 3").hasSame("Mine.cfg", plain)).isFalse();
+    assertThat(with("CONFIG Mine", "CONSTRAINT Low", "CONSTANTS A = 1 B = 2").hasSame("Mine.cfg", plain)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', value = {
+      "CONFIG Mine EXTENDS Tiny | line 1: CONFIG Mine: its base Tiny.cfg is neither a file nor in configs/*.cfgs",
+      "CONFIG Mine EXTENDS Other;CONFIG Other EXTENDS Mine | its bases form a cycle",
+      "CONFIG Mine EXTENDS Small;WITHOUT Typo | line 1: CONFIG Mine: WITHOUT Typo: its base has no Typo",
+      "CONFIG Mine EXTENDS Small;MaxUses = 3 | expected a keyword such as CONSTANTS before MaxUses",
+      "CONFIG Mine EXTENDS Small;CONSTANTS MaxUses 3 | expected Name = value",
+      "CONFIG Mine extends Small | line 1: expected CONFIG Name",
+      "CONSTANTS MaxUses = 3;CONFIG Mine | line 1: expected CONFIG Name",
+      "CONFIG Mine;CONFIG Mine | it is also defined in",
+      "CONFIG Mine;CONFIG Small | CONFIG Small: there is also a file Small.cfg",
+      "CONFIG Mine;CONFIG Spare | line 2: CONFIG Spare: no entry of models.json uses it"})
+  void when_a_configuration_cannot_be_derived_or_is_unused_then_its_line_is_reported(String lines, String message) {
+    door.with("configs/door.cfgs", lines.split(";"))
+        .replacing("models.json", "\"models\": [", "\"models\": [{\"name\": \"Mine\", \"module\": \"Door\"},");
+    assertThatThrownBy(door::manifest).isInstanceOf(BadManifestException.class)
+        .hasMessageContainingAll(door.file("configs/door.cfgs").toString(), message);
+  }
+
+  @Test
+  void when_a_file_is_a_scratch_copy_for_an_editor_then_it_need_not_be_listed() {
+    assertThat(door.with("Small.local.cfg", "SPECIFICATION Spec").manifest().models()).hasSize(1);
+  }
+}

@@ -1,0 +1,78 @@
+package dev.rollcall.conformance.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PinsTest {
+  private static final String NEW = "{\"name\": \"Larger\", \"module\": \"Door\"},";
+
+  @TempDir
+  private Path temp;
+  private DoorSpec door;
+
+  @BeforeEach
+  void addAModel() throws IOException {
+    door = DoorSpec.in(temp).replacing("models.json", "\"models\": [", "\"models\": [" + NEW);
+    Files.createDirectory(door.file("configs"));
+    door.with("configs/door.cfgs", "CONFIG Larger EXTENDS Small", "  CONSTANTS Clients = {c1, c2, c3}");
+  }
+
+  private Manifest.Model larger() {
+    return door.manifest().model("Larger").orElseThrow();
+  }
+
+  private ModelCheck.Result check() {
+    return ModelCheck.run(door.directory(), larger(), shown -> {});
+  }
+
+  @Test
+  void when_a_model_has_only_a_name_and_a_module_then_the_rest_is_derived() {
+    assertThat(larger()).extracting(Manifest.Model::system, Manifest.Model::cfg, Manifest.Model::set,
+        Manifest.Model::workers, Manifest.Model::liveness, Manifest.Model::isPinned)
+        .containsExactly("door", "Larger.cfg", ModelSet.STANDARD, 1, false, false);
+  }
+
+  @Test
+  void when_a_model_is_not_pinned_then_it_fails_and_names_the_command() {
+    ModelCheck.Result found = check();
+    assertThat(found.result().passed()).isTrue();
+    assertThat(found.passed()).isFalse();
+    assertThat(found.problems()).singleElement().asString().contains("not pinned", "check --pin Larger");
+  }
+
+  @Test
+  void when_it_is_pinned_then_it_passes_until_its_base_changes_and_the_manifest_is_untouched() throws IOException {
+    String manifest = Files.readString(door.file("models.json"));
+    assertThat(Pins.write(door.directory(), check())).isEqualTo(door.file(Pins.FILE));
+    assertThat(door.file("models.json")).hasContent(manifest);
+    assertThat(check().passed()).isTrue();
+    assertThat(larger().distinct()).isGreaterThan(door.small().distinct());
+    assertThat(larger().digestOf(door.directory())).isPresent();
+    door.replacing("Small.cfg", "MaxUses = 2", "MaxUses = 1");
+    assertThat(larger().digestOf(door.directory())).isEmpty();
+    assertThat(check().problems()).anyMatch(problem -> problem.startsWith("distinct states"));
+  }
+
+  @Test
+  void when_a_model_is_gone_then_the_next_pin_drops_its_pins() throws IOException {
+    door.with(Pins.FILE, "{\"Gone\": {\"distinct\": 1}}");
+    Pins.write(door.directory(), check());
+    assertThat(door.file(Pins.FILE)).content().contains("Larger").doesNotContain("Gone");
+  }
+
+  @Test
+  void when_pins_are_malformed_or_in_both_files_then_the_model_is_named() {
+    door.with(Pins.FILE, "{\"Small\": {\"distinct\": 21}, \"Larger\": {\"depth\": []}}");
+    assertThatThrownBy(door::manifest).hasMessageContainingAll("model Small: it has pins both here and in pins.json",
+        "pins.json: model Larger: \"depth\" is malformed");
+    door.with(Pins.FILE, "{", "<<<<<<< HEAD");
+    assertThatThrownBy(door::manifest).hasMessageContainingAll("pins.json: line 2", "restore it");
+  }
+}
