@@ -1,6 +1,6 @@
 --------------------------- MODULE ActorMigration ---------------------------
 (***************************************************************************)
-(* Actors on a cluster: each must run at one place at a time.  Stands on   *)
+(* Actors on a cluster: each must run at one place at a time.  Extends     *)
 (* ClusterMembership.  Its steps stay as they are, and ActorsFollow says   *)
 (* what each of them means for actors.                                     *)
 (*                                                                         *)
@@ -160,7 +160,7 @@ ForgetActors(p, gone) ==
 (* A step of the membership. *)
 
 (* The actors of p's incarnation run no more.  A process that begins to leave *)
-(* has stopped them before, for its lease goes on.                            *)
+(* has stopped them before, because its lease is still valid.                 *)
 ActorsStop(p) ==
   \/ ~running'[p]
   \/ ~Owns(p) /\ Owns(p)'

@@ -89,7 +89,7 @@ NobodyStopsAlone ==
          \/ Vacated(a) \/ a \in due' \ due \/ (Moved(a) /\ HandedOver(a))
          \/ ~running'[p] \/ (~Owns(p) /\ Owns(p)')]_allVars
 
-(* An epoch is of one placement, so it tells any two of an actor apart: the next is  *)
+(* An epoch identifies one placement of an actor among all of them: the next is      *)
 (* above all that the actor ever had, of which the floor bounds those of a forgotten *)
 (* one.                                                                              *)
 EpochsCountPlacements ==

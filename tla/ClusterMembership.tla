@@ -7,9 +7,9 @@
 (* Left out: addresses, actors (ActorMigration), and real time: each       *)
 (* process has a clock of its own, of which only two moments show here,    *)
 (* LeaseEnds and FindSilent.  HeartbeatLease refines them to clocks that   *)
-(* drift and shows that a silent node's lease is over.  Also left out are  *)
+(* drift and shows that a silent node's lease has expired.  Also omitted:  *)
 (* numbers that are only compared for equality:                            *)
-(*   - an incarnation is told apart only by whose it is: `owner`, the      *)
+(*   - an incarnation is identified only by its process: `owner`, the      *)
 (*     process that has it and sent its latest heartbeat;                  *)
 (*   - a heartbeat counter, and the counter that a suspicion names or a    *)
 (*     process watches, by whether it is the current one: `suspicions` and *)
@@ -27,7 +27,7 @@ CONSTANTS
   None,         \* No node, no process.
   Votes,        \* Suspicions wanted before a node may be failed.
   Faults        \* What may go wrong: "crash", "cut", "partition", "pause"; "clone" in ClonedMachines.
-                \* "resign": a holder may be asked to give up its office.
+                \* "resign": the primary may be asked to resign.
 
 ASSUME IsFiniteSet(Nodes) /\ Nodes # {} /\ IsFiniteSet(Processes)
 ASSUME \A p \in Processes : NodeOf(p) \in Nodes
@@ -40,7 +40,7 @@ VARIABLES
   registry,     \* Node -> state of its record.
   owner,        \* Node -> the process whose incarnation the record carries.
   viewNumber,   \* Number of the current view.
-  primary,      \* Node that holds the office of primary, or None.
+  primary,      \* Node that has the primary role, or None.
   term,         \* Term of the latest election.
   suspicions,   \* Node -> voters that suspect it at its current counter.
   (* At each process. *)
@@ -74,7 +74,7 @@ Members == {n \in Nodes : registry[n] \in {"Active", "Leaving"}}
 State(p) == registry[NodeOf(p)]
 
 (* The owner while two processes have one memory and neither has sent a heartbeat: *)
-(* the store cannot tell them apart.  Only ClonedMachines has such processes.      *)
+(* the store cannot distinguish them.  Only ClonedMachines has such processes.     *)
 Either == "Either"
 
 Owns(p) == owner[NodeOf(p)] = p \/ owner[NodeOf(p)] = Either
@@ -91,7 +91,7 @@ Reaches(p, m) ==
 SettingsOf(p) == 0
 
 (* A record states the settings of its process.  (Those of a process that died *)
-(* count in production until its record is closed; here they are forgotten.)   *)
+(* count in the implementation until its record is closed; here they do not.)  *)
 SettingsAgree(p) ==
   \A n \in Nodes :
     registry[n] \in Alive /\ owner[n] # None => SettingsOf(owner[n]) = SettingsOf(p)
@@ -103,19 +103,19 @@ KeepsClaims(p) == FALSE
 Min(a, b) == IF a < b THEN a ELSE b
 VotesNeeded == Min(Votes, (Cardinality(Voters) + 1) \div 2)
 
-(* Enough nodes have watched t silent, so its lease is over: the store itself *)
-(* shows to all that t does nothing any more.                                 *)
+(* Enough nodes have observed t silent, so its lease has expired: the store *)
+(* itself shows every node that t no longer acts.                           *)
 Doomed(t) == Cardinality(suspicions[t]) >= VotesNeeded
 
-(* The office passes with the lease: its holder may come back, and keeps its seat, *)
-(* but learns with its next heartbeat that it is no longer primary.                *)
+(* The primary role fails over when its lease expires.  The old primary may return *)
+(* as a member, and learns from its next heartbeat that it is no longer primary.   *)
 Vacant ==
   primary # None =>
     /\ Doomed(primary)
     /\ ~KeepsClaims(owner[primary])
 
-(* A quorum is what tells the sides of a split network apart.  The dead have  *)
-(* no seat: no other side exists that they could be on.                       *)
+(* A quorum distinguishes the sides of a partitioned network.  Nodes with enough *)
+(* failure votes do not count towards it: they cannot be on another side.        *)
 Living     == {n \in Active : ~Doomed(n)}
 Council(p) == Living \cup {NodeOf(p)}
 Reached(p) == {m \in Council(p) : Reaches(p, m)}
@@ -135,7 +135,7 @@ LeaseHolds(p) == heartbeatReceived[p] \/ "pause" \in Faults
 
 (* p's counter rises: suspicions that name the old one no longer count, and *)
 (* no process has watched the new one stay the same.  A process whose lease *)
-(* was over begins its own watch again.  A clone of p does not know the     *)
+(* had expired restarts its own watch.  A clone of p does not know the      *)
 (* counter, and so owns nothing any more.                                   *)
 Renew(p) ==
   /\ owner' = [owner EXCEPT ![NodeOf(p)] = p]
@@ -266,7 +266,7 @@ NodeLeaveComplete(p) ==
 (* Heartbeats and failures. *)
 
 (* A holder that stepped down while it was cut off resigns here.  One that lost the *)
-(* office meanwhile learns it here.                                                *)
+(* primary role meanwhile learns it here.                                           *)
 SendHeartbeat(p) ==
   LET n == NodeOf(p) IN
   /\ Connected(p)
@@ -301,8 +301,8 @@ MarkNodeFailed(d, t) ==
   /\ IF State(d) = "Active" /\ t \in Members THEN Adopt(d, Members \ {t}) ELSE UNCHANGED views
   /\ UNCHANGED <<term, running, claims, heartbeatReceived, network>>
 
-(* A process that learns that it was failed, or that its record went on       *)
-(* without it, gives up its incarnation.                                      *)
+(* A process that learns that it was failed, or that its record was updated *)
+(* without it, gives up its incarnation.                                    *)
 NodeRecover(p) ==
   LET n == NodeOf(p) IN
   /\ Connected(p)
@@ -315,8 +315,8 @@ NodeRecover(p) ==
   /\ IF running[p] THEN StopWatching(p) ELSE UNCHANGED silent
   /\ UNCHANGED <<viewNumber, primary, term, suspicions, network>>
 
-(* The record of a node that stays away is removed, so that they do not add up. *)
-(* When is a matter of order, not of safety: production waits `forgetAfter`.    *)
+(* The record of a node that does not return is removed, so records do not pile up. *)
+(* The timing does not affect safety: the implementation waits `forgetAfter`.       *)
 NodeForget(d, t) ==
   /\ Connected(d)
   /\ Owns(d)
@@ -349,8 +349,8 @@ ElectPrimary(p) ==
                  running, views, heartbeatReceived, silent, network>>
 
 (* A primary that reaches less than half of its council resigns in the store;   *)
-(* one that cannot reach the store gives up its own belief when its lease is    *)
-(* over.                                                                        *)
+(* one that cannot reach the store gives up its own belief when its lease has   *)
+(* expired.                                                                     *)
 PrimaryStepDown(p) ==
   /\ IF Connected(p)
      THEN /\ Owns(p)
@@ -363,8 +363,8 @@ PrimaryStepDown(p) ==
   /\ UNCHANGED <<registry, owner, viewNumber, term, suspicions,
                  running, views, heartbeatReceived, silent, network>>
 
-(* A primary that cannot do its work gives up the office, and stays a member.  That *)
-(* it does not stand again at once is a matter of order.                            *)
+(* A primary that cannot do its work resigns, and remains a member.  Safety does not *)
+(* depend on how soon it campaigns again.                                            *)
 PrimaryResign(p) ==
   /\ "resign" \in Faults
   /\ Connected(p)
@@ -427,12 +427,12 @@ LeaseEnds(p) ==
   /\ silent' = IF "pause" \in Faults THEN silent ELSE [silent EXCEPT ![p] = {}]
   /\ UNCHANGED <<store, running, views, claims, network>>
 
-(* The nodes that d may call silent.  A member or joining node under a live    *)
-(* lease may call any other node silent; a process that has not joined only    *)
-(* its own node.                                                               *)
-(* Production watches only some of these, the living nodes that follow d on    *)
-(* the ring of ids and the primary: its `silent` is a part of this one, which  *)
-(* only ever enables.  docs/decisions.md says why.                             *)
+(* The nodes that d may call silent.  A member or joining node under a live     *)
+(* lease may call any other node silent; a process that has not joined only     *)
+(* its own node.                                                                *)
+(* The implementation watches only some of these, the living nodes after d on   *)
+(* the ring of ids and the primary: its `silent` is a subset of this one, which *)
+(* only ever enables actions.  See docs/concepts/decisions.md.                  *)
 Watched(d) ==
   IF ~running[d] THEN {NodeOf(d)}
   ELSE IF State(d) \in {"Joining", "Active"} /\ heartbeatReceived[d]
@@ -441,8 +441,8 @@ Watched(d) ==
 
 LeaseOver(n) == \A p \in Processes : NodeOf(p) = n => ~heartbeatReceived[p]
 
-(* d has watched t's heartbeat stay the same for the failure timeout, on d's   *)
-(* own clock.  That t's lease is over then is what HeartbeatLease shows.       *)
+(* d has watched t's heartbeat stay the same for the failure timeout, on d's *)
+(* own clock.  HeartbeatLease shows that t's lease has expired by then.      *)
 FindSilent(d, t) ==
   /\ Connected(d)
   /\ t \in Watched(d)
@@ -472,8 +472,8 @@ Init ==
   /\ cut = {}
 
 -----------------------------------------------------------------------------
-(* The steps, by what they are for.  A new action stands in one of these groups: *)
-(* models of liveness and of journals are made of them.                          *)
+(* The steps, grouped by purpose.  A new action belongs in one of these groups: *)
+(* the liveness models and the journal specification are built from them.       *)
 
 (* Steps of the protocol, but for those that a user could ask for forever. *)
 Actions ==
@@ -494,7 +494,7 @@ Actions ==
 (* What users may ask for again and again. *)
 Requests == \E p \in Processes : NodeLeave(p) \/ PrimaryResign(p)
 
-(* What processes learn from the store.  One that writes also stands in TraceSteps. *)
+(* What processes learn from the store.  One that writes is also listed in TraceSteps. *)
 Observations ==
   \/ \E p \in Processes : SyncViews(p)
   \/ \E d \in Processes : \E t \in Nodes : FindSilent(d, t)

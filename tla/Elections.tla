@@ -1,25 +1,25 @@
 ------------------------------ MODULE Elections ------------------------------
 (***************************************************************************)
 (* Named elections: one leader for each job, among the processes that      *)
-(* stand for it.  Stands on ActorMigration: an election is an actor that   *)
+(* campaign for it.  Extends ActorMigration: an election is an actor that  *)
 (* no primary moves.  A candidate takes it itself, with ActivateActor      *)
 (* where nobody leads, and with TakeDueActor where the leader is gone.     *)
 (* So `host` is the node that leads, `epoch` counts the leaders, and       *)
 (* `hosted` is the term that a process has won and not yet given up.       *)
 (*                                                                         *)
-(* Like the office of primary, an election passes with the lease.  A       *)
+(* Like the primary role, an election fails over when a lease expires.  A  *)
 (* leader that comes back has stopped working (see Ownership), and vacates *)
 (* its old term with DeactivateActor; an earlier release confirms the term *)
 (* with ActivateActor instead.  Both are possible exactly if no other      *)
 (* process has taken the election.  So from then on `hosted` holds only a  *)
 (* term that still counts, as `silent` does with heartbeats.               *)
 (*                                                                         *)
-(* Left out: who stands, as any process may at any time; how candidates    *)
+(* Left out: who campaigns, as any process may at any time; how candidates *)
 (* learn that nobody leads, and take turns.                                *)
 (***************************************************************************)
 EXTENDS ActorProperties
 
-(* p's lease was over.  Another process may lead by now. *)
+(* p's lease had expired.  Another process may lead by now. *)
 Returns(p) == ~heartbeatReceived[p] /\ heartbeatReceived'[p]
 
 (* A step of the membership, as ActorsFollow. *)
@@ -29,7 +29,7 @@ ElectionsFollow ==
        IF ActorsStop(p) \/ (Returns(p) /\ ~Holds(p, a)) THEN 0 ELSE hosted[p][a]]]
   /\ UNCHANGED <<host, epoch, floor>>
 
-(* The store shows that the leader is gone, or that its lease is over. *)
+(* The store shows that the leader is gone, or that its lease has expired. *)
 IsFree(p, a) ==
   \/ a \in due
   \/ host[a] \notin {None, NodeOf(p)} /\ Doomed(host[a])

@@ -1,25 +1,25 @@
 --------------------------- MODULE HeartbeatLease ---------------------------
-(***************************************************************************)
-(* Why a silent node's lease is over.  ClusterMembership takes that for    *)
-(* granted; here each process has clocks of its own, which drift, and TLC  *)
-(* checks that each step is one of ClusterMembership's steps of time.      *)
-(*                                                                         *)
-(* A lease counts from the clock reading before the heartbeat began, since *)
-(* the store may commit it at any time after that.  A watch counts from    *)
-(* the reading after the poll that first saw a heartbeat, up to the one    *)
-(* before the latest poll: what it saw was in the store all that time.     *)
-(*                                                                         *)
-(* Clocks are never compared, so a moment is kept as its age on the clock  *)
-(* of the process that remembers it, and a heartbeat counter by whether it *)
-(* is the one that was seen.  Left out: joining, leaving and crashing,     *)
-(* which only end leases and watches; wall clocks that are set back;       *)
-(* processes without a lease, which watch their own old record; and that   *)
-(* one poll reads the heartbeats of all that are watched.                  *)
-(*                                                                         *)
-(* Java: dev.rollcall.protocol.Lease, Observer, SendHeartbeat and          *)
-(* DetectFailure; dev.rollcall.detector.HeartbeatHistory; MembershipConfig.*)
-(* docs/decisions.md says why each process has a time of its own.          *)
-(***************************************************************************)
+(****************************************************************************)
+(* Why a silent node's lease has expired.  ClusterMembership takes that for *)
+(* granted; here each process has clocks of its own, which drift, and TLC   *)
+(* checks that each step is one of ClusterMembership's steps of time.       *)
+(*                                                                          *)
+(* A lease counts from the clock reading before the heartbeat began, since  *)
+(* the store may commit it at any time after that.  A watch counts from     *)
+(* the reading after the poll that first saw a heartbeat, up to the one     *)
+(* before the latest poll: what it saw was in the store all that time.      *)
+(*                                                                          *)
+(* Clocks are never compared, so a moment is kept as its age on the clock   *)
+(* of the process that remembers it, and a heartbeat counter by whether it  *)
+(* is the one that was seen.  Left out: joining, leaving and crashing,      *)
+(* which only end leases and watches; wall clocks that are set back;        *)
+(* processes without a lease, which watch their own old record; and that    *)
+(* one poll reads the heartbeats of all that are watched.                   *)
+(*                                                                          *)
+(* Java: dev.rollcall.protocol.Lease, Observer, SendHeartbeat and           *)
+(* DetectFailure; dev.rollcall.detector.HeartbeatHistory; MembershipConfig. *)
+(* docs/concepts/decisions.md says why each process has its own time.       *)
+(****************************************************************************)
 EXTENDS Integers, FiniteSets
 
 CONSTANTS
@@ -40,7 +40,7 @@ ASSUME Faults \subseteq {"pause", "suspend", "outage"}
 VARIABLES
   lease,       \* Process -> when the heartbeat began that earned it.
   step,        \* Process -> what it is doing; it does one thing at a time.
-  watch,       \* Watcher -> process -> since when it has seen its heartbeat; whether until that lease is over.
+  watch,       \* Watcher -> process -> since when it has seen its heartbeat; whether until that lease expires.
   suspicions,  \* In the store: process -> voters that suspect it at its current heartbeat.
   lead,        \* Process -> other -> how far its clock is ahead of the other's.
   store,       \* "up", "down", or "back" after an outage for all.
@@ -58,9 +58,9 @@ Max(a, b) == IF a > b THEN a ELSE b
 -----------------------------------------------------------------------------
 (* Leases. *)
 
-(* A lease ends by its process's wall clock, which goes on while the machine is *)
-(* suspended.  Production ends it by the monotonic clock as well, in case the    *)
-(* wall clock was set back.                                                      *)
+(* A lease expires by its process's wall clock, which advances while the machine is   *)
+(* suspended.  The implementation also expires it by the monotonic clock, in case the *)
+(* wall clock was set back.                                                           *)
 Holds(p, began) ==
   began < LeaseDuration[p]
 
@@ -73,8 +73,8 @@ Live(p) == Holds(p, lease[p])
 
 Drifted(time) == (time * Fast + Slow - 1) \div Slow
 
-(* For how long t must be watched: until its lease is over on any other process's *)
-(* clock.                                                                         *)
+(* For how long t must be watched: until its lease has expired on any other process's *)
+(* clock.                                                                             *)
 Timeout(t) ==
   Drifted(LeaseDuration[t])
     + Margin
@@ -114,8 +114,8 @@ CommitHeartbeat(p) ==
   /\ silent' = [q \in Processes |-> IF q = p /\ ~leased[p] THEN {} ELSE silent[q] \ {p}]
   /\ UNCHANGED <<lease, lead, store, calm>>
 
-(* If the old lease is over by now, p may have been cut off or asleep while it *)
-(* seemed to watch.                                                            *)
+(* If the old lease has expired by now, p may have been cut off or asleep while it *)
+(* seemed to watch.                                                                *)
 ReceiveReply(p) ==
   /\ IsDoing(p, "heartbeat")
   /\ step[p].committed
@@ -218,7 +218,7 @@ Advance(p) ==
        ELSE IF q = p THEN Max(0, lead[r][p] - Fast)
        ELSE lead[r][q]]]
 
-(* A tick later; a lease that is over is not told from another. *)
+(* One tick later; all expired leases are treated alike. *)
 Later(p, began) == Min(began + Granularity, Over(p))
 
 Timeouts == {Timeout(t) : t \in Processes}
@@ -321,7 +321,7 @@ TypeOK ==
   /\ leased \in [Processes -> BOOLEAN]
   /\ silent \in [Processes -> SUBSET Processes]
 
-(* A node that another has watched silent acts as nothing. *)
+(* A node that another has observed silent holds no role. *)
 SilentMeansLeaseOver ==
   \A d \in Watchers : \A t \in Processes \ {d} : IsSilent(d, t) => ~Live(t)
 
@@ -332,13 +332,13 @@ OutageSilencesNobody ==
     store = "back" /\ IsSilent(d, t) /\ Live(d) => calm[d] >= Timeout(t)
 
 -----------------------------------------------------------------------------
-(* Each step is one of ClusterMembership's steps of time, or none.  `leased`   *)
-(* begins when a heartbeat commits: a process that learns it late, or never,   *)
-(* acts less than it may.  It ends with a tick, at the first that shows that   *)
-(* the lease is over; so a commit that is too late to renew anything is        *)
-(* SendHeartbeat first, and LeaseEnds at the next tick.  `silent` holds all    *)
-(* that was found; a process whose poll fails forgets some of it, and acts     *)
-(* less.                                                                       *)
+(* Each step is one of ClusterMembership's steps of time, or none.  `leased` *)
+(* begins when a heartbeat commits: a process that learns it late, or never, *)
+(* acts less than it may.  It ends with a tick, at the first that shows that *)
+(* the lease has expired; so a commit that is too late to renew anything is  *)
+(* SendHeartbeat first, and LeaseEnds at the next tick.  `silent` holds all  *)
+(* that was found; a process whose poll fails forgets some of it, and acts   *)
+(* less.                                                                     *)
 
 Self(p) == p
 

@@ -1,12 +1,12 @@
 --------------------------- MODULE LeaseInvariant ---------------------------
 (***************************************************************************)
-(* Why the lease of a silent node is over, whatever the number of          *)
+(* Why the lease of a silent node has expired, whatever the number of      *)
 (* processes, their leases and the timeout: an invariant that each step of *)
 (* HeartbeatLease keeps.  `rollcall prove` shows it.                       *)
 (***************************************************************************)
 EXTENDS MCHeartbeatLease
 
-(* How many ticks a clock shows before such a time is over. *)
+(* How many ticks a clock shows before such a time has elapsed. *)
 InTicks(time) == (time + Granularity - 1) \div Granularity
 
 (* The oldest that a live lease of t's can be, on t's wall clock. *)

@@ -6,8 +6,8 @@ EXTENDS LeaseInvariant
 
 ASSUME Slow = 2 /\ Fast = 3 /\ Granularity = 1
 
-(* Both clocks show whole ticks, which Margin has to make up for.  In production *)
-(* it is 3 ms, readings are off by less than 1 ms, and maxDrift is below 1.      *)
+(* Both clocks show whole ticks, which Margin has to make up for.  In the Java code *)
+(* it is 3 ms, readings are off by less than 1 ms, and maxDrift is below 1.         *)
 ASSUME Slow * Margin >= (Fast + Slow) * Granularity
 
 (* There are finitely many. *)

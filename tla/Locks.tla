@@ -20,7 +20,7 @@ VARIABLES
   pc,         \* each thread: "idle", "waiting", "holding", or "gaveUp" until the queue has noticed
   queue,      \* the waiters, first come first
   holder,     \* to whom the lock is granted; the thread may not know yet
-  told,       \* whether the holder was told that the lock is lost
+  told,       \* whether the holder was notified that the lock is lost
   candidate,  \* whether the member campaigns
   claim,      \* "free", "held", or "ending"
   fences,     \* the threads that were given a fence of the term that the store has

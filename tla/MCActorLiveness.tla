@@ -29,7 +29,7 @@ ActorProgress ==
 
 ActorLiveSpec == ActorLiveInit /\ [][ActorLiveNext]_allLiveVars /\ WF_allVars(ActorProgress)
 
-(* As in MCLiveness: other steps do not go on forever among themselves. *)
+(* As in MCLiveness: the other steps alone cannot continue forever. *)
 ActorFreeSpec == ActorLiveInit /\ [][ActorLiveNext]_allLiveVars
 
 ActorProgressOrRest == []<><<ActorProgress>>_allVars \/ <>[][FALSE]_allVars

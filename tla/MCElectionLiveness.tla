@@ -1,7 +1,7 @@
 -------------------------- MODULE MCElectionLiveness --------------------------
 (***************************************************************************)
 (* What Elections promises to do in the end, as MCActorLiveness does for   *)
-(* actors.  Each process stands for each election.                         *)
+(* actors.  Each process is a candidate in each election.                  *)
 (***************************************************************************)
 EXTENDS Elections, MCLiveness
 

@@ -7,7 +7,7 @@
 (*                                                                         *)
 (* A crashed process may start again, and a process that cannot reach the  *)
 (* store may reach it again.  Neither has to: the processes that are left  *)
-(* go on.                                                                  *)
+(* make progress.                                                          *)
 (***************************************************************************)
 EXTENDS MembershipProperties
 
@@ -49,12 +49,12 @@ LiveNext ==
   \/ Costly /\ Spend
 
 -----------------------------------------------------------------------------
-(* Fairness: while a step of Progress stays possible, one is taken some time.  *)
-(* Any of them will do, so this assumes less than that each is fair: steps     *)
-(* outside Progress cannot go on forever among themselves.  Not in it:         *)
-(* failures; NodeJoin and NodeLeave, which users decide; what restarts a dead  *)
-(* process does, NodeJoin, TakeOver and to watch its own record; HealStore;    *)
-(* NodeForget.                                                                 *)
+(* Fairness: while a step of Progress stays possible, one is taken some time. *)
+(* Any of them will do, so this assumes less than that each is fair: steps    *)
+(* outside Progress alone cannot continue forever.  Not in it:                *)
+(* failures; NodeJoin and NodeLeave, which users decide; what restarts a dead *)
+(* process does, NodeJoin, TakeOver and to watch its own record; HealStore;   *)
+(* NodeForget.                                                                *)
 
 (* What others wait for. *)
 Service ==
@@ -87,7 +87,7 @@ SplitSpec == LiveInit /\ [][LiveNext]_liveVars /\ WF_vars(Progress \/ HolderPoll
 (* Nothing is fair: what the argument above rests on. *)
 FreeSpec == LiveInit /\ [][LiveNext]_liveVars
 
-(* Steps outside Progress do not go on forever among themselves. *)
+(* Steps outside Progress alone do not continue forever. *)
 ProgressOrRest == []<><<Progress>>_vars \/ <>[][FALSE]_vars
 
 -----------------------------------------------------------------------------
@@ -96,16 +96,16 @@ Survivors ==
   {p \in Processes : Connected(p) /\ Owns(p) /\ State(p) \in {"Joining", "Active"}}
 
 (* As many as there must be votes, or half of those that may vote, however many *)
-(* others are dead for good.  Said without VotesNeeded, as MayObject is.        *)
+(* others are permanently dead.  Stated without VotesNeeded, as MayObject is.   *)
 Enough ==
   /\ Survivors # {}
   /\ \/ Cardinality(Survivors) >= Votes
      \/ 2 * Cardinality(Survivors) >= Cardinality(Voters)
 
-(* The survivors go on. *)
+(* Liveness: the surviving nodes make progress. *)
 SurvivorsSuffice == []<>(Enough => \E p \in Processes : Claims(p))
 
-(* There is a holder that believes it, for good. *)
+(* Eventually there is always a primary that knows it is the primary. *)
 EventualPrimary == <>[](Enough => \E p \in Processes : HoldsOffice(p))
 
 (* Where links stay broken: a node that reaches most of its council has a primary *)

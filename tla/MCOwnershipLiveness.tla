@@ -58,7 +58,7 @@ Settled ==
 (* A closed member that has lost its lease can no longer find out what it has acquired. *)
 LastRequestWins == Calms => <>[](Settled \/ (phase = "closed" /\ ~lease /\ work = "idle"))
 
-(* Work that has stopped with the lease starts again, even if faults go on. *)
+(* Work that has stopped with the lease starts again, even if faults continue. *)
 WorkResumes == Runs ~> (work = "running" \/ ~Runs)
 
 FuturesComplete == Calms => <>[](request = "none")

@@ -100,7 +100,7 @@ NothingIsAhead ==
   /\ term = 0 => primary = None
 
 (* The process that was elected in this term owns its node's record as long as the *)
-(* node holds the office.                                                          *)
+(* node is the primary.                                                            *)
 HolderOwnsItsRecord ==
   \A p \in Processes : primary = NodeOf(p) /\ primaryTerm[p] = term => Owns(p)
 
@@ -164,7 +164,7 @@ MembersBeginWithLease ==
          heartbeatReceived'[p]]_vars
 
 (* A voter, and a node that fails another or is elected, holds a live lease: but *)
-(* for a paused one, which does not know that it is over.                        *)
+(* for a paused one, which does not know that its lease has expired.             *)
 LeaseHoldersDecide ==
   []["pause" \notin Faults =>
        /\ \A p \in Processes :
@@ -187,9 +187,9 @@ VotersHaveWatched ==
   [][\A t \in Nodes : \A v \in suspicions'[t] \ suspicions[t] :
        \E p \in Processes : NodeOf(p) = v /\ Owns(p) /\ t \in silent[p]]_vars
 
-(* A node is called silent only when its lease is over, by a process that      *)
-(* reaches the store and, once it has joined, holds a live lease: an outage    *)
-(* of the store evicts no node.                                                *)
+(* A node is called silent only when its lease has expired, by a process that *)
+(* reaches the store and, once it has joined, holds a live lease: an outage   *)
+(* of the store evicts no node.                                               *)
 OutageEvictsNobody ==
   [][\A d \in Processes : \A t \in silent'[d] \ silent[d] :
        /\ Connected(d)
@@ -197,7 +197,7 @@ OutageEvictsNobody ==
        /\ \A p \in Processes : NodeOf(p) = t => ~heartbeatReceived[p]]_vars
 
 (* A lease begins with nothing watched: what a process saw before its last lease *)
-(* was over may be its own fault.                                                *)
+(* expired may be its own fault.                                                 *)
 WatchBeginsWithLease ==
   [][\A p \in Processes : heartbeatReceived'[p] /\ ~heartbeatReceived[p] => silent'[p] = {}]_vars
 
@@ -227,8 +227,8 @@ NodesFollowLifecycle ==
   [][\A n \in Nodes :
        registry'[n] = registry[n] \/ <<registry[n], registry'[n]>> \in Lifecycle]_vars
 
-(* A primary that reaches half of its council stays in office until it leaves, *)
-(* resigns or crashes, or its lease is over.                                   *)
+(* A primary that reaches half of its council remains primary until it leaves, *)
+(* resigns or crashes, or its lease expires.                                   *)
 HoldsOffice(p) == Owns(p) /\ primary = NodeOf(p) /\ believesPrimary[p]
 
 PrimaryKeepsOffice ==

@@ -57,7 +57,7 @@ MayBegin == claim = "held" /\ lease /\ (IsActor \/ ending = "none")
 (* The answer for a request that the transaction in flight serves. *)
 IfSent(answer) == IF request = "sent" THEN answer ELSE request
 
-(* The claim is over.  A candidacy outlasts it, and so does a request that still waits. *)
+(* The claim has ended.  A candidacy outlasts it, and so does a request that still waits. *)
 Freed(answer) ==
   /\ claim' = "free" /\ txn' = "none" /\ doubt' = FALSE /\ held' = 0 /\ ending' = "none"
   /\ request' = answer
@@ -273,7 +273,7 @@ Retry ==
   /\ IF claim = "acquiring" THEN Acquiring ELSE Releasing
   /\ UNCHANGED <<situation, working>>
 
-(* The request has waited for enough tries.  The machine goes on if it has to. *)
+(* The request has waited for enough tries.  The machine continues if it has to. *)
 GiveUp ==
   /\ IsActor
   /\ IsOpen
@@ -293,8 +293,8 @@ DrainTimeout ==
 -----------------------------------------------------------------------------
 (* The member's lease and lifecycle. *)
 
-(* Another member may have taken the election meanwhile.  So this term is over.  A factory's *)
-(* work stops in this very step, so no renewal can come between; Schedule starts it again.   *)
+(* Another member may have won the election meanwhile, so this term has ended.  A factory's *)
+(* work stops in this very step, so no renewal can come between; Schedule starts it again.  *)
 Lapse ==
   /\ lease
   /\ lease' = FALSE
@@ -325,7 +325,7 @@ Drops ==
   Freed(IF IsElection \/ ~IsOpen THEN request
         ELSE IF request = "sent" /\ (claim = "releasing" \/ MayPlace) THEN "unknown" ELSE "refused")
 
-(* The incarnation is over: the node was failed, or is about to take NodeLeave. *)
+(* The incarnation has ended: the node was failed, or is about to take NodeLeave. *)
 End ==
   /\ phase \in {"active", "leaving"}
   /\ phase' = "out"

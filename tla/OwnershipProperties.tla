@@ -12,8 +12,8 @@ WorksOnlyWhilePlaced == Works /\ ~excused => Placed(told)
 (* What runs(), isLeader() and fence() show is true, with no exception. *)
 RunsOnlyWhilePlaced == Runs => Placed(held)
 
-(* The member knows of each name that is placed here, or the store will tell it.  Actors of a *)
-(* member that leaves are found by its batches, and those of a closed one pass with its lease. *)
+(* The member knows of each name that is placed here, or will read it from the store.  Actors of a *)
+(* leaving member are found by its batches, and those of a closed one move when its lease expires. *)
 NothingLeftBehind ==
   host = "here" /\ claim = "free" => IsActor /\ (arrival \/ phase \in {"leaving", "closed"})
 

@@ -11,7 +11,7 @@
 (* Failed, not as Denied.                                                  *)
 (*                                                                         *)
 (* Left out: a transaction that commits after End or Close has dropped it. *)
-(* The member cannot tell that from a commit just before.                  *)
+(* The member cannot distinguish that from a commit just before.           *)
 (***************************************************************************)
 EXTENDS Ownership
 

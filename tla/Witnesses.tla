@@ -29,7 +29,7 @@ FaultsBeginLate ==
     /\ \A n \in Nodes : registry[n] \in Alive => owner[n] # None
     /\ \A p \in Processes : running[p] => heartbeatReceived[p]
 
-(* A vacant office is filled before the node that is cut off returns. *)
+(* A new primary is elected before the node that is cut off returns. *)
 VacantOnlyDuringCut == primary = None /\ term > 0 => cut # {}
 
 NobodyTakesOver == \A p \in Processes : NodeOf(p) \notin silent[p]
@@ -39,11 +39,11 @@ OutageForAll ==
   /\ \A p \in Processes : heartbeatReceived[p] /\ ~heartbeatReceived'[p] => cut = Processes
   /\ ~(cut \subseteq cut') => \A p \in Processes : p \in cut => ~heartbeatReceived[p]
 
-(* A node that stays away returns only after its record is gone. *)
+(* An absent node returns only after its record is gone. *)
 ReturnsWhenForgotten == \A p \in Processes : p \in cut /\ p \notin cut' => State(p) = "Left"
 
 (* Power fails once and for all three members, before any of them is missed; one *)
-(* of them stays away.                                                           *)
+(* of them never returns.                                                        *)
 PowerFailsForAll ==
   /\ \A p \in Processes : running[p] /\ ~running'[p] => viewNumber = 3
   /\ \A d \in Processes : silent'[d] # {} =>
@@ -169,7 +169,7 @@ PowerCycleWithOneMissing ==
     /\ Claims(p) /\ term = 2 /\ Gone(missing) /\ missing \in cut
     /\ Cardinality(Active) = 2 /\ Cardinality(Nodes) = 3 /\ \A n \in Active : ~Dead(n)
 
-\* A member dies for good, and a node with an id never used before takes its place.
+\* A member dies permanently, and a node with an id never used before takes its place.
 NodeReplacedUnderNewId ==
   \E p, q \in Processes : \E dead \in Nodes :
     /\ Gone(dead) /\ Claims(q) /\ viewNumber = 3
@@ -197,8 +197,8 @@ OfficePassesWithLease ==
     /\ State(p) = "Active" /\ believesPrimary[p] /\ primaryTerm[p] = 1 /\ AllActive
     /\ Claims(q) /\ term = 2
 
-\* That former primary reaches the store again, and its heartbeat tells it that another
-\* holds the office.
+\* That former primary reaches the store again, and learns from its heartbeat that another
+\* node is the primary.
 FormerPrimaryLearnsOfSuccessor ==
   \E p, q \in Processes :
     /\ State(p) = "Active" /\ believesPrimary[p] /\ ~believesPrimary'[p] /\ heartbeatReceived'[p]
@@ -211,14 +211,14 @@ PrimaryCutWhileSuccessorElected ==
     /\ p \in cut /\ believesPrimary[p] /\ primaryTerm[p] = 1 /\ viewNum[p] = 3
     /\ Claims(q) /\ term = 2 /\ registry[NodeOf(p)] = "Failed"
 
-\* That former primary, still cut off, gives up its belief: its lease is over.
+\* That former primary, still cut off, gives up its belief: its lease has expired.
 FormerPrimaryStepsDownWhileCut ==
   \E p, q \in Processes :
     /\ p \in cut /\ believesPrimary[p] /\ ~believesPrimary'[p] /\ running'[p]
     /\ Claims(q) /\ term = 2
 
 \* A primary steps down while cut off, returns, and its heartbeat resigns the
-\* office that the store still says it holds.
+\* primary role that the store still records for it.
 ReturningHolderResigns ==
   \E p \in Processes :
     /\ primary = NodeOf(p) /\ primary' = None
@@ -247,7 +247,7 @@ FirstBackServesAlone ==
     /\ Claims(p) /\ cut = Processes \ {p} /\ Cardinality(Nodes) = 3
     /\ \A q \in Processes \ {p} : running[q] /\ State(q) = "Failed"
 
-\* A node that stays away is failed, and its record is removed.
+\* A node that does not return is failed, and its record is removed.
 FailedRecordIsForgotten ==
   \E p \in Processes : p \in cut /\ running[p] /\ State(p) = "Left" /\ primary # None
 
@@ -336,13 +336,13 @@ JoinerVotes ==
 (* Paused processes. *)
 
 \* An observer stops between looking and voting: its vote arrives after its own
-\* lease is over, and still counts, for the store says what it saw is unchanged.
+\* lease has expired, and still counts, because the store shows that what it saw is unchanged.
 PausedObserverVotes ==
   \E v, t \in Nodes :
     /\ v \notin suspicions[t] /\ v \in suspicions'[t]
     /\ \A p \in Processes : NodeOf(p) = v => ~heartbeatReceived[p]
 
-\* A node is elected on a lease it checked too long ago: the office is its own, but
+\* A node is elected on a lease it checked too long ago: it has the primary role, but
 \* its belief counts only once it has renewed its lease.
 PausedNodeIsElected ==
   \E p \in Processes :
@@ -350,7 +350,7 @@ PausedNodeIsElected ==
     /\ ~heartbeatReceived[p] /\ believesPrimary'[p]
 
 -----------------------------------------------------------------------------
-(* One guard alone stands between a node and what it must not do. *)
+(* A single guard prevents a node from doing what it must not do. *)
 
 \* A member votes against a silent one, and its own lease ends: it may neither vote nor fail
 \* before it renews it.

@@ -18,7 +18,7 @@ ActorIsActivatedElsewhere ==
     p # q /\ epoch[a] = 1 /\ host[a] = None /\ NodeOf(p) \in Active
     /\ primary = NodeOf(p) /\ hosted'[q][a] = 2
 
-\* A vacant actor is forgotten and activated again: its epochs go on.
+\* A vacant actor is forgotten and activated again: its epochs keep rising.
 ForgottenActorComesBack ==
   \E a \in Actors : Activated(a) /\ epoch[a] = 0 /\ epoch'[a] = 2
 
@@ -79,8 +79,8 @@ CrashedNodesActorMoves ==
   \E a \in Actors : \E p \in Processes : \E n \in Nodes :
     Runs(p, a) /\ epoch[a] = 2 /\ registry[n] = "Failed" /\ Dead(n)
 
-\* An actor's node is cut off, and its lease is over: the actor runs elsewhere, while
-\* its old process still knows no better.
+\* An actor's node is cut off, and its lease has expired: the actor runs elsewhere, while
+\* its old process does not know it yet.
 CutOffNodesActorMoves ==
   \E a \in Actors : \E p, q \in Processes :
     /\ q \in cut /\ hosted[q][a] = 1
@@ -112,7 +112,7 @@ ActorWaitsForPartitionToHeal ==
     /\ due # {} /\ InOffice(p) /\ heartbeatReceived[p] /\ ~HasQuorum(p)
     /\ partitioned # {} /\ partitioned' = {}
 
-\* A primary's lease is over for a moment: what is due has to wait for its heartbeat.
+\* A primary's lease has briefly expired: actors that are due must wait for its heartbeat.
 LatePrimaryMayNotMove ==
   \E p \in Processes :
     /\ due # {} /\ InOffice(p) /\ HasQuorum(p)

@@ -7,7 +7,7 @@ CloneReplacesOriginal ==
   /\ running[First] /\ ~running'[First] /\ Claims(First)
   /\ owner[First] = Second /\ Claims(Second) /\ State(Second) = "Active"
 
-\* A clone gives up the office before the first heartbeat of either; the original learns it by
+\* A clone resigns as primary before the first heartbeat of either; the original learns it from
 \* its own.
 OriginalLearnsThatCloneResigned ==
   /\ owner[First] = Either /\ owner'[First] = First

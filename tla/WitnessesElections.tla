@@ -17,13 +17,13 @@ ElectionOutlivesItsLeader ==
   \E a \in Actors : \E p \in Processes : \E n \in Nodes :
     Runs(p, a) /\ epoch[a] = 2 /\ registry[n] = "Leaving" /\ n # NodeOf(p)
 
-\* A leader is cut off until its lease is over.  Another process leads, although no node has failed.
+\* A leader is cut off until its lease expires.  Another process leads, although no node has failed.
 ElectionPassesWithLease ==
   \E a \in Actors : \E p, q \in Processes :
     /\ q \in cut /\ hosted[q][a] = 1 /\ registry[NodeOf(q)] = "Active"
     /\ Runs(p, a) /\ epoch[a] = 2
 
-\* That leader comes back in time to keep its seat, and learns that it no longer leads.
+\* That leader returns in time to remain a member, and learns that it no longer leads.
 FormerLeaderLearnsOfSuccessor ==
   \E a \in Actors : \E p, q \in Processes :
     /\ hosted[q][a] = 1 /\ hosted'[q][a] = 0 /\ Runs(p, a) /\ epoch[a] = 2
@@ -35,7 +35,7 @@ LateLeaderMayVacate ==
     /\ epoch[a] = 1 /\ PlacedAt(a, p) /\ Returns(p) /\ hosted'[p][a] = 1
     /\ \E q \in Processes \ {p} : running[q]
 
-\* A vacant election is forgotten, and its next leader's term goes on from the last one.
+\* A vacant election is forgotten, and its next leader's term continues from the last one.
 ForgottenElectionGoesOn ==
   \E a \in Actors : Activated(a) /\ epoch[a] = 0 /\ epoch'[a] = 2
 

@@ -25,7 +25,7 @@ SupersededProcessFindsOut ==
 
 -----------------------------------------------------------------------------
 (* The first process wakes from a pause in which the second took its place: only *)
-(* the incarnation in the record stands between it and what it meant to do.       *)
+(* the incarnation in the record prevents what it was about to do.               *)
 
 WokenUp == running[First] /\ ~Owns(First) /\ Owns(Second) /\ State(First) = "Active"
 
@@ -41,7 +41,7 @@ WokenProcessMayNotFail ==
 \* A superseded process wakes up while another node is failed; it may not remove the record.
 WokenProcessMayNotForget == WokenUp /\ \E t \in Nodes \ {First} : registry[t] = "Failed"
 
-\* A superseded process wakes up while there is no primary; it may not take office.
+\* A superseded process wakes up while there is no primary; it may not become primary.
 WokenProcessMayNotBeElected == WokenUp /\ HasQuorum(First) /\ primary = None
 
 \* A superseded process wakes up while its successor is primary and reaches less than half; it
