@@ -107,7 +107,8 @@ final class SpecJobs {
     Outcome outcome = checked.result().outcome();
     if (!checked.passed()) {
       String shown = counterexample(model, checked.result().spec(), outcome)
-          + again((model.isPinned() || !checked.result().passed() ? "check " : "check --pin ") + model.name());
+          + (model.isPinned() || !checked.result().passed() ? again("check " + model.name())
+              : "\nto pin it: " + options.command() + " check --pin " + model.name());
       checked.problems().forEach(problem -> problems.add("model " + model.name() + ": " + problem + shown));
     }
     return new SpecFindings.Model(model.system(),

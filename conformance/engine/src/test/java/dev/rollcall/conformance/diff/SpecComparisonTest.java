@@ -103,6 +103,16 @@ class SpecComparisonTest {
   }
 
   @Test
+  void when_a_plain_configuration_became_a_derived_one_then_only_other_constants_are_a_change() throws IOException {
+    Files.move(after.file("Small.cfg"), after.file("Base.cfg"));
+    Files.createDirectory(after.file("configs"));
+    after.with("configs/door.cfgs", "CONFIG Small EXTENDS Base");
+    assertThat(compare().text()).contains("No behaviour differs in 1 model.");
+    after.with("configs/door.cfgs", "CONFIG Small EXTENDS Base", "  CONSTANTS MaxUses = 1");
+    assertThat(compare().changesBehaviour()).isTrue();
+  }
+
+  @Test
   void aModelThatIsGoneIsNamed() throws IOException {
     before.replacing("models.json", "\"name\": \"Small\"", "\"name\": \"Large\"");
     assertThat(compare().text()).isEqualTo("""

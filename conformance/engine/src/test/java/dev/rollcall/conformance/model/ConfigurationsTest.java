@@ -54,7 +54,8 @@ class ConfigurationsTest {
         .with("Mine.cfg", "CONSTANT B = 2 A = 1", "CONSTRAINTS Low High");
     Configurations plain = Configurations.in(earlier.directory());
     assertThat(with("CONFIG Mine", "CONSTRAINT Low High", "CONSTANTS A = 1 B = 2").hasSame("Mine.cfg", plain)).isTrue();
-    assertThat(with("CONFIG Mine", "CONSTRAINT Low High", "CONSTANTS A = 1 B = 3").hasSame("Mine.cfg", plain)).isFalse();
+    assertThat(with("CONFIG Mine", "CONSTRAINT Low High", "CONSTANTS A = 1 B = 3").hasSame("Mine.cfg", plain))
+        .isFalse();
     assertThat(with("CONFIG Mine", "CONSTRAINT Low", "CONSTANTS A = 1 B = 2").hasSame("Mine.cfg", plain)).isFalse();
   }
 

@@ -94,7 +94,8 @@ class ManifestTest {
 
   @Test
   void when_a_list_is_unknown_or_holds_no_objects_then_it_is_named() {
-    door.replacing("models.json", "\"walks\"", "\"wlaks\"").replacing("models.json", "\"models\": [", "\"models\": [1,");
+    door.replacing("models.json", "\"walks\"", "\"wlaks\"").replacing("models.json", "\"models\": [",
+        "\"models\": [1,");
     isRejected("line 5: \"wlaks\" is not one of the lists", "line 2: an entry of \"models\" must be an object");
   }
 

@@ -206,6 +206,16 @@ class VerificationTest {
   }
 
   @Test
+  void when_a_model_is_not_pinned_then_verification_fails_and_names_the_command() throws IOException {
+    keepOneSpecMutant();
+    String pins =
+        "\"distinct\": 21, \"transitions\": 24, \"actions\": {\"Acquire\": 12, \"Release\": 12}, \"depth\": 9,";
+    door.replacing("models.json", pins, "").replacing("models.json", ", \"digest\": \"\", \"specHash\": \"\"", "");
+    failsOnlyOf(verify(), "model Small: it is not pinned, so its counts cannot be compared; record them with check "
+        + "--pin Small");
+  }
+
+  @Test
   void aViolatedPropertyFailsWithItsCounterexample() throws IOException {
     keepOneSpecMutant();
     door.replacing("Door.tla", "UsesAreLimited == \\A c \\in Clients : uses[c] <= MaxUses",

@@ -208,6 +208,14 @@ class RollcallTest {
   }
 
   @Test
+  void when_a_configuration_is_printed_then_it_is_plain_and_names_its_module() {
+    assertThat(run("check", "--print-cfg", "QuickCuts", "--spec", Path.of("..", "..", "tla"))).isZero();
+    assertThat(out).startsWith("\\* For the module MCClusterMembership.tla")
+        .contains("  Faults = {\"cut\", \"partition\"}", "  NoSplitBrain").doesNotContain("EXTENDS");
+    assertThat(check(door(), "--print-cfg", "Smal")).isEqualTo(2);
+  }
+
+  @Test
   void aJarOfTlcThatIsNotThereIsBadInput() throws IOException, InterruptedException {
     // In a process of its own: this one stays with the TLC that it began with.
     Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -65,6 +65,7 @@ class VocabularyTest {
   void when_production_has_an_action_then_the_specification_has_it_and_a_class_bears_its_name() {
     Set<String> specified = specified("migration");
     specified.addAll(specified("elections"));
+    specified.addAll(specified("membership"));
     assertThat(inProduction()).allSatisfy(action -> {
       assertThat(action.name()).isEqualTo(action.getClass().getSimpleName());
       assertThat(specified).as("actions in the models of tla/; add %s there", action.name()).contains(action.name());
@@ -125,7 +126,7 @@ class VocabularyTest {
     Stream<String> properties = MANIFEST.models().stream()
         .flatMap(model -> model.config(SPECS).properties().stream()).filter(name -> !name.endsWith("TypeOK"));
     assertThat(Stream
-        .of(specified("migration").stream(), specified("elections").stream(),
+        .of(specified("membership").stream(), specified("migration").stream(), specified("elections").stream(),
             Arrays.stream(Refusal.values()).map(Enum::name), properties)
         .flatMap(names -> names).distinct()).allSatisfy(
             name -> assertThat(manual).as("docs/concepts/protocol.md").containsPattern("\\b" + name + "\\b"));
