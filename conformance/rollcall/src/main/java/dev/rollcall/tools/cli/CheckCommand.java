@@ -85,8 +85,9 @@ final class CheckCommand implements Callable<Integer> {
   private int printConfiguration(Manifest manifest) {
     Manifest.Configured entry = manifest.entry(printed).orElseThrow(() -> ListOption.unknown(
         "model", printed, manifest.models().stream().map(Manifest.Model::name).toList(), "check"));
+    System.out.println(Configurations.in(workspace.specDir()).text(entry.cfg()).stripTrailing());
+    // Last, so that the lines have the numbers that TLC's messages give.
     System.out.println("\\* For the module " + entry.module() + ".tla");
-    System.out.print(Configurations.in(workspace.specDir()).text(entry.cfg()));
     return Rollcall.VERIFIED;
   }
 

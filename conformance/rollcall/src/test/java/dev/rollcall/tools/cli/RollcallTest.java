@@ -210,7 +210,7 @@ class RollcallTest {
   @Test
   void when_a_configuration_is_printed_then_it_is_plain_and_names_its_module() {
     assertThat(run("check", "--print-cfg", "QuickCuts", "--spec", Path.of("..", "..", "tla"))).isZero();
-    assertThat(out).startsWith("\\* For the module MCClusterMembership.tla")
+    assertThat(out).startsWith("SPECIFICATION Spec").contains("\\* For the module MCClusterMembership.tla")
         .contains("  Faults = {\"cut\", \"partition\"}", "  NoSplitBrain").doesNotContain("EXTENDS");
     assertThat(check(door(), "--print-cfg", "Smal")).isEqualTo(2);
   }
