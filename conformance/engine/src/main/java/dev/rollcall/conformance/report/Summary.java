@@ -35,6 +35,22 @@ public final class Summary {
     printConclusion();
   }
 
+  /**
+   * Prints a few lines instead of the tables. A run that has passed shows its evidence and the conclusion; any other
+   * shows what {@link #printProblems} does.
+   *
+   * @param headline the properties to show first, each with its own evidence
+   */
+  public void printBrief(List<String> headline) {
+    if (!verdict.verified()) {
+      printProblems();
+      return;
+    }
+    line("");
+    Overview.lines(verdict, headline).forEach(this::line);
+    printConclusion();
+  }
+
   private void printConclusion() {
     line("");
     line(conclusion());
@@ -116,15 +132,15 @@ public final class Summary {
     }
     if (!verdict.kept().isEmpty()) {
       table.row(
-          "  --   " + verdict.kept().size() + " results are from earlier runs, with their (times): nothing that they "
-              + "depend on has changed");
+          "  --   " + verdict.kept().size() + " cached results, with their times in parentheses: their inputs are "
+              + "unchanged");
     }
     return table;
   }
 
   private Table properties() {
     Table table =
-        new Table().texts("Properties").numbers("models", "states", "transitions").texts("refuted in mutants of");
+        new Table().texts("Properties").numbers("models", "states", "transitions").texts("kills mutants of");
     Set<String> names = new LinkedHashSet<>();
     verdict.models().forEach(row -> names.addAll(row.properties()));
     for (String name : names) {
@@ -143,13 +159,13 @@ public final class Summary {
   }
 
   private Table explorations() {
-    Table table = new Table().texts("Every transition on production")
-        .numbers("performed", "refused", "unknown", "torn", "hidden");
+    Table table = new Table().texts("Conformance of the implementation")
+        .numbers("performed", "refused", "unknown outcomes", "store failures", "hidden states");
     for (Verdict.ExplorationRow row : verdict.explorations()) {
       table.row(marked(row.passed(), row.name()), row.performed(), row.refused(), row.unknown(), row.torn(),
           row.hiddenStates());
       if (row.reachedAgain() > 0) {
-        table.row(String.format(Locale.ROOT, "%s%,d states were reached again by their steps, for want of heap", NOTE,
+        table.row(String.format(Locale.ROOT, "%s%,d states were rebuilt by replay because the heap was too small", NOTE,
             row.reachedAgain()));
       }
     }
@@ -157,7 +173,7 @@ public final class Summary {
   }
 
   private Table replays() {
-    Table table = new Table().texts("Replay on production").numbers("traces", "steps", "refused tries", "time");
+    Table table = new Table().texts("Trace replay").numbers("traces", "steps", "refusals", "time");
     for (Verdict.SuiteRow row : verdict.suites()) {
       table.row(marked(row.passed(), row.name()), row.traces(), row.steps(), row.refused(), seconds(row.seconds()));
       if (!row.note().isEmpty()) {
@@ -169,7 +185,7 @@ public final class Summary {
   }
 
   private Table coverage() {
-    Table table = new Table().texts("Actions").numbers("spec", "production", "refused tries", "for reasons");
+    Table table = new Table().texts("Actions").numbers("spec", "implementation", "refusals", "refusal reasons");
     Set<String> actions = new TreeSet<>(verdict.specTaken().keySet());
     actions.addAll(verdict.productionTaken().keySet());
     for (String action : actions) {
@@ -187,8 +203,8 @@ public final class Summary {
 
   private Table mutants() {
     Table table = new Table().texts("", "");
-    killed(table, "spec", verdict.specMutants(), "each by the one property it must break");
-    killed(table, "production", verdict.productionMutants(), "each by exploration");
+    killed(table, "the spec", verdict.specMutants(), "each by the one property it must break");
+    killed(table, "the implementation", verdict.productionMutants(), "each by exploration");
     Map<String, Long> byCheck = new TreeMap<>();
     verdict.productionMutants().forEach(m -> m.checks().forEach(check -> byCheck.merge(check, 1L, Long::sum)));
     byCheck.forEach((check, count) -> table.row(NOTE + count + " killed by " + check));

@@ -41,6 +41,32 @@ class SummaryTest {
         + "production is a step of the spec. The proofs did not run: no Z3.\n");
   }
 
+  private static String brief(Verdict verdict) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    new Summary(verdict, new PrintStream(bytes, true, StandardCharsets.UTF_8)).printBrief(List.of("Safe", "Absent"));
+    return bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
+  }
+
+  @Test
+  void when_a_run_has_passed_then_the_brief_form_has_its_evidence_and_all_that_limits_it() throws IOException {
+    assertThat(brief(Verdicts.verified())).isEqualTo(Files.readString(GOLDEN.resolve("brief.txt")));
+  }
+
+  @Test
+  void when_a_run_has_failed_then_the_brief_form_has_every_problem_and_nothing_that_passed() {
+    assertThat(brief(Verdicts.failed())).startsWith("\nNOT VERIFIED (quick)").doesNotContain("ok ")
+        .contains("Cluster is not proved", "Safe is violated", "suite 'walks' diverges", "OtherStore not run");
+  }
+
+  @Test
+  void when_proofs_did_not_run_then_the_brief_form_claims_no_proof() {
+    Verdict verdict = new Verdict(true, "quick", 1, Verdicts.verified().models(), List.of(), List.of(), List.of(),
+        List.of(), List.of(), List.of(Verdict.NotRun.ofProof("A", "no Z3"), Verdict.NotRun.ofProof("B", "no Z3")),
+        Map.of(), Map.of(), Map.of(), List.of(), List.of(), List.of(), false, List.of(), 2);
+    assertThat(brief(verdict)).containsPattern("Safe +not proved; holds").containsPattern("-- +proofs +not checked")
+        .contains("proof of A, proof of B not run: no Z3");
+  }
+
   @Test
   void numbersReadTheSameInEveryLocale() {
     Locale before = Locale.getDefault();

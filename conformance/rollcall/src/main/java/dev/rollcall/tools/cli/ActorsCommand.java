@@ -19,30 +19,35 @@ import picocli.CommandLine.Option;
 @Command(
     name = "actors",
     description = {
-        "Runs many actors on members of this process, in real time, and measures how long they run nowhere while all "
-            + "members restart one after the other, while they share the actors again, and when one is lost.",
-        "Also counts the transactions for each, and while nothing happens."},
-    footer = {"", "Machine-readable results: actors.json in the output directory.", Rollcall.EXIT_CODES
-        + " Here 1 says that a member had more than 10 %% and one actor more than another after the restarts.",
-        "Example: scripts/rollcall actors --members 10 --actors 100000"})
+        "Measures actor downtime during restarts and after a crash.",
+        "",
+        "Runs members and their actors in this process, in real time. Measures how long actors are unavailable "
+            + "during a rolling restart, during rebalancing, and after one member is lost. Also counts the "
+            + "transactions of each phase and of the idle cluster."},
+    footer = {
+        "", "Machine-readable results: actors.json in the output directory.",
+        Rollcall.EXIT_CODES + " Here 1 means that after the restarts one member had more than 10 %% plus one "
+            + "actor more than another.",
+        "", "Example:",
+        "  scripts/rollcall actors --members 10 --actors 100000"})
 final class ActorsCommand implements Callable<Integer> {
   @Option(names = "--members", paramLabel = "N", defaultValue = "5",
-      description = "How many members there are (default: ${DEFAULT-VALUE}).")
+      description = "Number of members (default: ${DEFAULT-VALUE}).")
   @Range("2..100")
   private int members;
 
   @Option(names = "--actors", paramLabel = "N", defaultValue = "1000",
-      description = "How many actors there are (default: ${DEFAULT-VALUE}).")
+      description = "Number of actors (default: ${DEFAULT-VALUE}).")
   @Range("1..1000000")
   private int actors;
 
   @Option(names = "--lease", paramLabel = "MS", defaultValue = "10000",
-      description = "The lease in milliseconds (default: ${DEFAULT-VALUE}).")
+      description = "Lease duration in milliseconds (default: ${DEFAULT-VALUE}).")
   @Range("100..600000")
   private int lease;
 
   @Option(names = "--rest", paramLabel = "N", defaultValue = "60",
-      description = "Seconds in which nothing happens, before the restarts and after (default: ${DEFAULT-VALUE}).")
+      description = "Idle seconds before and after the restarts (default: ${DEFAULT-VALUE}).")
   @Range("1..3600")
   private int rest;
 

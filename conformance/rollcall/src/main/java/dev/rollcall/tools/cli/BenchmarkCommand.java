@@ -30,24 +30,30 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "benchmark",
     description = {
-        "Compares, in turn and in one process, TLC alone on a model, TLC while production takes every transition, that "
-            + "with unknown outcomes and torn steps as well, and production alone, with one thread and with several.",
-        "Times mean something only beside each other; look at the ratios, and on a machine that others use as well at "
-            + "those of the processor's time."},
-    footer = {"", "Machine-readable results: benchmark.json in the output directory.", Rollcall.EXIT_CODES,
-        "Example: scripts/rollcall benchmark Crashes --rounds 3"})
+        "Compares the speed of TLC and of conformance checking.",
+        "",
+        "Times these on one model, in turn and in one process: TLC alone; TLC while the implementation takes every "
+            + "transition; the same with unknown commit outcomes and injected store failures; and the "
+            + "implementation alone, with one thread and with several.",
+        "",
+        "Compare the ratios, not the absolute times. On a shared machine, compare the ratios of CPU time."},
+    footer = {
+        "", "Machine-readable results: benchmark.json in the output directory.",
+        Rollcall.EXIT_CODES,
+        "", "Example:",
+        "  scripts/rollcall benchmark Crashes --rounds 3"})
 final class BenchmarkCommand implements Callable<Integer> {
   @Parameters(paramLabel = "MODEL", arity = "0..1", defaultValue = "QuickAll",
       description = "Name of a model in models.json (default: ${DEFAULT-VALUE}).")
   private String name;
 
   @Option(names = "--rounds", paramLabel = "N", defaultValue = "3",
-      description = "Rounds that count, after one that does not (default: ${DEFAULT-VALUE}).")
+      description = "Number of measured rounds, after one warm-up round (default: ${DEFAULT-VALUE}).")
   @Range("1..1000")
   private int rounds;
 
   @Option(names = "--workers", paramLabel = "N", defaultValue = "1",
-      description = "Workers of TLC (default: ${DEFAULT-VALUE}).")
+      description = "Number of TLC workers (default: ${DEFAULT-VALUE}).")
   @Range(Range.THREADS)
   private int workers;
 

@@ -22,15 +22,22 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check",
     description = {
-        "Model-checks models of the manifest with TLC and compares the counts with what is pinned there.",
-        "A counterexample is written as an ITF trace, ready for 'replay'.",
-        "With --distributed, worker processes expand the states of one model, on this machine and on others; "
-            + "see docs/guides/distributed-checking.md."},
-    footer = {"", Rollcall.EXIT_CODES, "Example: scripts/rollcall check Quick Crashes",
-        "Example: scripts/rollcall check Full --distributed", "Example: scripts/rollcall check --pin Quick"})
+        "Checks models with TLC.",
+        "",
+        "Checks models of the manifest and compares the numbers of states and transitions with the pinned ones. A "
+            + "counterexample is written as an ITF trace, which 'replay' accepts.",
+        "",
+        "With --distributed, worker processes on this and other machines explore one model. See "
+            + "docs/guides/distributed-checking.md."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall check Quick Crashes",
+        "  scripts/rollcall check Full --distributed",
+        "  scripts/rollcall check --pin Quick"})
 final class CheckCommand implements Callable<Integer> {
   @Parameters(paramLabel = "MODEL", arity = "0..*",
-      description = "Names of models in models.json; without any, all that are not only in the full set.")
+      description = "Names of models in models.json (default: all except those that are only in the full set).")
   private List<String> names = List.of();
 
   @Option(names = "--pin",
@@ -97,12 +104,13 @@ final class CheckCommand implements Callable<Integer> {
   /** Where the workers of a distributed check are; none of these without {@code --distributed}. */
   static final class ClusterOptions {
     @Option(names = "--distributed", required = true,
-        description = "Serve the states of the one MODEL to worker processes.")
+        description = "Distribute the states of a single MODEL to worker processes.")
     @SuppressWarnings("UnusedVariable") // That the group is there says it.
     private boolean distributed;
 
     @Option(names = "--local-workers", paramLabel = "N", defaultValue = "2",
-        description = "Worker processes to start on this machine, of one thread each (default: ${DEFAULT-VALUE}).")
+        description = "Number of single-threaded worker processes to start on this machine (default: "
+            + "${DEFAULT-VALUE}).")
     @Range("0..64")
     private int localWorkers;
 
@@ -112,8 +120,8 @@ final class CheckCommand implements Callable<Integer> {
     private String heap;
 
     @Option(names = "--host", paramLabel = "ADDRESS", defaultValue = DistributedRun.LOOPBACK,
-        description = "Address of this machine on which to listen for workers, and under which they reach it "
-            + "(default: ${DEFAULT-VALUE}, so only from this machine).")
+        description = "Address on which to listen, and at which workers reach this machine (default: "
+            + "${DEFAULT-VALUE}, which accepts only local workers).")
     private String host;
 
     @Option(names = "--port", paramLabel = "PORT", defaultValue = "" + DistributedRun.DEFAULT_PORT,
@@ -122,8 +130,8 @@ final class CheckCommand implements Callable<Integer> {
     private int port;
 
     @Option(names = "--patience", paramLabel = "TIME", defaultValue = "1m",
-        description = "How long to wait for a worker where there is none, and for a sign of life from one that is busy "
-            + "(default: ${DEFAULT-VALUE}).")
+        description = "How long to wait when there is no worker, or when a busy worker does not respond (default: "
+            + "${DEFAULT-VALUE}).")
     @Range(Range.PATIENCE)
     private Duration patience;
 

@@ -9,8 +9,12 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "completion",
-    description = "Prints a script with which bash or zsh completes the commands and options of scripts/rollcall.",
-    footer = {"", Rollcall.EXIT_CODES, "Example: source <(scripts/rollcall completion)"})
+    description = {
+        "Prints a completion script for bash or zsh."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Example:",
+        "  source <(scripts/rollcall completion)"})
 final class CompletionCommand implements Callable<Integer> {
   @Spec
   private CommandSpec command;

@@ -2,20 +2,34 @@ package dev.rollcall.tools.cli;
 
 import dev.rollcall.conformance.report.Progress;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
 
 /**
- * Shows how far a stage of several jobs is: as a bar on a terminal, otherwise as a line every ten seconds,
- * and one at the end of a stage that takes longer than a moment. Thread-safe.
+ * Shows the progress of a stage of several jobs: as a bar on a terminal, otherwise as lines. Thread-safe.
  */
 final class ConsoleProgress implements Progress {
-  private static final long LINE_EVERY_NANOS = 10_000_000_000L;
+  /** How much a stage prints. */
+  enum Verbosity {
+    /** The bar stays. Without a terminal: a line every ten seconds, and one after a stage that is not very short. */
+    FULL(Duration.ofSeconds(10)),
+    /** The bar is erased. Without a terminal: a line every two minutes, to show that the run is alive. */
+    BRIEF(Duration.ofMinutes(2));
+
+    private final Duration interval;
+
+    Verbosity(Duration interval) {
+      this.interval = interval;
+    }
+  }
+
   private static final long MOMENT_NANOS = 2_000_000_000L;
   /** The width of a bar and its numbers beside the name of the stage. */
   private static final int BAR = 54;
@@ -26,22 +40,36 @@ final class ConsoleProgress implements Progress {
   private final ProgressBar bar;
   private final int room;
   private final Map<String, String> running = new LinkedHashMap<>();
-  private final long start = System.nanoTime();
-  private long lastLine = start;
+  private final Verbosity verbosity;
+  private final LongSupplier nanoTime;
+  private final long start;
+  private long lastLine;
   private int done;
 
   /**
    * @param columns of the terminal that {@code out} is; 0 if it is none
    */
-  ConsoleProgress(PrintStream out, int columns, String stage, int jobs) {
+  ConsoleProgress(PrintStream out, int columns, String stage, int jobs, Verbosity verbosity,
+      LongSupplier nanoTime) {
+    this.verbosity = verbosity;
+    this.nanoTime = nanoTime;
+    this.start = nanoTime.getAsLong();
+    this.lastLine = start;
     this.out = out;
     this.stage = stage;
     this.jobs = jobs;
     this.room = columns - BAR - stage.length();
+    ProgressBarBuilder builder = new ProgressBarBuilder().setTaskName(stage).setInitialMax(jobs)
+        .setStyle(ProgressBarStyle.ASCII).setUpdateIntervalMillis(500).continuousUpdate();
     this.bar = columns > 0 && jobs > 0
-        ? new ProgressBarBuilder().setTaskName(stage).setInitialMax(jobs).setStyle(ProgressBarStyle.ASCII)
-            .setUpdateIntervalMillis(500).continuousUpdate().build()
+        ? (verbosity == Verbosity.BRIEF ? builder.clearDisplayOnFinish() : builder).build()
         : null;
+  }
+
+  /** Opens the display of a stage on the error output. */
+  static Progress open(String stage, int jobs, Verbosity verbosity) {
+    return new ConsoleProgress(System.err, Operator.REAL.seesErrors() ? Operator.columns() : 0, stage, jobs, verbosity,
+        System::nanoTime);
   }
 
   /** Makes room for a text where a bar may stand: it is drawn again below. */
@@ -72,8 +100,8 @@ final class ConsoleProgress implements Progress {
         .collect(Collectors.joining(" | "));
     if (bar != null) {
       bar.setExtraMessage(" " + shortened(text, room));
-    } else if (!text.isEmpty() && System.nanoTime() - lastLine >= LINE_EVERY_NANOS) {
-      lastLine = System.nanoTime();
+    } else if (!text.isEmpty() && nanoTime.getAsLong() - lastLine >= verbosity.interval.toNanos()) {
+      lastLine = nanoTime.getAsLong();
       // In one piece, so that nothing gets between its parts.
       out.println("  " + stage + " " + done + "/" + jobs + ": " + text);
     }
@@ -90,8 +118,8 @@ final class ConsoleProgress implements Progress {
     if (bar != null) {
       bar.setExtraMessage("");
       bar.close();
-    } else if (System.nanoTime() - start >= MOMENT_NANOS) {
-      out.printf(Locale.ROOT, "  %s %d/%d in %.1f s%n", stage, done, jobs, (System.nanoTime() - start) / 1e9);
+    } else if (verbosity == Verbosity.FULL && nanoTime.getAsLong() - start >= MOMENT_NANOS) {
+      out.printf(Locale.ROOT, "  %s %d/%d in %.1f s%n", stage, done, jobs, (nanoTime.getAsLong() - start) / 1e9);
     }
   }
 }

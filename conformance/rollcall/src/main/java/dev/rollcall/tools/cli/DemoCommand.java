@@ -16,13 +16,19 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "demo",
     description = {
-        "Shows five members of production live through a storm, in one process and in virtual time: a killed primary, a "
-            + "paused one, a store that is away, a network that splits. A timeline shows what each does, captions "
-            + "explain why nothing bad happens, and the safety properties are checked whenever a member has run.",
+        "Shows five members surviving crashes, pauses and partitions.",
         "",
-        "The same seed prints the same. It takes about 40 s on a terminal; elsewhere it does not wait."},
-    footer = {"", "Exit codes: 0 all held, 1 something did not, 2 bad usage.",
-        "Examples:", "  scripts/rollcall demo",
+        "Runs the real implementation in one process, in virtual time. The primary is killed, the next one is "
+            + "paused, the store becomes unavailable, and the network is partitioned. A timeline shows each member, "
+            + "and captions explain why the cluster stays safe. The safety properties are checked each time a "
+            + "member runs.",
+        "",
+        "The same seed gives the same output. The demo takes about 40 s on a terminal, and runs without delays "
+            + "elsewhere."},
+    footer = {
+        "", "Exit codes: 0 all properties held, 1 a property or expectation failed, 2 bad usage.",
+        "", "Examples:",
+        "  scripts/rollcall demo",
         "  scripts/rollcall demo --storm --minutes 60 --seed 42 --fast",
         "  scripts/rollcall demo --without SendHeartbeat.alive"})
 final class DemoCommand implements Callable<Integer> {
@@ -34,12 +40,12 @@ final class DemoCommand implements Callable<Integer> {
 
   /** A storm, and how long it rages; no length without one. */
   static final class StormOptions {
-    @Option(names = "--storm", required = true, description = "Instead of the script: a storm at random.")
+    @Option(names = "--storm", required = true, description = "Run a randomized fault schedule instead of the script.")
     @SuppressWarnings("UnusedVariable") // That the group is there says it.
     private boolean storm;
 
     @Option(names = "--minutes", paramLabel = "N", defaultValue = "10",
-        description = "How long the storm rages, in virtual minutes (default: ${DEFAULT-VALUE}).")
+        description = "Length of the randomized schedule in virtual minutes (default: ${DEFAULT-VALUE}).")
     @Range("1..100000")
     private int minutes;
   }
@@ -48,14 +54,15 @@ final class DemoCommand implements Callable<Integer> {
   private StormOptions storm;
 
   @Option(names = "--speed", paramLabel = "N", defaultValue = "6",
-      description = "Seconds of virtual time that are shown in a second (default: ${DEFAULT-VALUE}).")
+      description = "Virtual seconds per real second (default: ${DEFAULT-VALUE}).")
   @Range("0.01..1000")
   private double speed;
 
-  @Option(names = "--fast", description = "Do not wait at all.")
+  @Option(names = "--fast", description = "Run without delays.")
   private boolean fast;
 
-  @Option(names = "--no-color", description = "Plain text; so is what goes to no terminal, or with NO_COLOR set.")
+  @Option(names = "--no-color",
+      description = "Print plain text. This is the default without a terminal, or if NO_COLOR is set.")
   private boolean plain;
 
   @Mixin
@@ -84,16 +91,16 @@ final class DemoCommand implements Callable<Integer> {
     }
     System.out.println("All held, with seed " + random.seed + ".");
     if (without != null) {
-      System.out.println("Nothing here happened to need " + without + ". To see what does: scripts/rollcall mutants "
+      System.out.println("This run did not need " + without + ". To see a run that does: scripts/rollcall mutants "
           + without);
       return Rollcall.VERIFIED;
     }
     System.out.println("""
 
         What to try next
-          scripts/rollcall demo --storm --seed 42                another storm, at random
-          scripts/rollcall demo --without SendHeartbeat.alive    the same without one of its rules
-          scripts/verify --quick                                 what is checked in all states there are""");
+          scripts/rollcall demo --storm --seed 42                a randomized fault schedule
+          scripts/rollcall demo --without SendHeartbeat.alive    this demo with one guard removed
+          scripts/verify --quick                                 the exhaustive checks""");
     return Rollcall.VERIFIED;
   }
 

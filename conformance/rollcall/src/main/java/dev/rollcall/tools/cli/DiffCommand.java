@@ -24,21 +24,27 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "diff",
     description = {
-        "Compares the spec with an earlier version: definitions, numbers of states and of transitions by action, and steps "
-            + "that only one of them allows, each with the shortest way there.",
-        "Where steps differ, production is taken through the model to see whether it still matches. A page in the output "
-            + "directory, diff.html, plays these steps."},
-    footer = {"",
-        "Exit codes: 0 no behaviour differs, 1 some does or a changed action never fires, 2 bad usage or input.",
-        "Example: scripts/rollcall diff HEAD",
-        "Example: scripts/rollcall diff main Quick QuickSplit"})
+        "Shows how a change of the specification affects its behavior.",
+        "",
+        "Compares the specification with an earlier version: definitions, numbers of states, and numbers of "
+            + "transitions per action. Lists the steps that only one version allows, each with a shortest trace "
+            + "that leads to it.",
+        "",
+        "If steps differ, it also checks whether the implementation still conforms. diff.html in the output "
+            + "directory shows these steps."},
+    footer = {
+        "", "Exit codes: 0 the behavior is the same, 1 it differs or a changed action is never taken, 2 bad usage or "
+            + "input.",
+        "", "Examples:",
+        "  scripts/rollcall diff HEAD",
+        "  scripts/rollcall diff main Quick QuickSplit"})
 final class DiffCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "BASE",
-      description = "The earlier version: a revision of git, or a directory with a spec.")
+      description = "The earlier version: a git revision, or a directory with a specification.")
   private String base;
 
   @Parameters(index = "1..*", paramLabel = "MODEL", arity = "0..*",
-      description = "Names of models in models.json; without any, those of the quick set.")
+      description = "Names of models in models.json (default: the quick set).")
   private List<String> names = List.of();
 
   @Mixin

@@ -18,34 +18,37 @@ import picocli.CommandLine.Option;
 @Command(
     name = "doctor",
     description = {
-        "Reads everything that a cluster has in the store, and lists what is damaged, orphaned or inconsistent, and what "
-            + "to do about it.",
+        "Checks the stored data of a cluster for damage.",
         "",
-        "The members go on meanwhile: it reads in many short transactions that disturb nobody, and judges each entry "
-            + "together with all that it depends on in one of them. Without --remove nothing is written.",
+        "Reads all data of the cluster, and lists each damaged, orphaned or inconsistent entry with advice. The "
+            + "cluster can keep running: the command reads in many short transactions that cause no conflicts, and "
+            + "checks each entry in the same transaction as the entries it depends on. It writes nothing without "
+            + "--remove.",
         "",
-        "--remove removes what nothing needs: heartbeats of nodes that send none; suspicions that are damaged or about a "
-            + "heartbeat that was never sent; damaged receipts, failures and evictions; entries of placed and arrivals for "
-            + "actors that are not placed there; counters of hosts that are gone and have no actors; and keys of heartbeats, "
-            + "suspicions, placed, arrivals and hosts that no release writes. Each is removed in a transaction that judges "
-            + "it again. It never removes the record of a node, the primary, a placement, the view number, the counter of "
-            + "incarnations or the format."},
-    footer = {"", "Exit codes: 0 no defects, or none is left; 1 there are defects; 2 bad usage, no such cluster, "
-        + "nobody to ask, or the store cannot be worked with.",
-        "Fields of --json, and what to do about each defect: docs/operating/damaged-data.md.",
-        "Examples:", "  scripts/rollcall doctor --cluster orders",
+        "--remove removes only unused entries: heartbeats of nodes that send none; suspicions that are damaged or "
+            + "refer to a heartbeat that was never sent; damaged receipts, failures and evictions; 'placed' and "
+            + "'arrivals' entries of actors that are not placed there; counters of hosts that are gone and have no "
+            + "actors; and keys under heartbeats, suspicions, placed, arrivals and hosts that no release writes. "
+            + "The transaction that removes an entry checks it again. It never removes the record of a node, the "
+            + "primary, a placement, the view number, the incarnation counter or the format."},
+    footer = {
+        "", "For the fields of --json and the remedy for each defect, see docs/operating/damaged-data.md.",
+        "Exit codes: 0 no defects, or all were removed; 1 defects remain; 2 bad usage, no such cluster, no terminal "
+            + "for the confirmation, or a store error.",
+        "", "Examples:",
+        "  scripts/rollcall doctor --cluster orders",
         "  scripts/rollcall doctor --cluster orders --remove"})
 final class DoctorCommand implements Callable<Integer> {
   @Mixin
   private RealCluster cluster;
 
-  @Option(names = "--json", description = "Print one JSON object in a line instead; with --remove, give --yes.")
+  @Option(names = "--json", description = "Print one line of JSON. With --remove, this requires --yes.")
   private boolean json;
 
-  @Option(names = "--remove", description = "Remove what is removable, after asking.")
+  @Option(names = "--remove", description = "Remove the removable entries, after confirmation.")
   private boolean remove;
 
-  @Option(names = "--yes", description = "Do not ask.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
   @Override

@@ -23,16 +23,19 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "evict",
     description = {
-        "Asks a node that lives, but is of no use, to drain and leave.",
+        "Asks a live node to drain and leave the cluster.",
         "",
-        "Its process reads the request within its refresh interval, 10 s by default, and leaves as if its application had "
-            + "asked for it: it stops its actors, resigns, waits until they are moved, and does not join again by itself. "
-            + "The command waits until it has left. A process that is dead, or cannot reach the store, does not read the "
-            + "request: 'forget' removes the dead."},
-    footer = {"",
-        "Exit codes: 0 the node has left, 1 it has not in time, or was failed; 2 bad usage, no such cluster or "
-            + "node, or the store cannot be worked with.",
-        "Examples:", "  scripts/rollcall evict --cluster orders n3",
+        "The node reads the request within its refresh interval (10 s by default) and leaves gracefully: it stops "
+            + "its actors, resigns, and waits until the actors have moved. It does not rejoin by itself. The "
+            + "command waits until the node has left.",
+        "",
+        "A process that is dead or cannot reach the store does not read the request. Use 'forget' to remove a dead "
+            + "node."},
+    footer = {
+        "", "Exit codes: 0 the node has left; 1 it did not leave in time, or was marked as failed; 2 bad usage, no such "
+            + "cluster or node, or a store error.",
+        "", "Examples:",
+        "  scripts/rollcall evict --cluster orders n3",
         "  scripts/rollcall evict --cluster orders --wait 5m n3"})
 final class EvictCommand implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofMillis(500);
@@ -42,8 +45,8 @@ final class EvictCommand implements Callable<Integer> {
   private RealCluster cluster;
 
   @Option(names = "--wait", paramLabel = "TIME", defaultValue = "90s",
-      description = "How long to wait until it has left (default: ${DEFAULT-VALUE}, more than a member drains by "
-          + "default).")
+      description = "How long to wait for the node to leave (default: ${DEFAULT-VALUE}, which exceeds the default "
+          + "drain time).")
   @Range("0s..24h")
   private Duration wait;
 

@@ -24,31 +24,35 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explore",
     description = {
-        "Has production try every step in every state of a model, from the snapshot that execution left there, and "
-            + "compares its state graph with the spec's.",
-        "Each step is taken again with its outcome unknown and with the store failing at each of its calls; --skip leaves "
-            + "that out, and is much faster.",
-        "That takes no TLC while production conforms and the digest of the spec's graph is pinned; else TLC explores "
-            + "beside production, and finds the first difference."},
-    footer = {"", Rollcall.EXIT_CODES,
-        "Example: scripts/rollcall explore Quick Votes",
-        "Example: scripts/rollcall explore --skip unknown_outcome,torn_step,late_settlement,live_walk Crashes"})
+        "Checks the implementation against every state of a model.",
+        "",
+        "Tries every step on the implementation in every state of the model, and compares the resulting state graph "
+            + "with that of the specification. Each step is repeated with an unknown commit outcome, and with a "
+            + "failure injected into each of its store calls. --skip omits such checks and is much faster.",
+        "",
+        "TLC is not needed if the implementation conforms and the digest of the state graph is pinned. Otherwise "
+            + "TLC explores alongside the implementation and finds the first difference."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall explore Quick Votes",
+        "  scripts/rollcall explore --skip unknown_outcome,torn_step,late_settlement,live_walk Crashes"})
 final class ExploreCommand implements Callable<Integer> {
   @Parameters(paramLabel = "MODEL", arity = "0..*",
-      description = "Names of models in models.json; without any, those of the standard set.")
+      description = "Names of models in models.json (default: the standard set).")
   private List<String> names = List.of();
 
   @Option(names = "--skip", paramLabel = "CHECK", split = ",",
-      description = "What not to check: ${COMPLETION-CANDIDATES}. Transitions always are.")
+      description = "Checks to skip: ${COMPLETION-CANDIDATES}. Transitions are always checked.")
   private List<Check> skipped = List.of();
 
   @Option(names = "--mutant", paramLabel = "NAME",
-      description = "Explore production without this guard, such as MarkNodeFailed.quorum.")
+      description = "Remove this guard from the implementation, for example MarkNodeFailed.quorum.")
   private String mutant;
 
   @Option(names = "--workers", paramLabel = "N",
-      description = "Have TLC explore beside production in any case, with so many workers. With 1 the way to a "
-          + "divergence is a shortest one, and the same each time.")
+      description = "Always run TLC alongside the implementation, with N workers. With 1, the trace to a divergence "
+          + "is a shortest one, and is reproducible.")
   @Range(Range.THREADS)
   private Integer workers;
 

@@ -28,18 +28,22 @@ import picocli.CommandLine.Parameters;
 
 @Command(
     name = "export",
-    description = "Writes traces of the spec as ITF JSON, and traces that are there as diagrams.",
-    footer = {"", Rollcall.EXIT_CODES, "Example: scripts/rollcall export --covering Quick",
-        "Example: scripts/rollcall export --format plantuml conformance/traces"})
+    description = {
+        "Exports traces as ITF JSON or as diagrams."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall export --covering Quick",
+        "  scripts/rollcall export --format plantuml conformance/traces"})
 final class ExportCommand implements Callable<Integer> {
   static final class Kind {
     @Option(names = "--witnesses", required = true,
-        description = "The witness traces, in place of the committed ones unless --out says where. A committed trace "
-            + "that still fits is followed; delete it to search for the shortest one again.")
+        description = "Export the witness traces. They replace the committed ones unless --out is given. A "
+            + "committed trace that is still valid is reused; delete it to search for the shortest one again.")
     boolean witnesses;
 
     @Option(names = "--covering", required = true, paramLabel = "MODEL",
-        description = "Traces that together take every transition of a model without symmetry.")
+        description = "Export traces that together cover every transition of a model without symmetry.")
     String covering;
 
     @ArgGroup(exclusive = false)
@@ -48,7 +52,7 @@ final class ExportCommand implements Callable<Integer> {
 
   static final class Diagrams {
     @Option(names = "--format", required = true, paramLabel = "FORMAT",
-        description = "Diagrams of the traces FILE: ${COMPLETION-CANDIDATES}.")
+        description = "Convert the traces in FILE to diagrams: ${COMPLETION-CANDIDATES}.")
     Format format;
 
     @Parameters(paramLabel = "FILE", arity = "1..*",

@@ -21,38 +21,45 @@ import picocli.CommandLine.Option;
 @Command(
     name = "failover",
     description = {
-        "Runs a cluster on the embedded store, kills its primary again and again, and measures the time until the store "
-            + "lets the next primary's first write through.",
-        "Says what bound the settings imply, and whether 99 %% of the times are within it and one heartbeat interval. In "
-            + "virtual time steps take none, so there all times must be within the bound itself."},
-    footer = {"", "Machine-readable results: failover.json in the output directory.", Rollcall.EXIT_CODES
-        + " Here 1 says that the times are not within what is said above.",
-        "Example: scripts/rollcall failover --virtual --rounds 10000"})
+        "Measures the time from a primary's crash to its successor.",
+        "",
+        "Runs a cluster on the embedded store and repeatedly kills its primary. Measures the time until the store "
+            + "accepts the first write of the next primary.",
+        "",
+        "Prints the bound that the settings imply, and checks that 99 %% of the times are within that bound plus "
+            + "one heartbeat interval. In virtual time, steps take no time, so all times must be within the bound "
+            + "itself."},
+    footer = {
+        "", "Machine-readable results: failover.json in the output directory.",
+        Rollcall.EXIT_CODES + " Here 1 means that the times exceeded this limit.",
+        "", "Example:",
+        "  scripts/rollcall failover --virtual --rounds 10000"})
 final class FailoverCommand implements Callable<Integer> {
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "5",
-      description = "Members, the primary included (default: ${DEFAULT-VALUE}).")
+      description = "Number of members, including the primary (default: ${DEFAULT-VALUE}).")
   @Range("3..1000")
   private int nodes;
 
   @Option(names = "--rounds", paramLabel = "N", defaultValue = "50",
-      description = "How often the primary is killed (default: ${DEFAULT-VALUE}).")
+      description = "Number of times to kill the primary (default: ${DEFAULT-VALUE}).")
   @Range("1..1000000")
   private int rounds;
 
   @Option(names = "--lease", paramLabel = "TIME", defaultValue = "1s",
-      description = "Lease of the members (default: ${DEFAULT-VALUE}).")
+      description = "Lease duration (default: ${DEFAULT-VALUE}).")
   @Range(Range.LEASE)
   private Duration lease;
 
   @Option(names = "--failure-timeout", paramLabel = "TIME", defaultValue = "1500ms",
-      description = "After how long a silent member is called dead (default: ${DEFAULT-VALUE}).")
+      description = "Time without a heartbeat after which a member is considered dead (default: ${DEFAULT-VALUE}).")
   @Range(Range.FAILURE_TIMEOUT)
   private Duration failureTimeout;
 
   @Mixin
   private Options.Votes votes;
 
-  @Option(names = "--virtual", description = "In virtual time: thousands of rounds, and no noise of this machine.")
+  @Option(names = "--virtual",
+      description = "Use virtual time, which allows thousands of rounds and has no measurement noise.")
   private boolean virtual;
 
   @Mixin

@@ -27,18 +27,21 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "forget",
     description = {
-        "Removes a node whose process is gone for good, whatever state its record is in.",
+        "Removes a node whose process is gone permanently.",
         "",
-        "It does what a new process of the node would do, by the same steps: it watches the node's heartbeat for the "
-            + "failure timeout, then takes the record over and recovers; it does not join. So it refuses while there are "
-            + "signs of life, and should the old process wake up, it is fenced. A Failed node was watched by others "
-            + "and is removed without that wait.",
-        "Before it removes a node that has a seat, it tells what becomes of the quorum, and asks if fewer nodes make a "
-            + "quorum then, or if others that have one were not seen to beat either. Do not remove more nodes than are "
-            + "really gone: those that are left decide with fewer."},
-    footer = {"", "Exit codes: 0 there is no such record any more, 1 refused: the node beats, or you said no; "
-        + "2 bad usage, no such cluster or node, nobody to ask, or the store cannot be worked with.",
-        "Examples:", "  scripts/rollcall forget --cluster orders n3",
+        "The node's record may be in any state. The command takes the same steps as a new process of that node, "
+            + "except that it does not join: it watches the heartbeat for the failure timeout, takes over the "
+            + "record, and recovers. It refuses if the node sends a heartbeat, and the old process is fenced if it "
+            + "resumes. A Failed node is removed without the wait, because other nodes have already watched it.",
+        "",
+        "Before it removes a node that counts towards the quorum, it shows the effect on the quorum. It asks for "
+            + "confirmation if the quorum shrinks, or if it saw no heartbeat from other such nodes either. Remove "
+            + "only nodes that are really gone: the remaining nodes then decide with a smaller quorum."},
+    footer = {
+        "", "Exit codes: 0 there is no such record any more; 1 refused, because the node sends heartbeats or you "
+            + "declined; 2 bad usage, no such cluster or node, no terminal for the confirmation, or a store error.",
+        "", "Examples:",
+        "  scripts/rollcall forget --cluster orders n3",
         "  scripts/rollcall forget --cluster orders --yes n3"})
 final class ForgetCommand implements Callable<Integer> {
   @Mixin
@@ -47,7 +50,7 @@ final class ForgetCommand implements Callable<Integer> {
   @Mixin
   private Options.Settings settings;
 
-  @Option(names = "--yes", description = "Do not ask.")
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
   private boolean yes;
 
   @Parameters(paramLabel = "NODE", description = "Id of the node.")

@@ -21,16 +21,22 @@ import picocli.CommandLine.Option;
 @Command(
     name = "growth",
     description = {
-        "Measures how time and store traffic grow with the number of actors, on members of this process, in real time.",
-        "The actors are placed while one node fails each start, and that node stays for four leases. Then "
-            + Growth.CONTENDERS + " members contend for each lock, with one acquisition for each actor in all. Then "
-            + "all members restart one after the other. The smallest size runs once before, to warm up the JVM."},
-    footer = {"", "Machine-readable results: growth.json in the output directory.", Rollcall.EXIT_CODES
-        + " Here 1 says that a cost grew more than " + Growth.TOLERANCE + " times as fast as the number of actors.",
-        "Example: scripts/rollcall growth --members 10 --actors 1000,10000"})
+        "Measures how costs grow with the number of actors.",
+        "",
+        "Runs members in this process, in real time, and measures time and store traffic in three phases. First the "
+            + "actors are placed while every start fails on one node, which stays for four leases. Then "
+            + Growth.CONTENDERS + " members contend for each lock, with as many acquisitions in total as there "
+            + "are actors. Then all members restart in turn. The smallest size runs once beforehand to warm up the "
+            + "JVM."},
+    footer = {
+        "", "Machine-readable results: growth.json in the output directory.",
+        Rollcall.EXIT_CODES + " Here 1 means that a cost grew more than " + Growth.TOLERANCE + " times as fast "
+            + "as the number of actors.",
+        "", "Example:",
+        "  scripts/rollcall growth --members 10 --actors 1000,10000"})
 final class GrowthCommand implements Callable<Integer> {
   @Option(names = "--members", paramLabel = "N", defaultValue = "10",
-      description = "How many members there are (default: ${DEFAULT-VALUE}).")
+      description = "Number of members (default: ${DEFAULT-VALUE}).")
   @Range("3..100")
   private int members;
 
@@ -40,12 +46,12 @@ final class GrowthCommand implements Callable<Integer> {
   private List<Integer> actors;
 
   @Option(names = "--locks", paramLabel = "N", defaultValue = "100",
-      description = "How many locks there are (default: ${DEFAULT-VALUE}).")
+      description = "Number of locks (default: ${DEFAULT-VALUE}).")
   @Range("1..1000")
   private int locks;
 
   @Option(names = "--lease", paramLabel = "MS", defaultValue = "10000",
-      description = "The lease in milliseconds (default: ${DEFAULT-VALUE}).")
+      description = "Lease duration in milliseconds (default: ${DEFAULT-VALUE}).")
   @Range("100..600000")
   private int lease;
 

@@ -12,31 +12,40 @@ import picocli.CommandLine.Option;
 @Command(
     name = "interleave",
     description = {
-        "Explores the orders in which the threads of two members can run, with one actor or election, and checks what "
-            + "their applications see.",
-        "It chooses the next task, the application's calls, the outcomes of commits, and delays. First it tries all "
-            + "runs within the bounds, then longer ones by seed. A run that fails is made short, and shown."},
-    footer = {"", Rollcall.EXIT_CODES, "Examples:", "  scripts/rollcall interleave",
+        "Tests the thread interleavings of two members.",
+        "",
+        "Explores the orders in which the threads of two members can run, with one actor or election, and checks "
+            + "what their applications observe. It controls the next task, the application's calls, the outcomes of "
+            + "commits, and delays.",
+        "",
+        "It first tries all runs within the bounds, and then longer random runs. A failing run is minimized and "
+            + "printed."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall interleave",
         "  scripts/rollcall interleave --calls 3 --deviations 0 --seeds 100000",
         "  scripts/rollcall interleave --replay 0:1,1:2"})
 final class InterleaveCommand implements Callable<Integer> {
   @Option(names = "--calls", paramLabel = "N", defaultValue = "2",
-      description = "Try all runs with up to N calls of the application (default: ${DEFAULT-VALUE}).")
+      description = "Maximum number of application calls in the exhaustive runs (default: ${DEFAULT-VALUE}).")
   @Range("0..10")
   private int calls;
 
   @Option(names = "--deviations", paramLabel = "N", defaultValue = "1",
-      description = "And with up to N faults, delays, early calls or tasks out of order (default: ${DEFAULT-VALUE}).")
+      description = "Maximum number of faults, delays, early calls or reordered tasks in these runs (default: "
+          + "${DEFAULT-VALUE}).")
   @Range("0..10")
   private int deviations;
 
   @Option(names = "--stalls", paramLabel = "N", defaultValue = "1",
-      description = "Of which up to N outlast the lease or the drain timeout (default: ${DEFAULT-VALUE}).")
+      description = "Maximum number of these deviations that outlast the lease or the drain timeout (default: "
+          + "${DEFAULT-VALUE}).")
   @Range("0..10")
   private int stalls;
 
   @Option(names = "--seeds", paramLabel = "N", defaultValue = "20000",
-      description = "Then try the runs of the seeds from 1 to N (default: ${DEFAULT-VALUE}).")
+      description = "Number of random runs, with the seeds 1 to N (default: ${DEFAULT-VALUE}).")
   @Range("0..1000000000")
   private int seeds;
 

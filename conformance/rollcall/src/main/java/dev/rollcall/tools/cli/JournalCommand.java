@@ -16,25 +16,29 @@ import picocli.CommandLine.Option;
 @Command(
     name = "journal",
     description = {
-        "Prints what the transactions of a cluster did, oldest first, one JSON object a line.",
-        "Nodes write that down while their journal is on; docs/reference/formats.md lists the fields."},
-    footer = {"", Rollcall.EXIT_CODES + " Here 0 says only that all was printed.",
-        "Example: scripts/rollcall journal --cluster orders --limit 100"})
+        "Prints the journal of a cluster as JSON lines.",
+        "",
+        "Prints one event per line, oldest first. Nodes record events only while their journal is enabled. "
+            + "docs/reference/formats.md lists the fields."},
+    footer = {
+        "", Rollcall.EXIT_CODES + " Here 0 means only that all events were printed.",
+        "", "Example:",
+        "  scripts/rollcall journal --cluster orders --limit 100"})
 final class JournalCommand implements Callable<Integer> {
   @Mixin
   private RealCluster cluster;
 
   @Option(names = "--after", paramLabel = "VERSIONSTAMP",
-      description = "Print only what comes behind the event with this versionstamp.")
+      description = "Print only the events after this versionstamp.")
   private String after;
 
   @Option(names = "--limit", paramLabel = "N", defaultValue = "" + Long.MAX_VALUE,
-      description = "Print no more than N events (default: all).")
+      description = "Print at most N events (default: all).")
   @Range("0.." + Long.MAX_VALUE)
   private long limit;
 
   @Option(names = "--snapshot",
-      description = "Print what the store holds now, in one line: scripts/rollcall validate can begin with it.")
+      description = "Print the current state of the store as one line, from which 'validate' can start.")
   private boolean snapshot;
 
   @Override

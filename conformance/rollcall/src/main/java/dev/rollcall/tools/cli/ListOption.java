@@ -15,7 +15,7 @@ final class ListOption {
   /** A misspelt name has at most one wrong character in three. */
   private static final int RIGHT_FOR_EACH_WRONG = 3;
 
-  @Option(names = "--list", description = "Print the names that can be given, and do nothing else.")
+  @Option(names = "--list", description = "List the valid names and exit.")
   private boolean wanted;
 
   boolean isWanted() {

@@ -24,17 +24,22 @@ import picocli.CommandLine.Option;
 @Command(
     name = "load",
     description = {
-        "Drives clusters of production processes on a store and counts what they read and write there, for sizing.",
-        "The nodes join, read the view, and then send heartbeats and look at the others' as they would in production, "
-            + "three times a lease; or, to see how much the store takes, without a pause.",
-        "Heartbeats of different nodes must not conflict. For contrast, all nodes then do the same with one key that "
-            + "they share."},
-    footer = {"", "Machine-readable results: load.json in the output directory.", Rollcall.EXIT_CODES
-        + " Here 1 says that a heartbeat conflicted.",
-        "Example: scripts/rollcall load --store fdb --nodes 10,100"})
+        "Measures the load that a cluster puts on the store.",
+        "",
+        "Runs clusters on a store and counts their reads and writes, for capacity planning. The nodes join, read "
+            + "the view, and then send and poll heartbeats three times per lease. With --unpaced they do so without "
+            + "pauses, to find the capacity of the store.",
+        "",
+        "Heartbeats of different nodes must not conflict. For comparison, all nodes then do the same with one "
+            + "shared key."},
+    footer = {
+        "", "Machine-readable results: load.json in the output directory.",
+        Rollcall.EXIT_CODES + " Here 1 means that a heartbeat conflicted.",
+        "", "Example:",
+        "  scripts/rollcall load --store fdb --nodes 10,100"})
 final class LoadCommand implements Callable<Integer> {
   @Option(names = "--nodes", paramLabel = "N", split = ",", defaultValue = "10,100",
-      description = "Sizes of clusters, driven one after the other (default: ${DEFAULT-VALUE}).")
+      description = "Cluster sizes, measured in turn (default: ${DEFAULT-VALUE}).")
   @Range("1..10000")
   private List<Integer> nodes;
 
@@ -42,17 +47,18 @@ final class LoadCommand implements Callable<Integer> {
   private StoreOptions store;
 
   @Option(names = "--threads", paramLabel = "N", defaultValue = "64",
-      description = "Threads that take steps, each for members of its own (default: ${DEFAULT-VALUE}).")
+      description = "Number of threads, each of which drives its own members (default: ${DEFAULT-VALUE}).")
   @Range("1..1024")
   private int threads;
 
   @Option(names = "--seconds", paramLabel = "N", defaultValue = "10",
-      description = "How long each thing is measured (default: ${DEFAULT-VALUE}). In that time each node has a turn.")
+      description = "Duration of each measurement (default: ${DEFAULT-VALUE}). Every node runs at least once in "
+          + "that time.")
   @Range("4..86400")
   private int seconds;
 
   @Option(names = "--unpaced",
-      description = "Do not wait for the next heartbeat's time; look apart from heartbeats. Only with --store fdb.")
+      description = "Send heartbeats without pauses, and measure polls separately. Requires --store fdb.")
   private boolean unpaced;
 
   @Mixin

@@ -33,34 +33,40 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "mutants",
     description = {
-        "Takes guards away, one at a time, from the spec and from production, and shows what notices.",
-        "Spec mutants are refuted by TLC, production mutants by replaying traces. Of clocks (HeartbeatLease) no trace is "
-            + "committed: scripts/verify finds those mutants by exploration."},
-    footer = {"", Rollcall.EXIT_CODES, "Example: scripts/rollcall mutants 'MarkNodeFailed.*' --in production"})
+        "Removes one guard at a time and shows which check fails.",
+        "",
+        "Each mutant lacks one guard of the specification or of the implementation. TLC kills the mutants of the "
+            + "specification, and trace replay kills those of the implementation. HeartbeatLease has no committed "
+            + "traces, so only scripts/verify kills its implementation mutants, by exploration."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Example:",
+        "  scripts/rollcall mutants 'MarkNodeFailed.*' --in production"})
 final class MutantsCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", arity = "0..*",
-      description = "Names such as MarkNodeFailed.quorum; * stands for anything. Without any: all.")
+      description = "Names such as MarkNodeFailed.quorum, with * as a wildcard (default: all).")
   private List<String> names = List.of();
 
   /** Where guards are taken away. */
   enum World { SPEC, PRODUCTION, BOTH }
 
   @Option(names = "--in", paramLabel = "WORLD", defaultValue = "both",
-      description = "Only in the spec, or only in production: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
+      description = "Where to remove guards: ${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}). 'production' is "
+          + "the implementation.")
   private World world;
 
   @Option(names = "--replay", paramLabel = "DIR",
-      description = "More traces for production mutants than the committed ones, such as an exported covering suite.")
+      description = "Additional traces for the mutants of the implementation, such as an exported covering suite.")
   private List<Path> more = List.of();
 
   @Option(names = "--prove",
-      description = "Ask the proofs instead of TLC: without a guard of the spec, a proof must have a gap, unless models.json "
-          + "says why it has none.")
+      description = "Use the proofs instead of TLC. Each mutant of the specification must cause a counterexample to "
+          + "induction, unless models.json explains why it does not.")
   private boolean proves;
 
   @Option(names = "--pin",
-      description = "Store the counterexample of each spec mutant, so that a verification follows it instead of "
-          + "searching. Searches only where none fits. Runs no mutant of production.")
+      description = "Store the counterexample of each mutant of the specification, so that 'verify' replays it "
+          + "instead of searching. Searches only if no stored one is valid. Runs no mutants of the implementation.")
   private boolean pins;
 
   @Mixin

@@ -27,15 +27,19 @@ import picocli.CommandLine.Option;
 @Command(
     name = "node",
     description = {
-        "Runs a member of a cluster on FoundationDB until it is asked to leave: to try a cluster, and to rehearse "
-            + "what happens when nodes die. Prints one line an event. Creates the store's directory if it is missing.",
+        "Runs a cluster member on FoundationDB.",
         "",
-        "SIGTERM or Ctrl-C has it leave, and a second one end at once; others fail it then, after their "
-            + "--failure-timeout. All nodes of a cluster must be given the same --votes and "
-            + "--max-drift."},
-    footer = {"", "Exit codes: 0 it left; 1 it ended without leaving, or another process is this node now; 2 bad "
-        + "usage, the store cannot be opened or read, or another live process is this node.",
-        "Examples:", "  scripts/rollcall node --cluster orders --id n1 --address localhost:7001",
+        "Use it to try out a cluster and to rehearse failures. It prints one line per event, and creates the "
+            + "store's directory if that is missing. All nodes of a cluster must have the same --votes and "
+            + "--max-drift.",
+        "",
+        "SIGTERM or Ctrl-C makes the node leave gracefully. A second signal ends the process at once, and the other "
+            + "nodes mark it as failed after their --failure-timeout."},
+    footer = {
+        "", "Exit codes: 0 the node left; 1 it ended without leaving, or another process took over its id; 2 bad usage, "
+            + "the store cannot be opened or read, or another live process has this id.",
+        "", "Examples:",
+        "  scripts/rollcall node --cluster orders --id n1 --address localhost:7001",
         "  scripts/rollcall node --cluster orders --id n2 --address localhost:7002 --actors cart-1,cart-2"})
 final class NodeCommand implements Callable<Integer> {
   @Mixin
@@ -45,31 +49,31 @@ final class NodeCommand implements Callable<Integer> {
   private Options.Settings settings;
 
   @Option(names = "--id", paramLabel = "NODE", required = true,
-      description = "Id of this node, unique in the cluster, and the same after a restart.")
+      description = "Id of this node. It must be unique in the cluster and stay the same across restarts.")
   private String id;
 
   @Mixin
   private ProbeOptions place;
 
   @Option(names = "--successors", paramLabel = "N",
-      description = "The cluster's successors, at least its votes (default: 4, or the votes if they are more).")
+      description = "The cluster's successors setting, at least --votes (default: the larger of 4 and --votes).")
   @Range("1..1000")
   private Integer successors;
 
   @Option(names = "--actors", paramLabel = "NAME", split = ",",
-      description = "Actors to run, which do nothing but move: those that have no host yet.")
+      description = "Actors to start here unless they already have a host. They do no work, and only move between "
+          + "nodes.")
   private List<String> actors = List.of();
 
-  @Option(names = "--no-actors",
-      description = "Take no actors. For a node beside an application that runs none itself.")
+  @Option(names = "--no-actors", description = "Host no actors. Use this in a cluster whose application runs none.")
   private boolean noActors;
 
-  @Option(names = "--journal", description = "Write down in the store what this node's steps do, and keep it for good.")
+  @Option(names = "--journal", description = "Record this node's steps in the store, and keep them indefinitely.")
   private boolean journal;
 
   @Option(names = "--leave-timeout", paramLabel = "TIME", defaultValue = "30s",
-      description = "How long leaving may take before it ends all the same (default: ${DEFAULT-VALUE}). Two thirds of "
-          + "that are for its actors to be moved.")
+      description = "Time limit for leaving gracefully, after which the process ends anyway (default: "
+          + "${DEFAULT-VALUE}). Two thirds of it are for moving the actors.")
   @Range("100ms..24h")
   private Duration leaveTimeout;
 
@@ -112,17 +116,17 @@ final class NodeCommand implements Callable<Integer> {
     private static final int LAST_PORT = 65_535;
 
     @Option(names = "--address", paramLabel = "HOST:PORT", required = true,
-        description = "Where others find this node; it stands in its record. Nothing listens there, unless it is probes.")
+        description = "Address to publish in this node's record. The node does not listen there, except for probes.")
     private String address;
 
     @Option(names = "--probe-port", paramLabel = "PORT",
-        description = "Listen for peers' probes at this port, and probe them. The record then has this port in the place "
-            + "of that of --address, since peers learn it there. See docs/guides/probes.md.")
+        description = "Listen for probes on this port, and probe the peers. The record then has this port instead "
+            + "of the one in --address. See docs/guides/probes.md.")
     @Range(Range.PORT)
     private Integer probePort;
 
     @Option(names = "--probe-secret-file", paramLabel = "FILE",
-        description = "File with the secret that signs probes, of at least 16 bytes, the same at all nodes.")
+        description = "File with the secret that signs probes: at least 16 bytes, and the same on all nodes.")
     private Path secretFile;
 
     /**

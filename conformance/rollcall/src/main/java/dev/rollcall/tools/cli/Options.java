@@ -25,13 +25,14 @@ final class Options {
   /** With the same seed, a random run can be repeated. */
   static final class Seed {
     @Option(names = "--seed", paramLabel = "N", defaultValue = "1",
-        description = "Seed of all that is random (default: ${DEFAULT-VALUE}). The same seed gives the same run.")
+        description = "Random seed (default: ${DEFAULT-VALUE}). The same seed gives the same run.")
     @Range(Range.SEED)
     long seed;
   }
 
   static final class Threads {
-    @Option(names = "--threads", paramLabel = "N", description = "Jobs side by side (default: one a processor).")
+    @Option(names = "--threads", paramLabel = "N",
+        description = "Number of parallel jobs (default: one per processor).")
     @Range(Range.THREADS)
     private Integer threads;
 
@@ -43,7 +44,8 @@ final class Options {
   /** How many suspicions a cluster wants before a node is failed. */
   static final class Votes {
     @Option(names = "--votes", paramLabel = "N", defaultValue = "1",
-        description = "The cluster's votes (default: ${DEFAULT-VALUE}, or what the nodes of a real cluster state).")
+        description = "The cluster's votes setting (default: ${DEFAULT-VALUE}, or the value that the nodes of a "
+            + "live cluster have recorded).")
     @Range(Range.VOTES)
     int votes;
 
@@ -130,8 +132,8 @@ final class Options {
   /** A guard that production does without, to show what it is for. */
   static final class Guard {
     @Option(names = "--without", paramLabel = "ACTION.GUARD",
-        description = "Take this guard away from production, and see what it is for; scripts/rollcall demo --list prints "
-            + "them.")
+        description = "Remove this guard from the implementation, to see what it prevents. scripts/rollcall demo "
+            + "--list prints the guards.")
     String without;
 
     static List<String> guards() {

@@ -16,11 +16,15 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "preflight",
     description = {
-        "Looks at a TLA+ specification of your own before you verify a class against it.",
-        "It shows the actions and variables as the engine sees them, what stands in the way, and writes the interface that "
-            + "names your class's methods. docs/guides/own-specification.md goes on from there."},
-    footer = {"", "Exit codes: 0 the spec fits, 1 it does not, 2 bad usage or input.",
-        "Example: scripts/rollcall preflight Lock.tla Lock.cfg --adapter LockSpec.java"})
+        "Prepares your own specification for conformance checking.",
+        "",
+        "Shows the actions and variables that the engine finds in a TLA+ specification, and anything that prevents "
+            + "checking a class against it. With --adapter, it writes the interface that maps them to the methods "
+            + "of your class. See docs/guides/own-specification.md."},
+    footer = {
+        "", "Exit codes: 0 the specification is usable, 1 it is not, 2 bad usage or input.",
+        "", "Example:",
+        "  scripts/rollcall preflight Lock.tla Lock.cfg --adapter LockSpec.java"})
 final class PreflightCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "SPEC.tla", description = "The root module.")
   private Path spec;
@@ -29,7 +33,7 @@ final class PreflightCommand implements Callable<Integer> {
   private Path cfg;
 
   @Option(names = "--time", paramLabel = "TIME", defaultValue = "5s",
-      description = "How long to look at the model (default: ${DEFAULT-VALUE}).")
+      description = "How long to explore the model (default: ${DEFAULT-VALUE}).")
   @Range("100ms..24h")
   private Duration time;
 

@@ -25,16 +25,20 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "prove",
     description = {
-        "Proves with Z3 that the specification keeps its properties for any values of its constants, so for any number of "
-            + "nodes.",
-        "TLC cross-checks each proof on the same module and configuration, within a bound.",
-        "Where a proof has a gap, the step that may break the property is shown, and written as an ITF trace for 'report'."},
-    footer = {"",
-        "Exit codes: 0 proved, 1 a proof has a gap or fails its cross-check, 2 bad usage or input, or no Z3.",
-        "Example: scripts/rollcall prove ClusterMembership"})
+        "Proves safety with Z3, for any number of nodes.",
+        "",
+        "Proves that the properties of the specification hold for all values of its constants. TLC cross-checks "
+            + "each proof on the same module and configuration, within a bound.",
+        "",
+        "If a proof fails, the command prints the counterexample to induction, which is a step that may break the "
+            + "property, and writes it as an ITF trace for 'report'."},
+    footer = {
+        "", "Exit codes: 0 proved; 1 a proof or its cross-check failed; 2 bad usage or input, or Z3 is unavailable.",
+        "", "Example:",
+        "  scripts/rollcall prove ClusterMembership"})
 final class ProveCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", arity = "0..*",
-      description = "Names of proofs in models.json, or of their modules; without any, all proofs.")
+      description = "Names of proofs in models.json, or of their modules (default: all proofs).")
   private List<String> names = List.of();
 
   @Mixin

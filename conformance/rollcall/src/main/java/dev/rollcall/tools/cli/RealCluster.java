@@ -46,7 +46,8 @@ final class RealCluster {
   /** Where the store of a real cluster is. */
   static final class Location {
     @Option(names = "--cluster-file", paramLabel = "FILE",
-        description = "FoundationDB's cluster file (default: $FDB_CLUSTER_FILE, or else FoundationDB's default place).")
+        description = "FoundationDB cluster file (default: $FDB_CLUSTER_FILE, or else FoundationDB's default "
+            + "location).")
     private Path clusterFile;
 
     @Option(names = "--directory", paramLabel = "PATH",
@@ -54,7 +55,7 @@ final class RealCluster {
     private String directory;
 
     @Option(names = "--prefix", paramLabel = "HEX",
-        description = "What all keys of the store begin with, in hexadecimal digits, instead of a directory.")
+        description = "Key prefix of the store in hexadecimal, instead of a directory.")
     private String prefix;
 
     /** @param create whether a missing directory is created; otherwise it must be there */

@@ -26,15 +26,21 @@ import picocli.CommandLine.Option;
 @Command(
     name = "recover",
     description = {
-        "Has clusters of production's members live through random histories in virtual time: crashes, restarts with old "
-            + "ids and with new ones, stores that are cut off or away, partitions, suspended machines, leaves.",
-        "Then the network, the store and the machines are well again, and the dead stay dead, however many they are. "
-            + "Measures the time until there is one primary, every process that runs is a member, the dead are not, and "
-            + "every actor runs.",
-        "No time may be above the bound that the settings imply, and no safety property may break at any time."},
-    footer = {"", "Machine-readable results: recover.json in the output directory.", Rollcall.EXIT_CODES
-        + " Here 1 says that a history took longer, or was not safe.",
-        "Example: scripts/rollcall recover --histories 10000 --nodes 3..40"})
+        "Measures recovery time after random faults.",
+        "",
+        "Runs clusters through random fault histories in virtual time: crashes, restarts with old and new ids, lost "
+            + "store connections, store outages, partitions, suspended machines and graceful leaves.",
+        "",
+        "Then all faults end, but crashed nodes stay down, however many there are. The command measures the time "
+            + "until there is one primary, every running process is a member, no dead node is a member, and every "
+            + "actor runs.",
+        "",
+        "No recovery may exceed the bound that the settings imply, and all safety properties must hold throughout."},
+    footer = {
+        "", "Machine-readable results: recover.json in the output directory.",
+        Rollcall.EXIT_CODES + " Here 1 means that a history exceeded the bound or violated safety.",
+        "", "Example:",
+        "  scripts/rollcall recover --histories 10000 --nodes 3..40"})
 final class RecoverCommand implements Callable<Integer> {
   private static final int EXPLAINED = 3;
 
@@ -42,12 +48,12 @@ final class RecoverCommand implements Callable<Integer> {
   enum Probes { ON, OFF, BOTH }
 
   @Option(names = "--histories", paramLabel = "N", defaultValue = "1000",
-      description = "How many; each kind of cluster has its share (default: ${DEFAULT-VALUE}).")
+      description = "Number of histories, divided among the cluster configurations (default: ${DEFAULT-VALUE}).")
   @Range("1..1000000")
   private int histories;
 
   @Option(names = "--nodes", paramLabel = "N", split = ",", defaultValue = "3,5,7,9,20,40",
-      description = "Sizes of clusters: numbers, or ranges as in 3..40 (default: ${DEFAULT-VALUE}).")
+      description = "Cluster sizes, as numbers or as ranges such as 3..40 (default: ${DEFAULT-VALUE}).")
   @Range("2..1000")
   private List<ClusterSizes> nodes;
 
@@ -56,7 +62,7 @@ final class RecoverCommand implements Callable<Integer> {
   private Probes probes;
 
   @Option(names = "--votes", paramLabel = "N", split = ",", defaultValue = "1,2",
-      description = "Suspicions wanted before a node is failed. At least as many processes survive (default: "
+      description = "Failure votes needed to mark a node as failed. At least that many processes survive (default: "
           + "${DEFAULT-VALUE}).")
   @Range(Range.VOTES)
   private List<Integer> votes;
@@ -65,15 +71,15 @@ final class RecoverCommand implements Callable<Integer> {
   private Options.Lease times;
 
   @Option(names = "--limit", paramLabel = "TIME",
-      description = "What no history may take longer than (default: the bound that the settings imply, "
-          + "by whether members probe each other and how many nodes are dead).")
+      description = "Maximum recovery time (default: the bound that follows from the settings, the use of probes "
+          + "and the number of dead nodes).")
   @Range("1ms..24h")
   private Duration limit;
 
   @Mixin
   private Options.Seed random;
 
-  @Option(names = "--timeline", description = "Print what happened in each history, not only in those that fail.")
+  @Option(names = "--timeline", description = "Print the timeline of every history, not only of those that fail.")
   private boolean timeline;
 
   @Mixin

@@ -26,21 +26,25 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = {
-        "Drives production with ITF traces of ClusterMembership or ActorMigration, step by step. After each step "
-            + "production must be in the state that the trace says, keep the invariants, and refuse every step that the "
-            + "trace says is disabled."},
-    footer = {"", Rollcall.EXIT_CODES, "Example: scripts/rollcall replay conformance/traces"})
+        "Replays traces of the specification on the implementation.",
+        "",
+        "Replays ITF traces step by step. After each step, the implementation must be in the state that the trace "
+            + "has, satisfy the invariants, and refuse every step that the trace marks as disabled."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Example:",
+        "  scripts/rollcall replay conformance/traces"})
 final class ReplayCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", arity = "1..*",
       description = "Trace files (*" + ItfWriter.SUFFIX + "), or directories of them.")
   private List<Path> paths;
 
   @Option(names = "--action-from", paramLabel = "VARIABLE", defaultValue = "",
-      description = "The variable in which the spec of these traces keeps its last action, with the parameters. Not needed "
-          + "for traces of Rollcall, or of Quint with --mbt.")
+      description = "The variable in which these traces record the last action and its parameters. Not needed for "
+          + "traces from Rollcall, or from Quint with --mbt.")
   private String actionFrom;
 
-  @Option(names = "--ignore", paramLabel = "VARIABLE", description = "A variable of these traces to leave out.")
+  @Option(names = "--ignore", paramLabel = "VARIABLE", description = "A variable of these traces to ignore.")
   private List<String> ignored = List.of();
 
   @Mixin

@@ -32,12 +32,17 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     description = {
-        "Writes the page of the last verification again: report.html, beside its verdict.",
+        "Writes an HTML report of the last run, or of traces.",
         "",
-        "With files, writes a page that plays these: traces (*" + ItfWriter.SUFFIX + "), schedules of the simulator "
-            + "(*.json), which are run, and journals (*.jsonl), which are validated."},
-    footer = {"", Rollcall.EXIT_CODES + " Here 0 says only that the page was written.",
-        "Examples:", "  scripts/rollcall report",
+        "",
+        "Without files, it writes report.html again, next to the verdict of the last verification.",
+        "",
+        "With files, it writes a page that steps through them. It accepts traces (*" + ItfWriter.SUFFIX + "), "
+            + "simulator schedules (*.json), which it runs, and journals (*.jsonl), which it validates."},
+    footer = {
+        "", Rollcall.EXIT_CODES + " Here 0 means only that the page was written.",
+        "", "Examples:",
+        "  scripts/rollcall report",
         "  scripts/rollcall report conformance/traces/ZombieReturns.itf.json",
         "  scripts/rollcall report target/rollcall/schedule-4.json --without SendHeartbeat.alive"})
 final class ReportCommand implements Callable<Integer> {
@@ -56,7 +61,7 @@ final class ReportCommand implements Callable<Integer> {
       new Track("cut", "cut from store", Style.fault),
       new Track("partitioned", "no link", Style.fault));
 
-  @Parameters(arity = "0..*", paramLabel = "FILE", description = "What to play; without any, the last run.")
+  @Parameters(arity = "0..*", paramLabel = "FILE", description = "Files to show (default: the last run).")
   private List<Path> files = List.of();
 
   @Mixin

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
@@ -30,40 +31,9 @@ import picocli.CommandLine.ParseResult;
     name = "rollcall",
     mixinStandardHelpOptions = true,
     version = "rollcall 0.1.0",
-    description = {
-        "Checks the cluster membership protocol and the Java code that implements it, against each other. For those who "
-            + "run a real cluster: node, status, evict, forget, doctor, journal.",
-        ""},
-    footer = {
-        "",
-        Rollcall.EXIT_CODES,
-        "",
-        "Examples:",
-        "  scripts/rollcall demo                           watch members in a storm",
-        "  scripts/verify --quick                          verify all small models",
-        "  scripts/rollcall check Crashes                  model-check one model",
-        "  scripts/rollcall prove                          prove safety for any number of nodes",
-        "  scripts/rollcall check Full --distributed       use several processes",
-        "  scripts/rollcall explore Crashes                take each transition",
-        "  scripts/rollcall diff HEAD                      see what a change of the spec does",
-        "  scripts/rollcall replay conformance/traces/*    replay traces",
-        "  scripts/rollcall mutants 'MarkNodeFailed.*'     see what misses a guard",
-        "  scripts/rollcall export --witnesses             write the witness traces",
-        "  scripts/rollcall load --store fdb               measure load on FoundationDB",
-        "  scripts/rollcall failover                       time the next primary",
-        "  scripts/rollcall recover                        time the recovery",
-        "  scripts/rollcall simulate                       search for faults at random",
-        "  scripts/rollcall scale                          compare cluster sizes",
-        "  scripts/rollcall node --cluster orders --id n1 --address localhost:7001",
-        "                                                  run a member",
-        "  scripts/rollcall status --cluster orders        see the members",
-        "  scripts/rollcall evict --cluster orders n3      make a live node leave",
-        "  scripts/rollcall forget --cluster orders n3     remove a dead node",
-        "  scripts/rollcall doctor --cluster orders        check the stored data",
-        "  scripts/rollcall journal --cluster orders       print past steps",
-        "  scripts/rollcall validate orders.jsonl          ask the specification about them",
-        "  source <(scripts/rollcall completion)           complete commands in Bash"
-    },
+    description = "Verifies, tests and operates Rollcall, cluster membership on FoundationDB.",
+    commandListHeading = "",
+    footer = {"", "'rollcall help COMMAND' shows the options and examples of a command.", Rollcall.EXIT_CODES},
     subcommands = {
         DemoCommand.class, CompletionCommand.class, VerifyCommand.class, CheckCommand.class, ExploreCommand.class,
         ProveCommand.class, DiffCommand.class,
@@ -145,6 +115,7 @@ public final class Rollcall {
     commandLine.registerConverter(Duration.class, OptionRange::duration);
     commandLine.registerConverter(ClusterSizes.class, ClusterSizes::parse);
     commandLine.setHelpFactory(OptionRange::help);
+    commandLine.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
     commandLine.setParameterExceptionHandler(Rollcall::misused);
     commandLine.setExecutionExceptionHandler(Rollcall::failed);
     commandLine.setUsageHelpAutoWidth(true);

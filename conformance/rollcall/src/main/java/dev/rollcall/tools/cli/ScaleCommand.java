@@ -24,14 +24,19 @@ import picocli.CommandLine.Option;
 @Command(
     name = "scale",
     description = {
-        "Runs clusters of production's members on the embedded store in virtual time, and counts what each member does "
-            + "to the store in a second while nothing happens, and what it costs when one crashes, and when some join together.",
-        "Then measures in real time what an idle member takes of a processor.",
-        "The largest cluster is compared with the smallest in which members do not watch all others, here of "
-            + Scale.LEAST + " or more: no cost of a member may be more than 1.5 times as high."},
-    footer = {"", "Machine-readable results: scale.json in the output directory.", Rollcall.EXIT_CODES
-        + " Here 1 says that a cost was higher than is said above.",
-        "Examples:", "  scripts/rollcall scale --members 10,100,1000,10000",
+        "Measures how the cost per member grows with cluster size.",
+        "",
+        "Runs clusters on the embedded store in virtual time. Counts the store operations per member and second in "
+            + "an idle cluster, and the cost of one crash and of several simultaneous joins. Then measures the CPU "
+            + "use of an idle member in real time.",
+        "",
+        "It compares the largest cluster with the smallest one in which members do not watch all others "
+            + "(" + Scale.LEAST + " members or more). No cost per member may grow by a factor of more than 1.5."},
+    footer = {
+        "", "Machine-readable results: scale.json in the output directory.",
+        Rollcall.EXIT_CODES + " Here 1 means that a cost exceeded this limit.",
+        "", "Examples:",
+        "  scripts/rollcall scale --members 10,100,1000,10000",
         "  scripts/rollcall scale --elections 1000,10000"})
 final class ScaleCommand implements Callable<Integer> {
   private static final int IDLE_MEMBERS = 5;
@@ -42,24 +47,24 @@ final class ScaleCommand implements Callable<Integer> {
       List.of(Duration.ofSeconds(10), Duration.ofSeconds(3), Duration.ofSeconds(1));
 
   @Option(names = "--members", paramLabel = "N", split = ",", defaultValue = "10,100,1000",
-      description = "Sizes of clusters (default: ${DEFAULT-VALUE}). 10000 takes a minute or two.")
+      description = "Cluster sizes (default: ${DEFAULT-VALUE}). 10000 takes a minute or two.")
   @Range("3..10000")
   private List<Integer> members;
 
   @Option(names = "--minutes", paramLabel = "N", defaultValue = "2",
-      description = "Virtual time that a calm cluster is counted for (default: ${DEFAULT-VALUE}).")
+      description = "Virtual minutes for which the idle cluster is measured (default: ${DEFAULT-VALUE}).")
   @Range("1..1440")
   private int minutes;
 
   @Option(names = "--idle-seconds", paramLabel = "N", defaultValue = "20",
-      description = "Real time that idle members are measured for, with each setting; 0 to leave that out (default: "
+      description = "Real seconds for which CPU use is measured with each setting, or 0 to skip this (default: "
           + "${DEFAULT-VALUE}).")
   @Range("0..3600")
   private int idleSeconds;
 
   @Option(names = "--elections", paramLabel = "N", split = ",",
-      description = "Instead of all this, have " + CANDIDATES + " members stand for so many elections, count what that "
-          + "costs while nothing happens, and kill leaders.")
+      description = "Measure elections instead: " + CANDIDATES + " members campaign in N elections. Counts the idle "
+          + "cost, and then kills leaders.")
   @Range("1..100000")
   private List<Integer> elections;
 

@@ -35,13 +35,19 @@ import picocli.CommandLine.Option;
 @Command(
     name = "simulate",
     description = {
-        "Has production's members live through schedules of faults and requests in virtual time, on the embedded store. "
-            + "Each schedule and all that comes of it follow from a seed.",
-        "Checks the safety properties whenever a member has run, that no stale write takes effect, "
-            + "what applications see, and that the survivors are a whole cluster in time once all faults are over.",
-        "A schedule that fails is made as small as possible, shown as a timeline, and saved. docs/guides/simulation.md "
-            + "describes schedules."},
-    footer = {"", Rollcall.EXIT_CODES, "Examples:", "  scripts/rollcall simulate --seeds 1000",
+        "Tests the runtime with randomized fault schedules.",
+        "",
+        "Runs members through schedules of faults and requests on the embedded store, in virtual time. A seed "
+            + "determines the schedule and the whole run.",
+        "",
+        "Checks the safety properties each time a member runs. Also checks that no stale write takes effect, that "
+            + "applications observe what is guaranteed, and that the cluster recovers in time after the faults end.",
+        "",
+        "A failing schedule is minimized, shown as a timeline, and saved. See docs/guides/simulation.md."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall simulate --seeds 1000",
         "  scripts/rollcall simulate --seed 42 --save schedule.json",
         "  scripts/rollcall simulate --faults NodeCrash=10,SlowStore=0",
         "  scripts/rollcall simulate --faults Campaign=10",
@@ -57,7 +63,7 @@ final class SimulateCommand implements Callable<Integer> {
   @Range("1..10000000")
   private Integer seeds;
 
-  @Option(names = "--full", description = "As --seeds " + FULL + ".")
+  @Option(names = "--full", description = "Same as --seeds " + FULL + ".")
   private boolean full;
 
   @Option(names = "--seed", paramLabel = "N", description = "Run the schedule of this seed, and show its timeline.")
@@ -69,35 +75,34 @@ final class SimulateCommand implements Callable<Integer> {
   private Path file;
 
   @Option(names = "--minutes", paramLabel = "N",
-      description = "For so many minutes, run schedules that change earlier ones which led to new states.")
+      description = "Run a coverage-guided search for N minutes: it mutates the schedules that reached new states.")
   @Range("0.01..100000")
   private Double minutes;
 
   @Option(names = "--nodes", paramLabel = "N", defaultValue = "5",
-      description = "Processes that start at first (default: ${DEFAULT-VALUE}).")
+      description = "Initial number of processes (default: ${DEFAULT-VALUE}).")
   @Range("1..100")
   private int nodes;
 
   @Option(names = "--lasts", paramLabel = "TIME", defaultValue = "5m",
-      description = "How much virtual time passes until all faults end (default: ${DEFAULT-VALUE}).")
+      description = "Virtual time after which all faults end (default: ${DEFAULT-VALUE}).")
   @Range("1s..24h")
   private Duration lasts;
 
-  @Option(names = "--uniform", description = "With --minutes: draw each schedule without regard to earlier ones.")
+  @Option(names = "--uniform", description = "With --minutes: generate each schedule independently of earlier ones.")
   private boolean uniform;
 
   @Option(names = "--journal", paramLabel = "FILE",
-      description = "With --seed or --schedule: have members keep the journal of the protocol, and write it to this "
-          + "file as JSON lines.")
+      description = "With --seed or --schedule: enable the journal, and write it to this file as JSON lines.")
   private Path journal;
 
   @Option(names = "--save", paramLabel = "FILE",
-      description = "With --seed: write the schedule to this file, to change it and to run it with --schedule.")
+      description = "With --seed: write the schedule to this file, which you can edit and run with --schedule.")
   private Path save;
 
   @Option(names = "--faults", paramLabel = "NAME=RATE", split = ",",
-      description = "How often random schedules have these faults or requests, compared with the others; 0 for never by itself. "
-          + "docs/guides/simulation.md has the rates without this option.")
+      description = "Relative rates of these faults or requests in random schedules. With 0, one is never chosen on "
+          + "its own. docs/guides/simulation.md lists the defaults.")
   private Map<String, Double> faults = Map.of();
 
   @Mixin

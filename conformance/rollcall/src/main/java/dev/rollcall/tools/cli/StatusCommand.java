@@ -17,17 +17,21 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = {
-        "Shows a cluster: its nodes and their heartbeats, who suspects whom, the view, the primary and the quorum, how "
-            + "many actors are placed where and due to move, and who leads elections.",
+        "Shows the nodes, primary, quorum and actors of a cluster.",
         "",
-        "All is read in one transaction that disturbs nobody, and nothing is written.",
-        "The store holds counters of heartbeats, and no times. So the age of a heartbeat is what this command has seen "
-            + "itself: it looks again and again until every node has beaten, or the time of --sample is over. "
-            + "'beat within 0.4 s' says that the counter rose, so long ago at most; 'still for 4.0 s' that it did not, "
-            + "for as long as it was watched. By default nodes beat every 2.5 s, a quarter of a lease."},
-    footer = {"", "Exit codes: 0 shown, 2 bad usage, no such cluster, or it cannot be read.",
-        "Fields of --json: docs/operating/inspecting.md.",
-        "Examples:", "  scripts/rollcall status --cluster orders",
+        "Shows each node with its heartbeat and suspicions, the view, the primary, the quorum, the numbers of "
+            + "actors placed and due to move, and the leaders of elections. Each poll is one read-only transaction "
+            + "that causes no conflicts.",
+        "",
+        "The store holds heartbeat counters, not timestamps, so the command measures the age of a heartbeat itself. "
+            + "It polls until every node has sent a heartbeat, or until --sample has elapsed. 'beat within 0.4 s' "
+            + "means that the counter rose at most 0.4 s ago. 'still for 4.0 s' means that it did not rise in the "
+            + "4.0 s of sampling. By default, nodes send a heartbeat every 2.5 s, a quarter of the lease."},
+    footer = {
+        "", "For the fields of --json, see docs/operating/inspecting.md.",
+        "Exit codes: 0 shown; 2 bad usage, no such cluster, or it cannot be read.",
+        "", "Examples:",
+        "  scripts/rollcall status --cluster orders",
         "  scripts/rollcall status --cluster orders --watch --interval 1s",
         "  scripts/rollcall status --cluster orders --json | jq .primary"})
 final class StatusCommand implements Callable<Integer> {
@@ -37,23 +41,23 @@ final class StatusCommand implements Callable<Integer> {
   private RealCluster cluster;
 
   @Option(names = "--sample", paramLabel = "TIME", defaultValue = "4s",
-      description = "How long to watch heartbeats at most before they are shown; 0s for a single poll "
-          + "(default: ${DEFAULT-VALUE}).")
+      description = "Maximum time for which to sample heartbeats, or 0s for a single poll (default: "
+          + "${DEFAULT-VALUE}).")
   @Range("0s..24h")
   private Duration sample;
 
   @Mixin
   private Options.Votes votes;
 
-  @Option(names = "--json", description = "Print one JSON object in a line instead.")
+  @Option(names = "--json", description = "Print one line of JSON.")
   private boolean json;
 
   @Option(names = "--watch",
-      description = "Show it again and again, on a terminal in place, until Ctrl-C, which is no error.")
+      description = "Refresh until Ctrl-C, which is not an error. On a terminal, the output is redrawn in place.")
   private boolean watch;
 
   @Option(names = "--interval", paramLabel = "TIME", defaultValue = "2s",
-      description = "How often, with --watch (default: ${DEFAULT-VALUE}).")
+      description = "Refresh interval for --watch (default: ${DEFAULT-VALUE}).")
   @Range("100ms..24h")
   private Duration interval;
 

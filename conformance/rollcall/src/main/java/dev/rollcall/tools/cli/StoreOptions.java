@@ -35,13 +35,13 @@ final class StoreOptions {
   private CommandSpec command;
 
   @Option(names = "--store", paramLabel = "STORE", defaultValue = "embedded",
-      description = "Where production keeps its state: embedded; memory for the same store used as a remote one, by "
-          + "transactions alone; or fdb for a live FoundationDB, under keys of its own that are removed after "
-          + "(default: ${DEFAULT-VALUE}).")
+      description = "The store to use (default: ${DEFAULT-VALUE}): embedded; memory, which is the same store "
+          + "accessed only through transactions; or fdb, a live FoundationDB, under temporary keys that are removed "
+          + "afterwards.")
   private Kind store;
 
   @Option(names = "--cluster-file", paramLabel = "FILE",
-      description = "FoundationDB's cluster file (default: what the environment's " + VARIABLE + " names).")
+      description = "FoundationDB cluster file (default: the environment variable " + VARIABLE + ").")
   private Path clusterFile;
 
   boolean isEmbedded() {

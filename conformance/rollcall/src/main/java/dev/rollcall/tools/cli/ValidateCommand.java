@@ -33,13 +33,17 @@ import picocli.CommandLine.ParentCommand;
 @Command(
     name = "validate",
     description = {
-        "Decides whether the journal of a real cluster is a behaviour of the TLA+ specification.",
+        "Checks the journal of a cluster against the specification.",
         "",
-        "Give a file that scripts/rollcall journal wrote, or --cluster to follow the journal of a live cluster from now "
-            + "on. If an event is impossible, the command shows what the specification needs and the cluster did not "
-            + "have. All nodes must keep the journal. docs/guides/journal-validation.md explains what a result means."},
-    footer = {"", Rollcall.EXIT_CODES,
-        "Examples:", "  scripts/rollcall journal --cluster orders > orders.jsonl",
+        "Decides whether the journal is a behavior of the TLA+ specification. Give it files from 'journal', or "
+            + "--cluster to follow a live cluster from now on. If an event is impossible, the command shows which "
+            + "condition of the specification was not met.",
+        "",
+        "All nodes must have the journal enabled. docs/guides/journal-validation.md explains what a result means."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall journal --cluster orders > orders.jsonl",
         "  scripts/rollcall validate orders.jsonl",
         "  scripts/rollcall validate --cluster orders --time 10m"})
 final class ValidateCommand implements Callable<Integer> {
@@ -49,7 +53,7 @@ final class ValidateCommand implements Callable<Integer> {
   private Rollcall rollcall;
 
   @Parameters(arity = "0..*", paramLabel = "FILE",
-      description = "What scripts/rollcall journal printed; several files, which may overlap, are read as one journal.")
+      description = "Output of 'journal'. Several files, which may overlap, are read as one journal.")
   private List<Path> files = List.of();
 
   @Option(names = "--cluster", paramLabel = "NAME", description = "Follow the journal of this live cluster instead.")

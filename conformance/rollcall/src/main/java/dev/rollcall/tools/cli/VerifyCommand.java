@@ -26,24 +26,33 @@ import picocli.CommandLine.Option;
 @Command(
     name = "verify",
     description = {
-        "Proves and model-checks the spec while production takes every transition, replays traces on production, and "
-            + "shows that lost guards are noticed in both.",
+        "Runs all proofs, models, conformance checks and mutants.",
         "",
-        "Without a set: the standard models. docs/reference/performance.md has the times. With --store fdb: then also "
-            + "witnesses and a sample of a covering suite on a live FoundationDB."},
-    footer = {"", "Machine-readable results: verdict.json and junit.xml in the output directory.",
-        Rollcall.EXIT_CODES})
+        "Proves and model-checks the specification, checks the implementation against every transition, replays "
+            + "traces on it, and checks that every mutant of both is killed.",
+        "",
+        "The default is the standard set of models; docs/reference/performance.md has the run times. With --store "
+            + "fdb, it also replays the witnesses and a sample of the covering traces on a live FoundationDB."},
+    footer = {
+        "", "Machine-readable results: verdict.json and junit.xml in the output directory.",
+        Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/verify --quick",
+        "  scripts/verify --details",
+        "  scripts/verify --store fdb"})
 final class VerifyCommand implements Callable<Integer> {
-  private static final List<String> HEADLINE = List.of("NoSplitBrain", "MembershipConsistency");
+  /** The properties that a result shows first. */
+  static final List<String> HEADLINE = List.of("NoSplitBrain", "MembershipConsistency");
 
   static final class SetOption {
-    @Option(names = "--quick", description = "Small models only, for every change.")
+    @Option(names = "--quick", description = "Check only the small models. Use this for every change.")
     boolean quick;
 
-    @Option(names = "--full", description = "All faults at once, too: about two hours.")
+    @Option(names = "--full", description = "Also check the models that combine all faults. Takes about two hours.")
     boolean full;
 
-    @Option(names = "--deep", description = "Production alone, in models too large for TLC, until the time is over.")
+    @Option(names = "--deep",
+        description = "Explore only the implementation, in models that are too large for TLC, for --minutes.")
     boolean deep;
   }
 
@@ -51,21 +60,24 @@ final class VerifyCommand implements Callable<Integer> {
   private SetOption set = new SetOption();
 
   @Option(names = "--minutes", paramLabel = "M", defaultValue = "60",
-      description = "How long --deep takes (default: ${DEFAULT-VALUE}).")
+      description = "Duration of --deep (default: ${DEFAULT-VALUE}).")
   @Range("1..100000")
   private int minutes;
 
   @Option(names = "--fresh",
-      description = "Run all. Otherwise results of earlier runs are kept for what has not changed since; where CI is set in "
-          + "the environment, all is run.")
+      description = "Ignore cached results. This is the default if the environment variable CI is set.")
   private boolean fresh;
 
+  @Option(names = "--details",
+      description = "Print a table for each kind of check, and more progress, instead of the short summary.")
+  private boolean details;
+
   @Option(names = "--fail-fast", negatable = true,
-      description = "Whether the first problem ends the run (default: on a terminal).")
+      description = "Stop at the first problem (default: only on a terminal).")
   private Boolean failFast;
 
   @Option(names = "--watch",
-      description = "Verify the quick models again after each save, until Ctrl-C. Only scripts/verify of the sources does that.")
+      description = "Verify the quick set after each save, until Ctrl-C. Needs scripts/verify in a source checkout.")
   private boolean watch;
 
   @Mixin
@@ -75,8 +87,8 @@ final class VerifyCommand implements Callable<Integer> {
   private StoreOptions store;
 
   @Option(names = "--every-transition",
-      description = "Replay every transition of small models on the store, too: minutes on FoundationDB. Otherwise it is a "
-          + "sample, drawn with the seed, that has every action and every refusal.")
+      description = "Replay every transition of the small models on the store, which takes minutes on FoundationDB. "
+          + "The default is a random sample that covers every action and every refusal.")
   private boolean everyTransition;
 
   @Mixin
@@ -115,7 +127,9 @@ final class VerifyCommand implements Callable<Integer> {
     try {
       System.err.printf(Locale.ROOT, "Verifying the %s models of %s, seed %d%n", models, workspace.specDir(),
           random.seed);
-      verdict = new Verification(options, Production.systems(stores), Workspace::progress, VerifyCommand::print)
+      ConsoleProgress.Verbosity verbosity = details ? ConsoleProgress.Verbosity.FULL : ConsoleProgress.Verbosity.BRIEF;
+      verdict = new Verification(options, Production.systems(stores),
+          (stage, jobs) -> ConsoleProgress.open(stage, jobs, verbosity), VerifyCommand::print)
           .reporting(stage -> print(stage, start)).run();
     } catch (BadSpecException e) {
       Verdict unreadable = Verdict.unreadable(models.toString(), random.seed, e.getMessage());
@@ -126,11 +140,10 @@ final class VerifyCommand implements Callable<Integer> {
       stores.ifPresent(FdbStores::close);
     }
     Summary summary = new Summary(verdict, System.out);
-    if (verdict.verified() || !options.failFast()) {
+    if (details) {
       summary.print();
     } else {
-      // Tables of what went well would only push the problem out of sight.
-      summary.printProblems();
+      summary.printBrief(HEADLINE);
     }
     verdict.write(file);
     GitHubActions.tell(verdict, workspace.specDir(), System.getenv(), System.out);
@@ -139,12 +152,17 @@ final class VerifyCommand implements Callable<Integer> {
     return verdict.verified() ? Rollcall.VERIFIED : verdict.badInput() ? Rollcall.BAD_INPUT : Rollcall.VIOLATION;
   }
 
-  private static void print(StageResult stage, long start) {
+  private void print(StageResult stage, long start) {
+    double seconds = (System.nanoTime() - start) / 1e9;
+    if (!details) {
+      System.err.printf(Locale.ROOT, "  %6.1f s  passed: %s%n", seconds, stage.stage());
+      return;
+    }
     List<String> named = HEADLINE.stream().filter(stage.properties()::contains).toList();
     String properties = stage.properties().isEmpty() ? "" : "; " + (named.isEmpty()
         ? stage.properties().size() + " properties hold"
         : String.join(", ", named) + " and " + (stage.properties().size() - named.size()) + " more properties hold");
-    System.out.printf(Locale.ROOT, "ok   %5.1f s  %s: %s%s%n", (System.nanoTime() - start) / 1e9, stage.stage(),
+    System.out.printf(Locale.ROOT, "ok   %5.1f s  %s: %s%s%n", seconds, stage.stage(),
         stage.evidence(), properties);
   }
 

@@ -18,33 +18,37 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "worker",
     description = {
-        "Expands states for a 'check --distributed' that serves elsewhere, until that is decided.",
-        "It gets the spec from there. What was found is told there, too."},
-    footer = {"", Rollcall.EXIT_CODES + " Here 0 says only that the server ended the run.",
-        "Example: scripts/rollcall worker 10.0.0.1"})
+        "Runs a worker for 'check --distributed'.",
+        "",
+        "Fetches the specification from the server and explores states until the check ends. The server prints the "
+            + "result."},
+    footer = {
+        "", Rollcall.EXIT_CODES + " Here 0 means only that the server ended the run.",
+        "", "Example:",
+        "  scripts/rollcall worker 10.0.0.1"})
 final class WorkerCommand implements Callable<Integer> {
   private static final Pattern ADDRESS = Pattern.compile("(\\[[^]]+]|[^:]+)(?::(\\d{1,5}))?");
 
   @Parameters(paramLabel = "HOST[:PORT]",
-      description = "Where the server listens (port: " + DistributedRun.DEFAULT_PORT + " if not given).")
+      description = "Address of the server (default port: " + DistributedRun.DEFAULT_PORT + ").")
   private String server;
 
   @Mixin
   private Options.Threads threads;
 
   @Option(names = "--host", paramLabel = "ADDRESS",
-      description = "Address of this machine under which the server reaches it (default: the one from which this "
-          + "machine reaches the server).")
+      description = "Address at which the server reaches this machine (default: the local address of the connection "
+          + "to the server).")
   private String host;
 
   @Option(names = "--port", paramLabel = "PORT", defaultValue = "0",
-      description = "Port on which the server calls this machine, 0 for any (default: ${DEFAULT-VALUE}).")
+      description = "Port on which to accept calls from the server, or 0 for any (default: ${DEFAULT-VALUE}).")
   @Range(Range.PORT_OR_ANY)
   private int port;
 
   @Option(names = "--patience", paramLabel = "TIME", defaultValue = "1m",
-      description = "How long to wait for the server, before it is there and while it is silent "
-          + "(default: ${DEFAULT-VALUE}).")
+      description = "How long to wait for a server that has not started or does not respond (default: "
+          + "${DEFAULT-VALUE}).")
   @Range(Range.PATIENCE)
   private Duration patience;
 

@@ -175,6 +175,6 @@ final class Workspace {
   }
 
   static Progress progress(String stage, int jobs) {
-    return new ConsoleProgress(System.err, Operator.REAL.seesErrors() ? Operator.columns() : 0, stage, jobs);
+    return ConsoleProgress.open(stage, jobs, ConsoleProgress.Verbosity.FULL);
   }
 }

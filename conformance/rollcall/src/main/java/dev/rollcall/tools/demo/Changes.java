@@ -53,7 +53,7 @@ final class Changes {
     tell(was.up() && !up, is, "is killed", "are killed");
     tell(!was.up() && up, is, "is started", "are started");
     tell(!was.paused() && is.paused(), is, "is paused", "are paused");
-    tell(was.paused() && !is.paused() && up, is, "goes on after a pause", "go on after a pause");
+    tell(was.paused() && !is.paused() && up, is, "resumes", "resume");
     tell(!was.cut() && is.cut(), is, "cannot reach the store", "cannot reach the store");
     tell(was.cut() && !is.cut() && up, is, "reaches the store again", "reach the store again");
   }
@@ -68,21 +68,22 @@ final class Changes {
       return;
     }
     tell(was.record() == NodeState.FAILED && to != NodeState.FAILED, is,
-        "learns that it was failed, and forgets what it was", "learn that they were failed, and forget what they were");
+        "learns that it was marked as failed, and resets", "learn that they were marked as failed, and reset");
     tell(to == NodeState.JOINING, is, "asks to join", "ask to join");
     tell(to == NodeState.ACTIVE, is, "is a member, incarnation " + is.incarnation(), "are members");
-    tell(to == NodeState.FAILED, is, "is failed: it is no member any more", "are failed: they are no members any more");
+    tell(to == NodeState.FAILED, is, "is marked as failed and removed from the view",
+        "are marked as failed and removed from the view");
     tell(to == NodeState.LEAVING, is, "is leaving", "are leaving");
-    tell(to == NodeState.LEFT && was.record() != NodeState.FAILED, is, "is gone", "are gone");
+    tell(to == NodeState.LEFT && was.record() != NodeState.FAILED, is, "has left", "have left");
   }
 
   private void process(Scene.Lane was, Scene.Lane is) {
     if (was.joined() && is.joined()) {
       boolean over = was.hasLease() && !is.hasLease();
       boolean believes = is.believesPrimary();
-      tell(over && believes, is, "believes that it is primary, but its lease is over: it acts as nothing",
-          "believe that they are primary, but their leases are over: they act as nothing");
-      tell(over && !believes, is, "acts as nothing: its lease is over", "act as nothing: their leases are over");
+      tell(over && believes, is, "believes that it is primary, but its lease has expired",
+          "believe that they are primary, but their leases have expired");
+      tell(over && !believes, is, "holds no role: its lease has expired", "hold no role: their leases have expired");
       tell(!was.hasLease() && is.hasLease(), is, "has a lease again", "have leases again");
     }
   }
@@ -129,7 +130,7 @@ final class Changes {
       NodeId from = before.actors().get(actor);
       if (!node.equals(from)) {
         moved.computeIfAbsent(node, any -> new TreeMap<>()).computeIfAbsent(
-            from == null ? "" : ", and " + from + " no more", any -> new ArrayList<>()).add(actor);
+            from == null ? "" : ", moved from " + from, any -> new ArrayList<>()).add(actor);
       }
     });
     moved.forEach((node, groups) -> groups.forEach(
@@ -138,7 +139,7 @@ final class Changes {
         .filter(entry -> !after.actors().containsKey(entry.getKey()))
         .collect(Collectors.groupingBy(Map.Entry::getValue, TreeMap::new,
             Collectors.mapping(Map.Entry::getKey, Collectors.toList())));
-    stopped.forEach((node, actors) -> told.add(node + " runs " + names(actors) + " no more"));
+    stopped.forEach((node, actors) -> told.add(node + " no longer runs " + names(actors)));
   }
 
   /** Tells the same of several nodes in one sentence. */

@@ -62,22 +62,22 @@ public final class Demo {
     view.open();
     List<String> missed = new Scenario(fleet, view).tell();
     boolean held = verdict();
-    missed.forEach(what -> out.println(theme.paint(Style.BAD, "FAIL it did not come about that " + what)));
+    missed.forEach(what -> out.println(theme.paint(Style.BAD, "FAIL expected, but not observed: " + what)));
     return held && missed.isEmpty();
   }
 
   /** Shows a random storm; returns whether all held. */
   public boolean storm(Duration time) {
     view.open();
-    view.say("A storm of " + time.toMinutes() + " minutes: members are killed, paused, cut off from the store and "
-        + "from each other, leave and join, and start and stop actors.");
+    view.say("Random faults for " + time.toMinutes() + " minutes: members are killed, paused, and cut off from the "
+        + "store and from each other. They also leave, join, and start and stop actors.");
     ScheduleSteps steps = new ScheduleSteps(fleet);
     fleet.members().forEach(member -> member.start());
     fleet.time().allowSleep();
     new ScheduleGenerator(MEMBERS, time, STORM).generate(seed).entries()
         .forEach(entry -> fleet.time().at(entry.at().toNanos(), () -> steps.take(entry)));
     fleet.time().pass(time);
-    view.say("The storm is over. Everything is healed, and who does not run is started.");
+    view.say("The faults have ended. All links are restored, and stopped members are restarted.");
     steps.healAll();
     fleet.members().stream().filter(member -> !member.isRunning()).forEach(FleetMember::start);
     view.pass(Duration.ofMinutes(1));
@@ -87,7 +87,7 @@ public final class Demo {
   private boolean verdict() {
     out.println();
     out.println(theme.paint(Style.HEAD, String.format(Locale.ROOT,
-        "Checked in each of %,d states, whenever a member had run", invariants.checked())));
+        "Checked in %,d states, each time a member ran", invariants.checked())));
     Table table = new Table().texts("").numbers("").texts("");
     for (FleetInvariants.Property property : FleetInvariants.Property.values()) {
       long broken = invariants.broken(property);

@@ -10,10 +10,10 @@ import java.util.List;
 final class Row {
   /** Signs and what they mean, two in a row where there is room. */
   private static final List<String> LEGEND = List.of(
-      "  *   primary, under a live lease", "o   believes it is, but its lease is over",
-      "  ?   suspected of being dead", "x   failed by the others",
-      "  v7  the view of the members it sees", "##  what is left of its lease",
-      "  zzz paused     cut  no store", "2|3 reaches 2 members, 3 not");
+      "  *   primary, with a valid lease", "o   former primary with an expired lease",
+      "  ?   suspected of being dead", "x   marked as failed",
+      "  v7  its view number", "##  remaining lease",
+      "  zzz paused     cut  no store", "2|3 reaches 2 members, misses 3");
 
   /** Two marks, a view and a tag, with their gaps. */
   private static final int SIGNS = 11;

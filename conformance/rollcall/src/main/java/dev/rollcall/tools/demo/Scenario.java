@@ -36,10 +36,10 @@ final class Scenario {
   }
 
   private void begins() {
-    view.say("Five members start and join, one transaction each. The first is primary.");
+    view.say("Five members start and join, with one transaction each. The first becomes primary.");
     fleet.members().forEach(FleetMember::start);
     expect("all are members", this::allAreMembers);
-    view.say("Each gets an actor: something that must run at one place at a time.");
+    view.say("Each member gets an actor: a task that must run on only one node at a time.");
     IntStream.rangeClosed(1, fleet.members().size()).forEach(i -> fleet.members().get(i - 1).driver().actors()
         .activate(ActorId.of("cart-" + i)));
     view.pass(A_WHILE);
@@ -48,13 +48,14 @@ final class Scenario {
   private void primaryDies() {
     FleetMember first = primary();
     first.crash();
-    view.say(first.node() + ", the primary, is killed. The others do not know: they see only that its heartbeat "
-        + "stands still. They wait until its lease must be over, whatever their clocks say. Then one that reaches a "
-        + "majority may fail it.");
+    view.say(first.node() + ", the primary, is killed. The others see only that its heartbeats stop. They wait "
+        + "until its lease must have expired, even with clock drift. Then a member that reaches a majority may "
+        + "mark it as failed.");
     expect("another primary is elected", () -> isAnotherPrimary(first));
     expect("its actor runs elsewhere", () -> runs(5));
-    view.say("The others failed it, elected " + primary().node() + " in the next term, and moved its actor. "
-        + first.node() + " comes back as a new incarnation, so that nobody takes it for the old one.");
+    view.say("The others elected " + primary().node() + " for the next term, marked " + first.node() + " as failed, "
+        + "and moved its actor. " + first.node() + " rejoins as a new incarnation, so it cannot be mistaken for the "
+        + "old process.");
     first.start();
     expect("it is a member again", this::allAreMembers);
     view.pass(A_WHILE);
@@ -63,12 +64,12 @@ final class Scenario {
   private void primaryIsPaused() {
     FleetMember second = primary();
     second.pause();
-    view.say(second.node() + ", now primary, is paused, as by a long garbage collection. It does not know. When it "
-        + "wakes up it will still believe that it is primary.");
+    view.say(second.node() + ", the new primary, is paused, as if by a long garbage collection. When it resumes, it "
+        + "will still believe that it is primary.");
     expect("another primary is elected", () -> isAnotherPrimary(second));
     expect("its actors run elsewhere", () -> runs(5));
-    view.say("There is another primary, and " + second.node() + " still believes it is one: but its lease is over "
-        + "(o), so it acts as nothing. Its writes would be fenced by the store: it has the old term.");
+    view.say("There is a new primary. " + second.node() + " still believes that it is primary, but its lease has "
+        + "expired (o), so it holds no role. The store would fence its writes, because they carry the old term.");
     view.pass(A_WHILE);
     second.resume();
     expect("it is a member again", this::allAreMembers);
@@ -76,13 +77,13 @@ final class Scenario {
   }
 
   private void storeIsAway() {
-    view.say("The store is away, for everybody. Nobody can renew a lease, so soon nobody acts: no primary, no actor. "
-        + "Safe, and of no use; but watch what does not happen.");
+    view.say("The store becomes unavailable to all members. No lease can be renewed, so soon there is no acting "
+        + "primary and no running actor. The cluster is unavailable, but safe.");
     fleet.members().forEach(FleetMember::cut);
     view.pass(Duration.ofSeconds(20));
     fleet.members().forEach(FleetMember::heal);
-    view.say("It is back after 20 s. Nobody is failed for it: who could not reach the store has watched nobody. The "
-        + "view is the same, and all go on.");
+    view.say("The store is back after 20 s. No member is marked as failed, because the outage does not count towards "
+        + "the failure timeout. The view is unchanged, and all members resume.");
     expect("all act again", () -> allAreMembers() && fleet.primary().isPresent() && runs(5));
     view.pass(A_WHILE);
   }
@@ -94,12 +95,13 @@ final class Scenario {
       fleet.partition(member, third);
       fleet.partition(member, friend);
     });
-    view.say("The network splits: " + third.node() + ", the primary, and " + friend.node() + " here, three there. All "
-        + "reach the store, so nobody is dead. But a primary must reach at least half.");
+    view.say("The network is partitioned: " + third.node() + ", the primary, and " + friend.node() + " are cut off "
+        + "from the other three. All reach the store, so none is suspected. But a primary must reach at least half "
+        + "of the members.");
     expect("the larger side has the primary",
         () -> isAnotherPrimary(third) && !primary().node().equals(friend.node()));
-    view.say(third.node() + " resigned by itself, and the larger side elected " + primary().node() + ". Nobody was "
-        + "thrown out, and the view is as it was.");
+    view.say(third.node() + " stepped down, and the majority elected " + primary().node() + ". No member was "
+        + "removed, and the view is unchanged.");
     view.pass(A_WHILE);
     fleet.members().forEach(one -> fleet.members().forEach(other -> fleet.heal(one, other)));
     view.pass(A_WHILE);
@@ -107,8 +109,8 @@ final class Scenario {
 
   private void primaryLeaves() {
     FleetMember fourth = primary();
-    view.say(fourth.node() + " leaves for maintenance. Who says goodbye is not waited for: it resigns, stops its "
-        + "actors, and is gone.");
+    view.say(fourth.node() + " leaves gracefully for maintenance. It resigns and stops its actors, so the others "
+        + "need not wait for a timeout.");
     fourth.leave();
     expect("another primary is elected", () -> isAnotherPrimary(fourth));
     expect("its actors run elsewhere", () -> runs(5) && !isHost(fourth));
@@ -118,7 +120,7 @@ final class Scenario {
   private void expect(String what, BooleanSupplier comes) {
     if (!view.until(comes, PATIENCE)) {
       missed.add(what);
-      view.say("That " + what + " did not come about within a minute.");
+      view.say("Expected within a minute, but not observed: " + what + ".");
     }
   }
 

@@ -30,10 +30,10 @@ import java.util.function.Supplier;
 public final class FleetInvariants {
   /** A safety property; named as in the specification where that has it. */
   public enum Property {
-    NO_SPLIT_BRAIN("NoSplitBrain", "at most one node acts as primary under a live lease"),
+    NO_SPLIT_BRAIN("NoSplitBrain", "at most one node acts as primary with a valid lease"),
     MEMBERSHIP_CONSISTENCY("MembershipConsistency", "equal view numbers mean equal members"),
-    FAILED_MEANS_LEASE_OVER("FailedMeansLeaseOver", "nobody is failed under a live lease"),
-    LIVE_LEASE_NOT_SUSPECTED("LiveLeaseNotSuspected", "nobody is suspected under a live lease"),
+    FAILED_MEANS_LEASE_OVER("FailedMeansLeaseOver", "no node with a valid lease is marked as failed"),
+    LIVE_LEASE_NOT_SUSPECTED("LiveLeaseNotSuspected", "no node with a valid lease is suspected"),
     PRIMARY_CLAIM_IS_CURRENT("PrimaryClaimIsCurrent", "a live claim is the store's primary and term"),
     ONE_PRIMARY_PER_TERM("OnePrimaryPerTerm", "a term has one primary"),
     PRIMARY_IS_ACTIVE("PrimaryIsActive", "the primary is an Active node"),

@@ -8,15 +8,37 @@ import dev.rollcall.conformance.tlc.ProgressListener;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ConsoleProgressTest {
   private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
+  private Duration now = Duration.ZERO;
+
   private Progress progress(int columns, int jobs) {
-    return new ConsoleProgress(new PrintStream(printed, true, StandardCharsets.UTF_8), columns, "stage", jobs);
+    return progress(columns, jobs, ConsoleProgress.Verbosity.FULL);
+  }
+
+  private Progress progress(int columns, int jobs, ConsoleProgress.Verbosity verbosity) {
+    return new ConsoleProgress(new PrintStream(printed, true, StandardCharsets.UTF_8), columns, "stage", jobs,
+        verbosity, () -> now.toNanos());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FULL, 31", "BRIEF, 2"})
+  void when_a_stage_takes_five_minutes_without_a_terminal_then_verbosity_decides_the_number_of_lines(
+      ConsoleProgress.Verbosity verbosity, int lines) {
+    try (Progress progress = progress(0, 1, verbosity)) {
+      for (int second = 1; second <= 300; second++) {
+        now = Duration.ofSeconds(second);
+        progress.at("one", "runs");
+      }
+    }
+    assertThat(printed.toString(StandardCharsets.UTF_8)).startsWith("  stage 0/1: one runs").hasLineCount(lines);
   }
 
   @Test

@@ -44,7 +44,7 @@ class DemoCommandTest {
   void a_storm_is_as_its_seed_says() {
     CommandRun run = demo("--storm --minutes 5 --seed 7");
     assertThat(run.exit()).isZero();
-    assertThat(run.out()).contains("seed 7", "A storm of 5 minutes")
+    assertThat(run.out()).contains("seed 7", "Random faults for 5 minutes")
         .isEqualTo(demo("--storm --minutes 5 --seed 7").out())
         .isNotEqualTo(demo("--storm --minutes 5 --seed 8").out());
   }
@@ -63,7 +63,7 @@ class DemoCommandTest {
   void a_rule_that_nothing_needed_is_told_to_be_so() {
     CommandRun run = demo("--without SyncViews.owns");
     assertThat(run.exit()).isZero();
-    assertThat(run.out()).contains("To see what does: scripts/rollcall mutants SyncViews.owns\n");
+    assertThat(run.out()).contains("To see a run that does: scripts/rollcall mutants SyncViews.owns\n");
   }
 
   @ParameterizedTest

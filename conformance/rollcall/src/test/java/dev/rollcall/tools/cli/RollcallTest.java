@@ -97,6 +97,20 @@ class RollcallTest {
   }
 
   @Test
+  void when_help_is_asked_for_then_it_fits_a_screen_and_names_every_command() {
+    assertThat(execute("--help")).isZero();
+    assertThat(out.lines()).hasSizeLessThanOrEqualTo(50).allMatch(line -> line.length() <= 80);
+    Rollcall.commandLine().getSubcommands().keySet().forEach(name -> assertThat(out)
+        .containsOnlyOnce(name.equals("help") ? "rollcall help COMMAND" : "\n  " + name + " "));
+  }
+
+  @Test
+  void when_a_command_shows_its_help_then_it_has_an_example() {
+    Rollcall.commandLine().getSubcommands().forEach((name, command) -> assertThat(command.getUsageMessage()).as(name)
+        .contains(name.equals("help") ? "COMMAND" : "Example"));
+  }
+
+  @Test
   void watchingIsLeftToTheScript() {
     assertThat(execute("verify", "--watch")).isEqualTo(2);
     assertThat(err).contains("scripts/verify --watch");

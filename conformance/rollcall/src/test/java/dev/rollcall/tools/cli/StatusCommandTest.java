@@ -364,6 +364,6 @@ class StatusCommandTest {
   void the_help_says_what_an_age_is() {
     CommandRun run = CommandRun.of("status", "--help");
     assertThat(run.exit()).isZero();
-    assertThat(run.out()).contains("counters of heartbeats, and no times", "--watch", "Exit codes: 0 shown");
+    assertThat(run.out()).contains("heartbeat counters, not timestamps", "--watch", "Exit codes: 0 shown");
   }
 }

@@ -65,7 +65,7 @@ class DemoTest {
   @Property(tries = 10)
   void the_story_comes_about_whatever_the_seed_and_the_same_seed_shows_the_same(@ForAll long seed) {
     assertThat(story(seed, Theme.PLAIN)).isEqualTo(story(seed, Theme.PLAIN)).doesNotContain("FAIL",
-        "did not come about");
+        "not observed");
   }
 
   @Property(tries = 5)
@@ -73,13 +73,13 @@ class DemoTest {
     assertThat(demo(Protocol.standard(), seed, Theme.PLAIN, Speed.FAST).storm(Duration.ofMinutes(20))).isTrue();
     String first = shown();
     demo(Protocol.standard(), seed, Theme.PLAIN, Speed.FAST).storm(Duration.ofMinutes(20));
-    assertThat(shown()).isEqualTo(first).contains("A storm of 20 minutes");
+    assertThat(shown()).isEqualTo(first).contains("Random faults for 20 minutes");
   }
 
   @Example
   void a_storm_shows_members_that_are_failed() {
     demo(Protocol.standard(), 1, Theme.PLAIN, Speed.FAST).storm(Duration.ofMinutes(20));
-    assertThat(shown()).contains("is failed: it is no member any more");
+    assertThat(shown()).contains("is marked as failed and removed from the view");
   }
 
   @Example
@@ -120,7 +120,7 @@ class DemoTest {
   @Example
   void what_should_have_come_about_and_did_not_is_a_failure_too() {
     demo(WITHOUT_ALIVE, 1, Theme.PLAIN, Speed.FAST).story();
-    assertThat(shown()).contains("FAIL it did not come about that ");
+    assertThat(shown()).contains("FAIL expected, but not observed: ");
   }
 
   @Example
