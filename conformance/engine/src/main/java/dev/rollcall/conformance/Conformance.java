@@ -155,7 +155,7 @@ public final class Conformance {
     found.coverage().refusals().missing(factory.refusalReasons()).stream()
         .filter(missing -> options.checks().contains(Check.REFUSAL))
         .forEach(
-            missing -> gaps.add("the class never refused " + missing + ", so nothing shows that it does so rightly"));
+            missing -> gaps.add("the class never refused " + missing + ", so that refusal is untested"));
     if (everySuccessor) {
       found.choices().counts().values().stream().filter(choice -> choice.produced() < choice.allowed())
           .forEach(choice -> gaps.add("the class never did what the spec allows: " + choice.missed()));

@@ -232,7 +232,7 @@ public final class SpecComparison {
           .ifPresent(divergences::add);
     } catch (UnreplayableTraceException e) {
       // As after a new action, which production cannot have yet.
-      unfit.add("production does not fit " + model.name() + ": " + e.getMessage());
+      unfit.add("the implementation does not fit " + model.name() + ": " + e.getMessage());
     }
   }
 
@@ -245,13 +245,13 @@ public final class SpecComparison {
       String model = divergence.trace().header().model();
       String report = divergence.write(outDir, command + " " + model);
       if (production.size() == unfit.size()) {
-        production.add("production no longer matches " + model + ":\n\n" + report);
+        production.add("the implementation no longer matches " + model + ":\n\n" + report);
       } else {
         models.add(model);
       }
     }
     if (!models.isEmpty()) {
-      production.add("production no longer matches these either: " + String.join(", ", models));
+      production.add("the implementation no longer matches these either: " + String.join(", ", models));
     }
     return production;
   }

@@ -247,7 +247,7 @@ final class Driver {
     StateHandle nearest = successors.nearest(system.project());
     return found(Check.TRANSITION, instance, Optional.of(nearest), check.compare(nearest.values()).orElse(mismatch)
         .withNote("The spec lets this step lead to " + successors.allowed().size()
-            + " states. Production reaches none of them; the one shown is the most like it."));
+            + " states. The implementation reaches none of them; the closest is shown."));
   }
 
   private void arrive(Transition landed, ActionInstance instance) {

@@ -243,7 +243,7 @@ public final class Explorer implements TransitionListener {
 
   private static Mismatch elsewhere(Mismatch mismatch) {
     return mismatch.withNote("The configuration uses SYMMETRY or a VIEW, so that TLC keeps only some of the initial"
-        + " states. Bring production into the one above, as with @SpecInit, or leave them out.");
+        + " states. Start the implementation in the one above, as with @SpecInit, or leave them out.");
   }
 
   private void begin(StateHandle at, ExplorableSystem system) {

@@ -124,7 +124,7 @@ final class FaultCheck {
   }
 
   static String hiddenStates(String one, Object first, String other, Object second) {
-    return "What production remembers beyond the spec's variables:\n"
+    return "Hidden state of the implementation, outside the spec's variables:\n"
         + "  %s: %s\n  %s: %s".formatted(one, first, other, second);
   }
 }

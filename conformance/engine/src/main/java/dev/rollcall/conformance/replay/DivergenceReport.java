@@ -99,7 +99,7 @@ public record DivergenceReport(
     Details details = diverged.details();
     String after = diverged.tried().isPresent() ? "After this try" : "After this step";
     if (!details.reason().isEmpty()) {
-      out.line("Production refuses because:").blank();
+      out.line("The implementation refuses because:").blank();
       out.hanging("  ", details.reason()).blank();
     }
     if (!details.differences().isEmpty()) {
@@ -108,7 +108,7 @@ public record DivergenceReport(
       out.line(after + " every variable of the spec is as before.").blank();
     }
     if (!details.violations().isEmpty()) {
-      out.line("Broken in production " + after.toLowerCase(Locale.ROOT) + ":").blank();
+      out.line("Violated in the implementation " + after.toLowerCase(Locale.ROOT) + ":").blank();
       for (InvariantViolation violation : details.violations()) {
         out.hanging("  " + violation.name() + ": ", violation.explanation());
       }
@@ -126,10 +126,10 @@ public record DivergenceReport(
     List<Difference> parts = details.differences().stream().flatMap(variable -> variable.parts().stream()).toList();
     int paths = widest(parts, Difference::path, after);
     int left = widest(parts, Difference::left, "spec");
-    int right = widest(parts, Difference::right, "production");
+    int right = widest(parts, Difference::right, "implementation");
     if (paths + left + right + 8 <= WIDTH) {
       String row = "%-" + (paths + 2) + "s   %-" + left + "s   %s";
-      out.line(row.formatted(after, "spec", "production"));
+      out.line(row.formatted(after, "spec", "implementation"));
       for (Difference part : parts) {
         out.line(row.formatted("  " + part.path(), part.left(), part.right()));
       }
@@ -137,8 +137,8 @@ public record DivergenceReport(
       out.line(after + ":");
       for (Difference part : parts) {
         out.blank().hanging("  ", part.path());
-        out.hanging("    spec        ", part.left());
-        out.hanging("    production  ", part.right());
+        out.hanging("    spec            ", part.left());
+        out.hanging("    implementation  ", part.right());
       }
     }
     out.blank();
@@ -149,7 +149,7 @@ public record DivergenceReport(
   }
 
   private static void writeCrash(TextLayout out, Throwable crash) {
-    out.line("Production threw:").blank();
+    out.line("The implementation threw:").blank();
     String lead = "  ";
     for (Throwable cause = crash; cause != null; cause = cause.getCause()) {
       out.hanging(lead, cause.toString());
@@ -185,7 +185,7 @@ public record DivergenceReport(
       this.tried = tried;
       this.remark = switch (kind) {
         case NOT_ONE_EXECUTION -> "(with its outcome unknown)";
-        case TORN -> "(with the store failing under way)";
+        case TORN -> "(with an injected store failure)";
         default -> "(disabled in the spec)";
       };
       Stream<String> taken = trace.states().stream().filter(state -> isShown(state.index())).map(TraceState::step);

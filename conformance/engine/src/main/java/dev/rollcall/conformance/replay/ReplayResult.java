@@ -75,16 +75,16 @@ public sealed interface ReplayResult {
 
   /** Ways to diverge; where several hold, the first one listed. */
   enum Kind {
-    REFUSED("the spec takes this step, production refuses it"),
-    CRASHED("production threw an exception"),
-    STATE_DIFFERS("production reaches another state than the spec"),
+    REFUSED("the spec takes this step, but the implementation refuses it"),
+    CRASHED("the implementation threw an exception"),
+    STATE_DIFFERS("the implementation reaches a different state than the spec"),
     /** The states agree, but production's own objects break a property. */
-    INVARIANT_VIOLATED("production breaks a property of the spec"),
-    PERFORMED_THOUGH_DISABLED("production did what the spec forbids in this state"),
-    CHANGED_THOUGH_REFUSED("production refuses what the spec forbids in this state, but changes something"),
-    HIDDEN_STATE_DIFFERS("production reaches the spec's state, but remembers something else than on another way to it"),
-    NOT_ONE_EXECUTION("after an unknown outcome, production does not end where one execution leads"),
-    TORN("the step failed under way, but did not leave production as it was");
+    INVARIANT_VIOLATED("the implementation violates a property of the spec"),
+    PERFORMED_THOUGH_DISABLED("the implementation did what the spec forbids in this state"),
+    CHANGED_THOUGH_REFUSED("the implementation refuses what the spec forbids in this state, but changes its state"),
+    HIDDEN_STATE_DIFFERS("the implementation reaches the spec's state, but its hidden state depends on the path taken"),
+    NOT_ONE_EXECUTION("after an unknown outcome, the implementation does not end in the state of a single execution"),
+    TORN("the step failed on an injected store failure, but changed the implementation's state");
 
     final String text;
 

@@ -37,7 +37,7 @@ public class UnreplayableTraceException extends RuntimeException {
 
     public UnknownActionException(String action, Collection<String> known) {
       super("unknown action \"" + action + "\"; the adapter knows " + String.join(", ", new TreeSet<>(known))
-          + ". Map the spec's new action to production, or correct the trace");
+          + ". Map the spec's new action to the implementation, or correct the trace");
       this.action = action;
     }
 

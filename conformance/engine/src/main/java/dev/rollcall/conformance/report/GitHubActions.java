@@ -101,7 +101,8 @@ public final class GitHubActions {
       }
       int divergence = problem.indexOf(DIVERGED);
       String headline = problem.substring(Math.max(0, divergence)).lines().findFirst().orElse("");
-      boolean isOfProduction = divergence >= 0 || headline.startsWith("production ");
+      boolean isOfProduction = divergence >= 0 || headline.startsWith("the implementation ")
+          || headline.startsWith("implementation mutant ");
       // A model may have the name of a definition.
       for (MatchResult word : NAME.matcher(headline.replaceFirst("\\bmodel \\S+", "")).results().toList()) {
         String name = word.group();

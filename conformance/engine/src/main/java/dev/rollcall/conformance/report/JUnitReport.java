@@ -44,14 +44,14 @@ final class JUnitReport {
     add("witnesses", verdict.witnesses().stream().map(row -> result(row.name(), 0, row.passed(), "witness %s: ")));
     add("walks", verdict.walks().stream().map(row -> result(row.name(), 0, row.passed(), "walk %s: ")));
     add("explorations", verdict.explorations().stream()
-        .map(row -> result(row.name(), 0, row.passed(), "production diverges from model %s(:| as well)")));
+        .map(row -> result(row.name(), 0, row.passed(), "the implementation diverges from model %s(:| as well)")));
     add("replays", Stream.concat(
         verdict.suites().stream().map(row -> result(row.name(), row.seconds(), row.passed(), ".*suite '%s'")),
         verdict.notRun().stream().map(part -> new Case(part.name(), 0, List.of(), part.reason()))));
     add("spec-mutants", verdict.specMutants().stream()
         .map(row -> result(row.name(), 0, row.killed(), "spec mutant %s ")));
     add("production-mutants", verdict.productionMutants().stream()
-        .map(row -> result(row.name(), 0, row.killed(), "production mutant %s ")));
+        .map(row -> result(row.name(), 0, row.killed(), "implementation mutant %s ")));
     add("other", unassigned.stream().map(problem -> new Case(firstLine(problem), 0, List.of(problem), "")));
   }
 

@@ -36,12 +36,13 @@ final class EffectFindings {
             + "impossibleEffects() of the system's factory";
     coverage.situations().forEach((situation, isMet) -> {
       if (!isMet && !impossible.containsKey(situation)) {
-        problems.add("production of " + system + " never took " + situation + " in this set, so a write too many would "
+        problems.add("the implementation of " + system + " never took " + situation
+            + " in this set, so a write too many would "
             + "go unnoticed" + remedy);
       }
     });
     mutants().stream().filter(mutant -> !mutant.killed())
-        .forEach(mutant -> problems.add("production mutant " + mutant.name() + " " + mutant.by() + remedy));
+        .forEach(mutant -> problems.add("implementation mutant " + mutant.name() + " " + mutant.by() + remedy));
     impossible.forEach((name, reason) -> {
       if (coverage.situations().getOrDefault(name, false) || !coverage.mutants().getOrDefault(name, "").isEmpty()) {
         problems.add(name + " is listed as impossible in " + system + " (" + reason + "), but a model shows it; "

@@ -134,7 +134,7 @@ final class SpecJobs {
           : "\nonce the spec is as it should be: " + options.command() + " check --pin " + model.name();
       problems.add("model " + model.name() + ": " + explored.contradiction() + pin + again("explore " + model.name()));
     } else if (!found.passed() && !(found.tlc().outcome() instanceof Outcome.Violated)) {
-      problems.add("production was not taken through model " + model.name() + " to its end: "
+      problems.add("the exploration of model " + model.name() + " on the implementation did not finish: "
           + ModelCheck.describe(found.tlc().outcome()) + again("explore " + model.name()));
     }
     return new SpecFindings.Explored(model.system(),
@@ -198,7 +198,7 @@ final class SpecJobs {
     String model = divergence.trace().header().model();
     String command = options.command() + " explore " + model;
     String report = divergence.write(options.failuresDir(), command);
-    return "production diverges from model " + model
+    return "the implementation diverges from model " + model
         + (hasDiverged.getAndSet(true) ? " as well; to see it: " + command : ":\n\n" + report);
   }
 

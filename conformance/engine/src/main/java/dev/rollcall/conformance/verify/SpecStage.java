@@ -45,10 +45,10 @@ final class SpecStage {
     /** An edit of a guard changes the counts of all models, and only a proof says at once what that means. */
     PROOFS("proofs"),
     /** Production, where the spec's state graph is known. */
-    PRODUCTION("production"),
+    PRODUCTION("conformance"),
     MODELS("models"),
     /** Production with failing stores, with mutants, and where the spec has changed. */
-    THE_REST_OF_PRODUCTION("faults, mutants of production"),
+    THE_REST_OF_PRODUCTION("store failures, mutants"),
     THE_REST("walks, witnesses, mutants");
 
     private final String title;

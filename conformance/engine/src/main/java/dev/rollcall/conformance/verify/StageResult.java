@@ -29,7 +29,7 @@ public record StageResult(String stage, String evidence, Set<String> properties)
         yield new StageResult("proofs", count(run.size(), "specification") + ", for any size",
             names(run, proof -> proof.row().proved()));
       }
-      case PRODUCTION -> new StageResult("conformance", "production took all "
+      case PRODUCTION -> new StageResult("conformance", "the implementation took all "
           + count(sum(explored, each -> each.row().performed()), "transition") + " of "
           + count(explored.size(), "model")
           + ", and refused " + count(sum(explored, each -> each.row().refused()), "other step"), Set.of());
@@ -37,7 +37,7 @@ public record StageResult(String stage, String evidence, Set<String> properties)
           count(sum(found.models(), model -> model.row().distinct()), "state") + " of "
               + count(found.models().size(), "model"),
           names(found.models(), model -> model.row().properties()));
-      case THE_REST_OF_PRODUCTION -> new StageResult("store failures", "production handled "
+      case THE_REST_OF_PRODUCTION -> new StageResult("store failures", "the implementation handled "
           + count(sum(explored, each -> each.row().unknown() + each.row().torn()), "injected failure"), Set.of());
       case THE_REST -> new StageResult("the checker", count(found.witnesses().size(), "witness") + ", "
           + count(found.mutants().size(), "mutant") + " of the spec and "

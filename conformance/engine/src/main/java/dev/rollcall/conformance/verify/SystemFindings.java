@@ -77,7 +77,7 @@ final class SystemFindings {
   void replayElsewhere(List<SpecFindings.Covering> covering) throws IOException, InterruptedException {
     for (OtherStore store : implementation.otherStores()) {
       if (store.factory().isEmpty()) {
-        notRun.add(new Verdict.NotRun(store.name(), "asked for by " + store.asking()));
+        notRun.add(new Verdict.NotRun(store.name(), "enable it with " + store.asking()));
       } else {
         replayOn(store, covering);
       }
@@ -109,7 +109,7 @@ final class SystemFindings {
   private static String note(SpecFindings.Covering traces) {
     return (traces.written() == traces.suite() ? "every transition of the model"
         : String.format(Locale.ROOT, "a sample of %,d traces with every action and refusal", traces.suite()))
-        + "; refused tries once in each of its states, to spare round trips";
+        + "; refusals are checked once per state, to save round trips";
   }
 
   /** Adds what was not tried, so that nothing shows it, and mutants that were not noticed. */
@@ -119,15 +119,16 @@ final class SystemFindings {
     spec.neverTaken()
         .forEach(action -> missing.add("action " + action + " never fires in any model of " + name + " in this set"));
     new TreeSet<>(replay.coverage().missing(spec.taken().keySet()))
-        .forEach(action -> missing.add("action " + action + " was never replayed on production of " + name));
+        .forEach(action -> missing.add("action " + action + " was never replayed on the implementation of " + name));
     if (spec.explorations().stream().allMatch(explored -> explored.row().passed())) {
       missing.addAll(effects(spec).missing());
       spec.coverage().refusals().missing(implementation.factory().refusalReasons())
-          .forEach(reason -> missing.add("production never refused " + reason
-              + " in any model of this set, so nothing shows that it does so rightly"));
+          .forEach(reason -> missing.add("the implementation never refused " + reason
+              + " in any model of this set, so that refusal is untested"));
     }
-    listedMutants(spec).stream().filter(mutant -> !mutant.killed()).forEach(mutant -> missing.add("production mutant "
-        + mutant.name() + " was not noticed by exploration: " + mutant.by()));
+    listedMutants(spec).stream().filter(mutant -> !mutant.killed())
+        .forEach(mutant -> missing.add("implementation mutant "
+            + mutant.name() + " was not killed by exploration: " + mutant.by()));
     problems.add(missing);
   }
 

@@ -105,7 +105,8 @@ public final class Verification {
     Map<String, List<?>> needed = new LinkedHashMap<>(Map.of("model", manifest.modelsOf(options.set())));
     needed.put("witness", manifest.witnesses());
     needed.put("spec mutant", manifest.mutantsOf(options.set()));
-    manifest.systems().forEach(system -> needed.put("production mutant of " + system, systems.of(system).mutants()));
+    manifest.systems().forEach(system -> needed.put("implementation mutant of " + system,
+        systems.of(system).mutants()));
     List<String> wrong = new ArrayList<>();
     needed.forEach((what, entries) -> {
       if (entries.isEmpty()) {
@@ -129,7 +130,7 @@ public final class Verification {
         .map(proof -> Verdict.NotRun.ofProof(proof.row().name(), proof.notRun()));
     List<Verdict.NotRun> notRun = isWhole
         ? Stream.concat(noProofs, found.stream().flatMap(f -> f.notRun().stream())).distinct().toList()
-        : List.of(new Verdict.NotRun("the rest", "the first problem ended the run; --no-fail-fast goes on"));
+        : List.of(new Verdict.NotRun("the rest", "the first problem ended the run; --no-fail-fast continues"));
     Verdict.OfSpec ofSpec = new Verdict.OfSpec(
         spec.models().stream().map(SpecFindings.Model::row).toList(),
         complete.stream().flatMap(f -> spec.of(f.name()).neverTaken().stream()).distinct().sorted().toList(),

@@ -67,7 +67,8 @@ class BrokenLocksTest {
     Divergence found = explore(Stealable::new).divergence().orElseThrow();
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
     assertThat(found.diverged().kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
-    assertThat(found.text("")).contains("trying Acquire(c = a): production did what the spec forbids in this state");
+    assertThat(found.text("")).contains("trying Acquire(c = a): the implementation did what the spec forbids in this "
+        + "state");
     assertThat(Files.readString(PAGE)).contains(found.text(""));
   }
 
@@ -90,7 +91,7 @@ class BrokenLocksTest {
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
     assertThat(found.diverged().kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
     assertThat(words(found)).contains(
-        "trying Write(c = a): production did what the spec forbids in this state", "written 2 1");
+        "trying Write(c = a): the implementation did what the spec forbids in this state", "written 2 1");
   }
 
   private static final class Unfenced extends FencedLock {
@@ -124,7 +125,7 @@ class BrokenLocksTest {
     assertThat(found.check()).isEqualTo(Check.HIDDEN_STATE);
     assertThat(found.diverged().kind()).isEqualTo(Kind.HIDDEN_STATE_DIFFERS);
     assertThat(words(found)).contains(
-        "production reaches the spec's state, but remembers something else than on another way to it",
+        "the implementation reaches the spec's state, but its hidden state depends on the path taken",
         "the first time: Nostalgic(released = a, holder = null, token = 1, written = 0, held = {})");
   }
 
@@ -150,7 +151,8 @@ class BrokenLocksTest {
   void a_lock_that_counts_refusals_is_caught_changing_though_it_refuses() {
     Divergence found = explore(Counting::new).divergence().orElseThrow();
     assertThat(found.diverged().kind()).isEqualTo(Kind.CHANGED_THOUGH_REFUSED);
-    assertThat(words(found)).contains("production refuses what the spec forbids in this state, but changes something")
+    assertThat(words(found)).contains("the implementation refuses what the spec forbids in this state, but changes "
+        + "its state")
         .containsPattern("What changed outside the spec's variables: \\S+refused was 0 and is 1");
   }
 

@@ -87,7 +87,8 @@ class DiceTest {
   void a_walk_goes_on_where_the_class_has_chosen_another_way() throws IOException {
     assertThatThrownBy(() -> dice("INIT Begin", "CONSTANT Sides = {\"a\", \"b\"}").check())
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("at step 3, Throw: production reaches another state", "count             3      2");
+        .hasMessageContainingAll("at step 3, Throw: the implementation reaches a different state",
+            "count             3      2");
   }
 
   @Test

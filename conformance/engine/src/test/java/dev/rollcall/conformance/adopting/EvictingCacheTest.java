@@ -145,7 +145,7 @@ class EvictingCacheTest {
     }
 
     assertThatThrownBy(() -> of(Hoarding::new).check()).isInstanceOf(AssertionError.class)
-        .hasMessageContaining("Shrink: production reaches another state than the spec");
+        .hasMessageContaining("Shrink: the implementation reaches a different state than the spec");
     assertThatThrownBy(() -> of(Forgetful::new).check()).isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("The spec lets this step lead to 2 states. Production reaches none of them");
   }

@@ -93,6 +93,6 @@ class FifoTest {
     Conformance conformance = Conformance.of(SPEC, CFG, FifoSpec.class, Ring::new);
     conformance.without(Check.LIVE_WALK).check();
     assertThatThrownBy(conformance::check).isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("production reaches another state than the spec", "held");
+        .hasMessageContainingAll("the implementation reaches a different state than the spec", "held");
   }
 }

@@ -144,6 +144,7 @@ class TicketQueueTest {
     }
 
     assertThatThrownBy(() -> Conformance.check(SPEC, CFG, TicketQueueSpec.class, Endless::new))
-        .isInstanceOf(AssertionError.class).hasMessageContaining("production reaches another state than the spec");
+        .isInstanceOf(AssertionError.class).hasMessageContaining("the implementation reaches a different state than "
+            + "the spec");
   }
 }

@@ -60,7 +60,7 @@ class SpecComparisonTest {
           after Acquire(c = c1)
         """);
     assertThat(diff.text()).contains("\n  trace: " + trace + "\n",
-        "production no longer matches Small:\n\nDIVERGED  at step 2, ", "explore Small");
+        "the implementation no longer matches Small:\n\nDIVERGED  at step 2, ", "explore Small");
     assertThat(trace).isRegularFile();
     assertThat(diff.changesBehaviour()).isTrue();
   }

@@ -112,10 +112,11 @@ class ExplorerTest {
   @Test
   void doing_what_is_disabled_and_refusing_what_is_enabled_read_differently() {
     assertThat(report(divergence(Flaw.NO_FREE)))
-        .contains("in state 1, trying Acquire(c = ", "production did what the spec forbids in this state",
+        .contains("in state 1, trying Acquire(c = ", "the implementation did what the spec forbids in this state",
             "(disabled in the spec)");
     assertThat(report(divergence(Flaw.TOO_STRICT)))
-        .contains("at step 7, Acquire(c = ", "the spec takes this step, production refuses it", "NOT_TODAY");
+        .contains("at step 7, Acquire(c = ", "the spec takes this step, but the implementation refuses it",
+            "NOT_TODAY");
   }
 
   @Test

@@ -36,7 +36,7 @@ class DivergenceReportTest {
             .text();
     assertThat(text).isEqualTo(
         """
-            DIVERGED  at step 3, Grant: production reaches another state than the spec
+            DIVERGED  at step 3, Grant: the implementation reaches a different state than the spec
 
               trace   traces/lock.itf.json
               spec    Lock, model MCLock, seed 42
@@ -52,7 +52,7 @@ class DivergenceReportTest {
                                      queue: <<alice, bob>> -> <<bob>>
                                      grants[alice]: 0 -> 1
 
-            After this step     spec    production
+            After this step     spec    implementation
               holder            alice   bob
               queue[1]          bob     alice
               grants[alice]     1       0
@@ -74,15 +74,15 @@ class DivergenceReportTest {
     var failure = new PrefixShrinker.Failure(trace, diverged);
     assertThat(new DivergenceReport("t", 9, failure, "").text())
         .contains("  prefix  1 step; the trace takes 9 to get there")
-        .contains("\n  v\n    spec        word word")
+        .contains("\n  v\n    spec            word word")
         .contains("\n                  word")
-        .contains("\n    production  short\n");
+        .contains("\n    implementation  short\n");
   }
 
   @Test
   void a_report_of_a_refusal_gives_the_reason() {
     assertThat(report(ToyLock.Fault.NARROW, ToyLock.handOver(), "").text())
-        .contains("at step 2, Ask(c = bob): the spec takes this step, production refuses it")
+        .contains("at step 2, Ask(c = bob): the spec takes this step, but the implementation refuses it")
         .contains("  bob cannot wait: the queue already holds [alice]")
         .doesNotContain("To see it again");
   }
@@ -126,7 +126,7 @@ class DivergenceReportTest {
     assertThat(report(ToyLock.Fault.GREEDY, trace, "").text())
         .isEqualTo(
             """
-                DIVERGED  in state 1, trying Ask(c = alice): production did what the spec forbids in this state
+                DIVERGED  in state 1, trying Ask(c = alice): the implementation did what the spec forbids in this state
 
                   trace   traces/lock.itf.json
                   spec    Lock, model MCLock, seed 42
@@ -139,7 +139,7 @@ class DivergenceReportTest {
                       1  Ask(c = alice)  queue: <<>> -> <<alice>>
                 >>  try  Ask(c = alice)  (disabled in the spec)
 
-                After this try     spec        production
+                After this try     spec        implementation
                   queue            <<alice>>   <<alice, alice>>
 
                 """);
@@ -148,9 +148,9 @@ class DivergenceReportTest {
   @Test
   void a_report_of_a_refusal_that_changed_something_tells_seen_from_hidden() {
     Trace trace = ToyLock.withEnabled(ToyLock.handOver());
-    String headline = "in state 0, trying Release: production refuses what the spec forbids";
+    String headline = "in state 0, trying Release: the implementation refuses what the spec forbids";
     assertThat(report(ToyLock.Fault.SLOPPY, trace, "").text())
-        .contains(headline, "changes something", "  nobody holds the lock\n")
+        .contains(headline, "changes its state", "  nobody holds the lock\n")
         .containsPattern("grants\\[alice] +0 +1\n");
     assertThat(report(ToyLock.Fault.SECRETIVE, trace, "").text())
         .contains(headline, "After this try every variable of the spec is as before.\n",
@@ -161,7 +161,7 @@ class DivergenceReportTest {
   void a_report_of_an_exception_instead_of_a_refusal_names_what_was_tried() {
     Trace trace = ToyLock.withEnabled(ToyLock.handOver());
     assertThat(report(ToyLock.Fault.BRITTLE, trace, "").text())
-        .contains("in state 0, trying Release: production threw an exception instead of refusing")
+        .contains("in state 0, trying Release: the implementation threw an exception instead of refusing")
         .contains("IllegalStateException: nobody to take it from\n    at dev.rollcall")
         .doesNotContain("every variable");
   }

@@ -94,7 +94,7 @@ class ReplayerTest {
         .isInstanceOf(UnknownActionException.class)
         .hasMessage(
             "lock.itf.json: state 1: unknown action \"Steal\"; the adapter knows Ask, Grant,"
-                + " Release. Map the spec's new action to production, or correct the trace");
+                + " Release. Map the spec's new action to the implementation, or correct the trace");
   }
 
   @Test

@@ -55,9 +55,11 @@ class GitHubActionsTest {
 
   @Test
   void aProblemOfProductionStandsAtTheClassOfTheAction() throws IOException {
-    assertThat(tell("production diverges from model Small:\n\nDIVERGED  in state 1, trying Acquire(c = 100%): Safe",
+    assertThat(tell("the implementation diverges from model Small:\n\nDIVERGED  in state 1, trying Acquire(c = "
+        + "100%): Safe",
         Map.of("GITHUB_ACTIONS", "true"))).isEqualTo("::error file=src/Acquire.java,line=3::"
-            + "production diverges from model Small:%0A%0ADIVERGED  in state 1, trying Acquire(c = 100%25): Safe");
+            + "the implementation diverges from model Small:%0A%0ADIVERGED  in state 1, trying Acquire(c = 100%25): "
+            + "Safe");
   }
 
   @Test

@@ -195,7 +195,7 @@ class VerificationTest {
   @Test
   void allOfNoMutantsIsNoEvidence() throws IOException {
     keepOneSpecMutant();
-    failsOnlyOf(verify(new Implementation(Door.factory(), List.of())), "has no production mutant");
+    failsOnlyOf(verify(new Implementation(Door.factory(), List.of())), "has no implementation mutant");
   }
 
   @Test
@@ -240,7 +240,7 @@ class VerificationTest {
     keepOneSpecMutant();
     Implementation blind = new Implementation(Door.factory(), List.of(NO_FREE, mutant("Acquire.nothing")));
     Verdict verdict = verify(blind);
-    failsOnlyOf(verdict, "production mutant Acquire.nothing was not noticed by exploration");
+    failsOnlyOf(verdict, "implementation mutant Acquire.nothing was not killed by exploration");
     assertThat(verdict.productionMutants()).extracting(Verdict.MutantRow::killed).containsExactly(true, false);
   }
 
@@ -248,7 +248,8 @@ class VerificationTest {
   void aReasonToRefuseThatIsNeverGivenFails() throws IOException {
     keepOneSpecMutant();
     Implementation promising = new Implementation(Door.factory(Door.Flaw.PROMISES_MORE), List.of(NO_FREE));
-    failsOnlyOf(verify(promising), "production never refused Release for STUCK_INSIDE in any model of this set");
+    failsOnlyOf(verify(promising),
+        "the implementation never refused Release for STUCK_INSIDE in any model of this set");
   }
 
   @Test
@@ -270,14 +271,16 @@ class VerificationTest {
     verdict.write(temp.resolve("verdict.json"));
     assertThat(temp.resolve("junit.xml")).content()
         .containsPattern(
-            "classname=\"rollcall.explorations\" name=\"Small\" time=\"[\\d.]+\"><failure message=\"production div")
+            "classname=\"rollcall.explorations\" name=\"Small\" time=\"[\\d.]+\"><failure message=\"the "
+                + "implementation div")
         .containsPattern(
             "classname=\"rollcall.replays\" name=\"witnesses of door\" time=\"[\\d.]+\"><failure message=\"2 of 2");
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     GitHubActions.tell(verdict, door.directory(), Map.of("GITHUB_ACTIONS", "true"), new PrintStream(out, true, UTF_8));
     assertThat(out.toString(UTF_8).lines()).hasSameSizeAs(verdict.problems())
         .anyMatch(
-            line -> line.startsWith("::error file=Door.tla,line=22::production diverges from model Small:%0A%0ADIV"));
+            line -> line.startsWith("::error file=Door.tla,line=22::the implementation diverges from model "
+                + "Small:%0A%0ADIV"));
   }
 
   @Test
@@ -297,7 +300,7 @@ class VerificationTest {
     assertThat(verdict.verified()).isFalse();
     assertThat(verdict.neverTaken()).containsExactly("Steal");
     assertThat(verdict.problems()).containsExactly("action Steal never fires in any model of door in this set",
-        "action Steal was never replayed on production of door");
+        "action Steal was never replayed on the implementation of door");
   }
 
   @Test
@@ -324,7 +327,7 @@ class VerificationTest {
     Verdict verdict = verify();
     assertThat(verdict.verified()).isFalse();
     assertThat(verdict.problems()).hasSize(2 + 2).anyMatch(p -> p.contains("EachWasInside.itf.json is missing"))
-        .contains("action Acquire was never replayed on production of door");
+        .contains("action Acquire was never replayed on the implementation of door");
   }
 
   @Test

@@ -75,7 +75,7 @@ final class ActorsCommand implements Callable<Integer> {
           new Report(place.name(), lease, Runtime.getRuntime().availableProcessors(), backwards, result));
       return Rollcall.exitCode(result.isEven());
     } catch (StoreUnavailableException e) {
-      throw new BadInputException("the store was lost: " + e.getMessage());
+      throw new BadInputException("the store became unavailable: " + e.getMessage());
     }
   }
 
@@ -87,7 +87,7 @@ final class ActorsCommand implements Callable<Integer> {
         decimal((double) phase.moves() / result.actors(), 2), decimal(phase.idleMedianSeconds(), 3),
         decimal(phase.idleP99Seconds(), 3), decimal(phase.idleMostSeconds(), 3)));
     table.lines().forEach(System.out::println);
-    System.out.printf(Locale.ROOT, "%nwhile nothing happens: %.1f transactions a second; heap: %s%n",
+    System.out.printf(Locale.ROOT, "%nidle: %.1f transactions a second; heap: %s%n",
         result.idleTransactions(), result.bytesPerActor() == null
             ? String.format(Locale.ROOT, "measured with %,d actors or more", ActorLoad.ENOUGH_FOR_HEAP)
             : String.format(Locale.ROOT, "%,d bytes an actor", result.bytesPerActor()));

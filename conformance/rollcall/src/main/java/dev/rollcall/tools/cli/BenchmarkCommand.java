@@ -79,8 +79,8 @@ final class BenchmarkCommand implements Callable<Integer> {
         new Contender("exploring", () -> explore(model, failing.without(Check.UNKNOWN_OUTCOME, Check.TORN_STEP))),
         new Contender("exploring with failing stores", () -> explore(model, failing))));
     if (model.digestOf(workspace.specDir()).isPresent()) {
-      contenders.add(new Contender("production alone", () -> exploreAlone(model, 1)));
-      contenders.add(new Contender("production alone, " + workspace.threads() + " threads",
+      contenders.add(new Contender("implementation alone", () -> exploreAlone(model, 1)));
+      contenders.add(new Contender("implementation alone, " + workspace.threads() + " threads",
           () -> exploreAlone(model, workspace.threads())));
     }
     System.out.printf(Locale.ROOT,

@@ -110,7 +110,8 @@ final class DeadNodeWatch {
     }
     long incarnation = observation.record().get().incarnation();
     System.err.println("refused: " + (incarnation == node.incarnation()
-        ? node.node() + " beats, so its process lives; its address is " + node.address() + ". Have it leave, or stop "
+        ? node.node() + " sends heartbeats, so its process is alive; its address is " + node.address()
+            + ". Make it leave, or stop "
             + "it first"
         : "a new process of " + node.node() + " has joined meanwhile, in incarnation " + incarnation)
         + ". It was not removed.");
@@ -119,9 +120,9 @@ final class DeadNodeWatch {
 
   private void progress(boolean dead) {
     String line = "  " + node.node() + (observation.heartbeat().isEmpty()
-        ? " is " + observation.record().orElseThrow().state().specName() + "; watching who else beats"
+        ? " is " + observation.record().orElseThrow().state().specName() + "; watching the other heartbeats"
         : " has been still for " + Seconds.text(observation.watched()) + " of " + Seconds.text(observation.timeout())
-            + (dead ? "; watching who else beats" : ""));
+            + (dead ? "; watching the other heartbeats" : ""));
     if (environment.operator().seesErrors()) {
       System.err.print("\r" + line + "\u001b[K");
       System.err.flush();

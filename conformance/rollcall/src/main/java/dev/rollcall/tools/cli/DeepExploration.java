@@ -73,7 +73,7 @@ final class DeepExploration {
       unchecked.removeAll(((ClosedSystem) system).properties());
     }
     if (!unchecked.isEmpty()) {
-      System.out.println("     not checked of production: " + String.join(", ", unchecked));
+      System.out.println("     not checked on the implementation: " + String.join(", ", unchecked));
     }
     if (found.divergence().isEmpty()) {
       return Rollcall.VERIFIED;

@@ -122,7 +122,7 @@ final class DiffCommand implements Callable<Integer> {
       String said = new String(git.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
       if (git.waitFor() != 0) {
         throw new BadInputException(
-            "'" + name + "' is no directory with a " + Manifest.FILE + ", and no revision that has " + now + ": "
+            "'" + name + "' is not a directory with a " + Manifest.FILE + ", nor a revision that has " + now + ": "
                 + said);
       }
     }
@@ -131,7 +131,7 @@ final class DiffCommand implements Callable<Integer> {
       try {
         return new ProcessBuilder(List.of("git", "archive", "--format=zip", name)).directory(now.toFile()).start();
       } catch (IOException e) {
-        throw new BadInputException("'" + name + "' is no directory with a " + Manifest.FILE
+        throw new BadInputException("'" + name + "' is not a directory with a " + Manifest.FILE
             + ", and revisions need git and a clone of the sources: " + e.getMessage());
       }
     }

@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
         "A process that is dead or cannot reach the store does not read the request. Use 'forget' to remove a dead "
             + "node."},
     footer = {
-        "", "Exit codes: 0 the node has left; 1 it did not leave in time, or was marked as failed; 2 bad usage, no such "
+        "", "Exit codes: 0 the node has left; 1 it did not leave in time, or was marked as failed; 2 bad usage, no "
+            + "such "
             + "cluster or node, or a store error.",
         "", "Examples:",
         "  scripts/rollcall evict --cluster orders n3",
@@ -56,7 +57,7 @@ final class EvictCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NodeId node = cluster.node(id);
-    return cluster.work("; run it again: asking twice does no harm", store -> evict(store, node));
+    return cluster.work("; run it again: repeating the request is safe", store -> evict(store, node));
   }
 
   private int evict(Store store, NodeId node) {
@@ -65,7 +66,7 @@ final class EvictCommand implements Callable<Integer> {
       throw unknown(store, node);
     } else if (found.state() == NodeState.FAILED) {
       System.err.println(
-          node + " is Failed: it can be asked only after it has joined again. If its process lives, stop it.");
+          node + " is Failed: it can be asked only after it has joined again. If its process is alive, stop it.");
       return Rollcall.VIOLATION;
     }
     Optional<Heartbeat> heartbeat = read(store, registry -> registry.heartbeat(node));
@@ -101,7 +102,7 @@ final class EvictCommand implements Callable<Integer> {
         return Rollcall.VERIFIED;
       } else if (now.state() == NodeState.FAILED) {
         System.err.println(node + " was failed after " + Seconds.text(passed) + ": it died, or lost the store, before "
-            + "it had left. If its process lives, it stays out.");
+            + "it had left. If its process is alive, it does not rejoin.");
         return Rollcall.VIOLATION;
       } else if (passed.compareTo(wait) >= 0) {
         boolean beats = !heartbeat.equals(read(store, registry -> registry.heartbeat(node)));
@@ -125,7 +126,7 @@ final class EvictCommand implements Callable<Integer> {
       return "Its heartbeat has not changed since, so its process is dead or cannot reach the store: scripts/rollcall "
           + "forget removes a dead node";
     }
-    return longEnough ? "Its process lives, and leaves when it has drained: see scripts/rollcall status"
+    return longEnough ? "Its process is alive, and leaves when it has drained: see scripts/rollcall status"
         : "It may not have read the request yet: see scripts/rollcall status";
   }
 }

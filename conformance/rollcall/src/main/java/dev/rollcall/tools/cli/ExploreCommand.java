@@ -72,7 +72,7 @@ final class ExploreCommand implements Callable<Integer> {
     ExploreOptions options = ExploreOptions.ALL.without(skipped.toArray(Check[]::new));
     List<String> all = systems.mutants().stream().map(Implementation.Mutant::name).toList();
     if (mutant != null && !all.contains(mutant)) {
-      throw ListOption.unknown("mutant of production", mutant, all, "mutants");
+      throw ListOption.unknown("implementation mutant", mutant, all, "mutants");
     }
     int exit = Rollcall.VERIFIED;
     for (Manifest.Model model : Workspace.models(manifest, names, ModelSet.STANDARD)) {

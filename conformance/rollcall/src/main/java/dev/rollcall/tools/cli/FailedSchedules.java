@@ -31,7 +31,7 @@ record FailedSchedules(MemberActions actions, String options, Path directory) {
       tried.incrementAndGet();
       return same.test(new Simulation(smaller, actions, false).run());
     });
-    System.out.printf(Locale.ROOT, "     made smaller in %d runs: %d of %d entries, %d of %d nodes%n", tried.get(),
+    System.out.printf(Locale.ROOT, "     minimized in %d runs: %d of %d entries, %d of %d nodes%n", tried.get(),
         smallest.entries().size(), schedule.entries().size(), smallest.nodes(), schedule.nodes());
     print(new Simulation(smallest, actions, true).run());
     String saved = save(smallest);

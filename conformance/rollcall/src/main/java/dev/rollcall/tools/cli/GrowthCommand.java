@@ -86,7 +86,7 @@ final class GrowthCommand implements Callable<Integer> {
           new Report(place.name(), members, locks, lease, processors, random.seed, results, ratios));
       return Rollcall.exitCode(ratios.stream().allMatch(Growth.Ratio::isFine));
     } catch (StoreUnavailableException e) {
-      throw new BadInputException("the store was lost: " + e.getMessage());
+      throw new BadInputException("the store became unavailable: " + e.getMessage());
     }
   }
 

@@ -44,7 +44,7 @@ final class JournalCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Versionstamp behind = after();
-    return cluster.work("; to go on from the last line, give its versionstamp to --after", store -> {
+    return cluster.work("; to continue from the last line, pass its versionstamp to --after", store -> {
       try {
         return export(store, behind);
       } catch (DamagedValueException e) {
@@ -58,7 +58,7 @@ final class JournalCommand implements Callable<Integer> {
       System.out.println(JournalLines.line(JournalSnapshot.read(store, cluster.keys())));
     } else if (new JournalReader(store, cluster.keys()).read(behind, limit,
         entry -> Rollcall.print(JournalLines.line(entry))) == 0) {
-      System.err.println("no events; is the name right, and the journal of the nodes on?");
+      System.err.println("no events; check the cluster name, and that the nodes have the journal enabled");
     }
     return Rollcall.VERIFIED;
   }
@@ -66,7 +66,7 @@ final class JournalCommand implements Callable<Integer> {
   private static String wayOn(Keys keys, Bytes key) {
     int begin = keys.journal().length();
     boolean hasVersionstamp = key.length() >= begin + Versionstamp.LENGTH && key.get(begin) >= 0;
-    return hasVersionstamp ? "; to go on behind it: --after " + JournalLines.text(Versionstamp.at(key, begin)) : "";
+    return hasVersionstamp ? "; to continue after it: --after " + JournalLines.text(Versionstamp.at(key, begin)) : "";
   }
 
   private Versionstamp after() {

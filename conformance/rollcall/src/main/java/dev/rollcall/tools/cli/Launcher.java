@@ -25,7 +25,7 @@ public final class Launcher {
       System.err.println("error: a library is missing or damaged (" + failure + "); unpack the archive again, or in a "
           + "checkout delete conformance/rollcall/target/classpath");
     } else {
-      System.err.println("error: this is a fault of rollcall itself, please report it:");
+      System.err.println("error: this is a bug in rollcall, please report it:");
       failure.printStackTrace();
     }
   }

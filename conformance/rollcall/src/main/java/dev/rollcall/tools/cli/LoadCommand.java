@@ -86,7 +86,7 @@ final class LoadCommand implements Callable<Integer> {
           unpaced ? "unpaced" : "a heartbeat each " + options.interval().toMillis() + " ms", random.seed);
       return report(place, options);
     } catch (StoreUnavailableException e) {
-      throw new BadInputException("the store was lost: " + e.getMessage());
+      throw new BadInputException("the store became unavailable: " + e.getMessage());
     }
   }
 
@@ -131,11 +131,11 @@ final class LoadCommand implements Callable<Integer> {
     Load.Row heartbeats = result.heartbeats();
     if (result.heartbeatsDuePerSecond() > 0) {
       System.out.printf(Locale.ROOT,
-          "     %,.1f heartbeats due a second, %,.1f came; %,d came when the lease was over%n",
+          "     %,.1f heartbeats due per second, %,.1f sent; %,d sent after the lease had expired%n",
           result.heartbeatsDuePerSecond(), heartbeats.perSecond(heartbeats.steps()), result.leasesLapsed());
     }
     result.rows().stream().filter(row -> row.failed() > 0).forEach(row -> System.out.printf(Locale.ROOT,
-        "     %,d of %,d steps '%s' came to nothing%n", row.failed(), row.steps(), row.name()));
+        "     %,d of %,d steps '%s' failed%n", row.failed(), row.steps(), row.name()));
     System.out.printf(Locale.ROOT, "%s conflicts for each commit: heartbeats %.3f, one key for all %.3f%n",
         result.heartbeatsConflicted() ? "FAIL" : "ok  ", heartbeats.conflictsPerCommit(),
         result.sharedKey().conflictsPerCommit());

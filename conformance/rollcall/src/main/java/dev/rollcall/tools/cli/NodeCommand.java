@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
         "SIGTERM or Ctrl-C makes the node leave gracefully. A second signal ends the process at once, and the other "
             + "nodes mark it as failed after their --failure-timeout."},
     footer = {
-        "", "Exit codes: 0 the node left; 1 it ended without leaving, or another process took over its id; 2 bad usage, "
+        "", "Exit codes: 0 the node left; 1 it ended without leaving, or another process took over its id; 2 bad "
+            + "usage, "
             + "the store cannot be opened or read, or another live process has this id.",
         "", "Examples:",
         "  scripts/rollcall node --cluster orders --id n1 --address localhost:7001",
@@ -90,7 +91,7 @@ final class NodeCommand implements Callable<Integer> {
         : BadInputException.parsed("--votes, --successors", () -> given.withSuccessors(successors));
     MemberSettings own = BadInputException.parsed("--leave-timeout", () -> MemberSettings.of(config)
         .withDrainTimeout(leaveTimeout.multipliedBy(2).dividedBy(3)));
-    return cluster.workOrCreate("; the node runs no more", store -> run(store, node, named, config, own));
+    return cluster.workOrCreate("; the node has stopped", store -> run(store, node, named, config, own));
   }
 
   private int run(Store store, NodeId node, List<ActorId> named, MembershipConfig config, MemberSettings own) {

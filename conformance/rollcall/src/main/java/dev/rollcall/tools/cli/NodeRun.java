@@ -79,7 +79,7 @@ final class NodeRun {
         .filter(now -> counter(now) > counter(earlier)).isPresent()) {
       throw new BadInputException("another live process is node " + member.node() + " of cluster " + member.cluster()
           + ": incarnation " + earlier.incarnation() + ", address " + earlier.address()
-          + ". Have it leave, or stop it, or give this one another --id");
+          + ". Make it leave, or stop it, or give this one another --id");
     }
   }
 

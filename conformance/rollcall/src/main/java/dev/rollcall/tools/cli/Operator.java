@@ -59,8 +59,8 @@ interface Operator {
    */
   default boolean agreesToRemove(String these, String general) {
     String answer = answer("Remove " + these + "? Answer 'yes' or anything else: ")
-        .orElseThrow(() -> new BadInputException("whether to remove " + general + " has to be decided by somebody, and "
-            + "nobody is at a terminal; nothing was changed. Read the lines above, and if that is what you want, give "
+        .orElseThrow(() -> new BadInputException("whether to remove " + general + " needs confirmation, and "
+            + "there is no terminal; nothing was changed. Read the lines above, and if that is what you want, give "
             + "--yes"));
     boolean agreed = answer.strip().equalsIgnoreCase("yes");
     if (!agreed) {

@@ -108,7 +108,7 @@ final class Options {
           .findFirst().orElseThrow();
       if (!Files.isDirectory(there) || !Files.isWritable(there)) {
         throw new ParameterException(command.commandLine(), OPTION + " " + directory + ": " + there
-            + " is no directory that can be written to; give another");
+            + " is not a writable directory");
       }
       outDir = directory;
     }

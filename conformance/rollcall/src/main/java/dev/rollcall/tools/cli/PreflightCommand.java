@@ -43,9 +43,9 @@ final class PreflightCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     if (!spec.toString().endsWith(".tla") || !Files.isRegularFile(spec)) {
-      throw new BadInputException(spec + " is no TLA+ module: name a file that ends with .tla");
+      throw new BadInputException(spec + " is not a TLA+ module: name a file that ends with .tla");
     } else if (!Files.isRegularFile(cfg)) {
-      throw new BadInputException(cfg + " is no TLC configuration: there is no such file");
+      throw new BadInputException(cfg + " is not a TLC configuration: there is no such file");
     }
     Preflight preflight = Preflight.of(TlcRun.of(spec, cfg).withTimeLimit(time));
     System.out.print(preflight.text());

@@ -157,7 +157,7 @@ final class RecoverCommand implements Callable<Integer> {
 
   private int report(RecoveryOptions options, List<RecoveryRow.Result> results) throws IOException {
     List<RecoveryRow> rows = RecoveryRow.of(results);
-    System.out.println("From the end of all faults until the cluster is whole, in ms:");
+    System.out.println("From the end of all faults until the cluster has recovered, in ms:");
     Table table = new Table().numbers("nodes", "probes", "votes", "histories", "p50", "p99", "max",
         limit == null ? "bound" : "limit", "above", "never", "unsafe");
     rows.forEach(row -> add(table, row));

@@ -34,7 +34,6 @@ import picocli.CommandLine.Parameters;
     description = {
         "Writes an HTML report of the last run, or of traces.",
         "",
-        "",
         "Without files, it writes report.html again, next to the verdict of the last verification.",
         "",
         "With files, it writes a page that steps through them. It accepts traces (*" + ItfWriter.SUFFIX + "), "

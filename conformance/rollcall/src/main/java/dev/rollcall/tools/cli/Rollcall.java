@@ -71,7 +71,7 @@ public final class Rollcall {
   static void print(String line) {
     System.out.println(line);
     if (System.out.checkError()) {
-      throw new UncheckedIOException(new IOException("nobody reads the output any more"));
+      throw new UncheckedIOException(new IOException("the output was closed"));
     }
   }
 
@@ -146,14 +146,14 @@ public final class Rollcall {
     } else if (cause instanceof AccessDeniedException denied) {
       command.getErr().println("error: no permission for " + denied.getFile());
     } else if (cause instanceof FileAlreadyExistsException inTheWay) {
-      command.getErr().println("error: " + inTheWay.getFile() + " is there already, and is no directory");
+      command.getErr().println("error: " + inTheWay.getFile() + " already exists and is not a directory");
     } else if (isBadInput(cause)) {
       command.getErr().println("error: " + cause.getMessage());
       if (cause instanceof ClusterException) {
         command.getErr().println("Runs on several machines are described in docs/guides/distributed-checking.md.");
       }
     } else {
-      command.getErr().println("error: this is a fault of rollcall itself, please report it:");
+      command.getErr().println("error: this is a bug in rollcall, please report it:");
       failure.printStackTrace(command.getErr());
     }
     return BAD_INPUT;

@@ -89,7 +89,7 @@ final class ScaleCommand implements Callable<Integer> {
               + ": in smaller clusters members watch all others");
     }
     System.out.printf(Locale.ROOT, "The embedded store, virtual time; lease %d s, a heartbeat and a poll each %d ms, "
-        + "%d successors, nobody probed, %d min, seed %d%n", Scale.CONFIG.leaseDuration().toSeconds(),
+        + "%d successors, no probes, %d min, seed %d%n", Scale.CONFIG.leaseDuration().toSeconds(),
         Scale.SETTINGS.heartbeatInterval().toMillis(), Scale.CONFIG.successors(), minutes, random.seed);
     List<Scale.Result> results = new ArrayList<>();
     List<IdleMembers.Result> idle = new ArrayList<>();
@@ -124,8 +124,10 @@ final class ScaleCommand implements Callable<Integer> {
     results.forEach(r -> table.row(decimal(r.elections(), 0), decimal(r.transactions(), 2),
         decimal(r.transactionsWithout(), 2), decimal(r.keysRead(), 1), decimal(r.keysReadWithout(), 1),
         decimal(r.longestSeconds(), 2)));
-    System.out.printf(Locale.ROOT, "%d members stand for all elections; virtual time, seed %d. The last column is the "
-        + "longest time%nuntil all elections had leaders after one of %d deaths of leaders.%n%n", CANDIDATES,
+    System.out.printf(Locale.ROOT,
+        "%d members campaign in all elections; virtual time, seed %d. The last column is the "
+            + "longest time%nuntil all elections had leaders after one of %d deaths of leaders.%n%n",
+        CANDIDATES,
         random.seed, DEATHS);
     table.lines().forEach(System.out::println);
     boolean isFine = results.stream().allMatch(ElectionCost.Result::isFine);

@@ -130,7 +130,7 @@ final class SimulateCommand implements Callable<Integer> {
     if (file != null) {
       Schedule schedule = ScheduleFile.read(file.toString(), TextFile.read(file));
       schedule.beyondAssumptions().forEach(beyond -> System.out.println(
-          "This schedule goes beyond what the protocol assumes, so a violation need not be a fault of the code: "
+          "This schedule goes beyond what the protocol assumes, so a violation need not be a bug: "
               + beyond));
       return one(schedule, actions);
     } else if (seed != null) {
@@ -149,7 +149,7 @@ final class SimulateCommand implements Callable<Integer> {
     ScheduleGenerator.ON_REQUEST.forEach(fault -> rates.put(fault, 0.0));
     faults.forEach((name, rate) -> {
       ScheduledAction fault = rates.keySet().stream().filter(known -> known.toString().equals(name)).findFirst()
-          .orElseThrow(() -> new BadInputException("--faults: nothing is named " + name + "; give some of "
+          .orElseThrow(() -> new BadInputException("--faults: no fault is named " + name + "; give some of "
               + String.join(", ", rates.keySet().stream().map(ScheduledAction::toString).toList())));
       if (!(rate >= 0 && rate <= MOST_RATE)) {
         throw new BadInputException("--faults: " + name + " is " + rate + "; give a number from 0 to " + MOST_RATE);

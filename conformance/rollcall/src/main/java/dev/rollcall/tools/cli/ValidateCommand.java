@@ -127,7 +127,7 @@ final class ValidateCommand implements Callable<Integer> {
   private int follow() {
     RealCluster followed = new RealCluster(rollcall, cluster, location);
     Keys keys = followed.keys();
-    return followed.work("; run the command again to go on from then", store -> follow(store, keys));
+    return followed.work("; run the command again to resume from that time", store -> follow(store, keys));
   }
 
   private int follow(Store store, Keys keys) {
@@ -148,7 +148,7 @@ final class ValidateCommand implements Callable<Integer> {
           .println("\nThis is for --votes " + votes.votes + "; the cluster must have run with the same number.");
       return Rollcall.VIOLATION;
     } else if (found.accepted() == 0) {
-      throw new BadInputException("there are no events; is the journal of the nodes on?");
+      throw new BadInputException("there are no events; check that the nodes have the journal enabled");
     }
     String filled = found.unlogged().entrySet().stream().map(step -> step.getValue() + " " + step.getKey())
         .collect(Collectors.joining(", "));

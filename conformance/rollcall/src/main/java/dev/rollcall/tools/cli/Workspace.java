@@ -119,7 +119,7 @@ final class Workspace {
 
   /** Returns what to throw where production is to be taken through a model of liveness. */
   static BadInputException notExplorable(Manifest.Model model) {
-    return new BadInputException(model.name() + " is a model of liveness, which production is not taken through; "
+    return new BadInputException(model.name() + " is a liveness model, which is not explored on the implementation; "
         + Rollcall.COMMAND + " check " + model.name() + " checks it");
   }
 
@@ -151,7 +151,7 @@ final class Workspace {
         files.add(path);
       } else if (Files.exists(path)) {
         throw new BadInputException(
-            path + " is no regular file. Traces are read more than once: copy it to a file first");
+            path + " is not a regular file. Traces are read more than once: copy it to a file first");
       } else {
         throw new BadInputException("no such file or directory: " + path);
       }

@@ -90,7 +90,7 @@ public final class ScheduleFile {
     try {
       json = JSON.readTree(text);
     } catch (JsonProcessingException e) {
-      throw new BadScheduleException(file + " is no JSON: " + e.getOriginalMessage() + " in line "
+      throw new BadScheduleException(file + " is not valid JSON: " + e.getOriginalMessage() + " in line "
           + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()));
     }
     Fields head = new Fields(file, json);

@@ -270,7 +270,7 @@ public final class Simulation {
       wholeSince = wholeBefore;
     } else if (wholeSince == null) {
       wholeSince = time.now();
-      timeline.add("* the cluster is whole");
+      timeline.add("* the cluster has recovered");
     }
   }
 

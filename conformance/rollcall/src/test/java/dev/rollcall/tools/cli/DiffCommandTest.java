@@ -73,7 +73,7 @@ class DiffCommandTest {
     CommandRun run = diff(base);
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err())
-        .startsWith("error: '" + base + "' is no directory with a models.json, and no revision that has ")
+        .startsWith("error: '" + base + "' is not a directory with a models.json, nor a revision that has ")
         .contains("not a valid object name");
   }
 }

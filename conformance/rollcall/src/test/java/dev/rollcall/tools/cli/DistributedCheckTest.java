@@ -92,6 +92,6 @@ class DistributedCheckTest {
       words.addAll(List.of("--spec", door.directory().toString()));
     }
     assertThat(execute(words.toArray(String[]::new))).isEqualTo(2);
-    assertThat(err).contains("error: ").contains(message).doesNotContain("\tat ", "fault of rollcall itself");
+    assertThat(err).contains("error: ").contains(message).doesNotContain("\tat ", "bug in rollcall");
   }
 }

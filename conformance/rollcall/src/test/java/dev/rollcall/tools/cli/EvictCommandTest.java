@@ -43,7 +43,7 @@ class EvictCommandTest {
     world.join("n1", "n2");
     CommandRun run = evict("--wait", "20s", "n2");
     assertThat(run.err())
-        .endsWith("n2 is still Active after 20.0 s. Its process lives, and leaves when it has drained: see "
+        .endsWith("n2 is still Active after 20.0 s. Its process is alive, and leaves when it has drained: see "
             + "scripts/rollcall status\n");
     assertThat(run.exit()).isEqualTo(1);
   }

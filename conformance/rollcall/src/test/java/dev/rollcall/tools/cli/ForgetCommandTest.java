@@ -97,7 +97,7 @@ class ForgetCommandTest {
     world.join("n1", "n2");
     CommandRun run = forget("--yes", "n2");
     assertThat(run.exit()).isEqualTo(1);
-    assertThat(run.err()).contains("refused: n2 beats, so its process lives; its address is host-of-n2");
+    assertThat(run.err()).contains("refused: n2 sends heartbeats, so its process is alive; its address is host-of-n2");
     assertThat(run.out()).isEmpty();
     assertThat(state("n2")).isEqualTo(NodeState.ACTIVE);
     assertThat(Duration.ofNanos(world.nanos())).isLessThan(Duration.ofSeconds(4));

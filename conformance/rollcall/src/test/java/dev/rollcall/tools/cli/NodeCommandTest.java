@@ -161,7 +161,7 @@ class NodeCommandTest {
       CommandRun run = run("--id n1 --address host:1");
       assertThat(run.exit()).isEqualTo(2);
       assertThat(run.err()).isEqualTo("error: another live process is node n1 of cluster orders: incarnation 2, "
-          + "address elsewhere:2. Have it leave, or stop it, or give this one another --id\n");
+          + "address elsewhere:2. Make it leave, or stop it, or give this one another --id\n");
       assertThat(run.out()).contains(" event=waiting node=n1 reason=\"the record of an earlier process\" incarnation=2 "
           + "state=Active address=elsewhere:2\n");
       assertThat(other.state()).isEqualTo(NodeState.ACTIVE);
@@ -229,7 +229,7 @@ class NodeCommandTest {
     }, CommandClock.REAL, Operator.REAL, heard -> {}), "node", "--cluster", "orders", "--id", "n1", "--address",
         "host:1");
     assertThat(run.exit()).isEqualTo(2);
-    assertThat(run.err()).isEqualTo("error: the store cannot be reached: nobody answers; the node runs no more\n");
+    assertThat(run.err()).isEqualTo("error: the store cannot be reached: nobody answers; the node has stopped\n");
   }
 
   @ParameterizedTest

@@ -29,7 +29,7 @@ class PreflightCommandTest {
 
   @Test
   void a_file_that_is_not_there_is_named() {
-    assertThat(CommandRun.of("preflight", "No.tla", CFG).err()).startsWith("error: No.tla is no TLA+ module");
-    assertThat(CommandRun.of("preflight", SPEC, "No.cfg").err()).startsWith("error: No.cfg is no TLC configuration");
+    assertThat(CommandRun.of("preflight", "No.tla", CFG).err()).startsWith("error: No.tla is not a TLA+ module");
+    assertThat(CommandRun.of("preflight", SPEC, "No.cfg").err()).startsWith("error: No.cfg is not a TLC configuration");
   }
 }

@@ -42,7 +42,7 @@ class RecoverCommandTest {
     CommandRun done = CommandRun.into(temp, "recover --histories 1 --nodes 3 --probes on --votes 1 --timeline");
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("History of seed 1, 3 nodes, probes on, votes 1",
-        "* all faults end", "* the cluster is whole");
+        "* all faults end", "* the cluster has recovered");
   }
 
   @Test
@@ -50,7 +50,7 @@ class RecoverCommandTest {
     CommandRun done =
         CommandRun.into(temp, "recover --histories 1 --nodes 3 --probes off --votes 1 --seed 4 --limit 1ms");
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.VIOLATION);
-    assertThat(done.out()).contains("FAIL seed 4, 3 nodes, probes off, votes 1: whole after", "made smaller in ",
+    assertThat(done.out()).contains("FAIL seed 4, 3 nodes, probes off, votes 1: whole after", "minimized in ",
         "repeat with: scripts/rollcall simulate --schedule " + temp.resolve("schedule-4.json"),
         "FAIL 1 of 1 took longer than the limit");
     assertThat(report().get("failures")).hasSize(1);

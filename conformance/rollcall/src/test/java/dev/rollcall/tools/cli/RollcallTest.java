@@ -66,7 +66,7 @@ class RollcallTest {
   }
 
   private void isToldInOneParagraph(String... parts) {
-    assertThat(err).startsWith("error: ").contains(parts).doesNotContain("\tat ", "fault of rollcall itself");
+    assertThat(err).startsWith("error: ").contains(parts).doesNotContain("\tat ", "bug in rollcall");
   }
 
   @ParameterizedTest
@@ -270,7 +270,7 @@ class RollcallTest {
   @Test
   void aDeviceIsNoTraceButIsThere() {
     assertThat(run("replay", "/dev/null")).isEqualTo(2);
-    isToldInOneParagraph("/dev/null is no regular file");
+    isToldInOneParagraph("/dev/null is not a regular file");
   }
 
   @Test

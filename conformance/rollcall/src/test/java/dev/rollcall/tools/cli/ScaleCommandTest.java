@@ -21,7 +21,7 @@ class ScaleCommandTest {
   void sizes_are_compared_and_the_file_has_the_counts() throws IOException {
     CommandRun done = CommandRun.into(temp, "scale --members 4,10,60 --minutes 1 --seed 5 --idle-seconds 1");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
-    assertThat(done.out()).contains("4 successors, nobody probed, 1 min, seed 5", "calm:", "crash:",
+    assertThat(done.out()).contains("4 successors, no probes, 1 min, seed 5", "calm:", "crash:",
         "idle: lease 10 s, a heartbeat each 2.50 s",
         "ok   a member of 60 costs at most 1.5 times what one of 10 does:");
     JsonNode report = new ObjectMapper().readTree(temp.resolve("scale.json").toFile());

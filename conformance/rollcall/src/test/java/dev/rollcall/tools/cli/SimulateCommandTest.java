@@ -30,7 +30,7 @@ class SimulateCommandTest {
   void a_schedule_that_fails_is_made_smaller_and_saved_and_fails_again() throws IOException {
     CommandRun run = simulate("--seeds 4 --without SendHeartbeat.alive");
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VIOLATION);
-    assertThat(run.out()).contains("made smaller in ", "Timeline in s", "VIOLATED ", "FailedMeansLeaseOver");
+    assertThat(run.out()).contains("minimized in ", "Timeline in s", "VIOLATED ", "FailedMeansLeaseOver");
     String repeat = run.out().lines().filter(line -> line.contains("repeat with: ")).findFirst().orElseThrow()
         .replaceFirst(".*scripts/rollcall simulate ", "");
     Path saved = Path.of(repeat.split(" ")[1]);
@@ -55,7 +55,7 @@ class SimulateCommandTest {
     assertThat(simulate("--seeds 3 --faults NodeCrash=3,SlowStore=0").out()).contains("NodeCrash")
         .doesNotContain("SlowStore");
     assertThat(simulate("--faults Explosion=1").err())
-        .startsWith("error: --faults: nothing is named Explosion; give some of NodeStart, ").contains("ActivateActor");
+        .startsWith("error: --faults: no fault is named Explosion; give some of NodeStart, ").contains("ActivateActor");
     assertThat(simulate("--faults NodeCrash=-1").err()).contains("NodeCrash is -1.0; give a number from 0 to 1000");
   }
 

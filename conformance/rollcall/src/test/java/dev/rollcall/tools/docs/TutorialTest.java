@@ -43,7 +43,8 @@ class TutorialTest {
   @Test
   void its_edits_apply_and_its_commands_print_what_it_shows() throws IOException, InterruptedException {
     run(CLONE, "");
-    List<MatchResult> blocks = BLOCK.matcher(Files.readString(ROOT.resolve("docs/start/specification-tutorial.md"))).results().toList();
+    List<MatchResult> blocks =
+        BLOCK.matcher(Files.readString(ROOT.resolve("docs/start/specification-tutorial.md"))).results().toList();
     assertThat(blocks).extracting(block -> block.group(1)).contains("diff", "console");
     for (MatchResult block : blocks) {
       if (block.group(1).equals("diff")) {

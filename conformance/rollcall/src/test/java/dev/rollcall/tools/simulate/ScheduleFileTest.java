@@ -68,7 +68,7 @@ class ScheduleFileTest {
 
   @ParameterizedTest
   @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-      "{ | s.json is no JSON: ", "[] | s.json: nodes is missing; give a whole number from 1 to 100",
+      "{ | s.json is not valid JSON: ", "[] | s.json: nodes is missing; give a whole number from 1 to 100",
       "{'nodes':0} | s.json: nodes is 0; give a whole number from 1 to 100",
       "{'nodes':3} | s.json: entries is missing; give a list",
       "{'node':3} | s.json has an unknown field node; remove it, or use one of [entries, failureTimeout, lasts, "})

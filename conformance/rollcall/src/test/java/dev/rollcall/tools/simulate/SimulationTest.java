@@ -64,7 +64,7 @@ class SimulationTest {
   @Test
   void a_seed_gives_the_same_bytes_in_any_process() throws IOException {
     String here = Timelines.ofSomeSeeds();
-    assertThat(here).contains("* all faults end", "* the cluster is whole");
+    assertThat(here).contains("* all faults end", "* the cluster has recovered");
     assertThat(timelinesOfAnotherProcess()).isEqualTo(here);
   }
 
