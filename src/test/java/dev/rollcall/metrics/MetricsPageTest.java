@@ -22,8 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** docs/guides/health-and-metrics.md lists the meters that there are, each with its type and the tags it has besides those of all. */
 class MetricsPageTest {
-  private static final Path PAGE =
-      Path.of("").toAbsolutePath().getParent().resolve("docs/guides/health-and-metrics.md");
+  private static final Path PAGE = Path.of("").toAbsolutePath().getParent().resolve("docs/guides/health-and-metrics.md");
 
   @Test
   void theTableOfMetersIsThatOfTheCode() throws IOException {

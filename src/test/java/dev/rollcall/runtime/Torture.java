@@ -259,8 +259,7 @@ final class Torture implements AutoCloseable {
     members.forEach(member -> member.asked("leave", member.member().leave()));
     await(whole::open);
     List.copyOf(members).forEach(member -> close(member, Trouble.CRASHED));
-    await(
-        () -> nodes().flatMap(node -> ThreadedMember.threadsOf(NAME, node).stream()).collect(Collectors.joining(" ")));
+    await(() -> nodes().flatMap(node -> ThreadedMember.threadsOf(NAME, node).stream()).collect(Collectors.joining(" ")));
   }
 
   /**

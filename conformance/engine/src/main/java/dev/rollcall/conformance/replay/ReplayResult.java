@@ -80,7 +80,7 @@ public sealed interface ReplayResult {
     STATE_DIFFERS("the implementation reaches a different state than the spec"),
     /** The states agree, but production's own objects break a property. */
     INVARIANT_VIOLATED("the implementation violates a property of the spec"),
-    PERFORMED_THOUGH_DISABLED("the implementation did what the spec forbids in this state"),
+    PERFORMED_THOUGH_DISABLED("the implementation did what the spec forbids"),
     CHANGED_THOUGH_REFUSED("the implementation refuses what the spec forbids in this state, but changes its state"),
     HIDDEN_STATE_DIFFERS("the implementation reaches the spec's state, but its hidden state depends on the path taken"),
     NOT_ONE_EXECUTION("after an unknown outcome, the implementation does not end in the state of a single execution"),

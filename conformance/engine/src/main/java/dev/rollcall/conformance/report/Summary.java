@@ -132,8 +132,7 @@ public final class Summary {
     }
     if (!verdict.kept().isEmpty()) {
       table.row(
-          "  --   " + verdict.kept().size() + " cached results, with their times in parentheses: their inputs are "
-              + "unchanged");
+          "  --   cached results, with their times in parentheses: " + verdict.kept().size());
     }
     return table;
   }

@@ -67,8 +67,7 @@ class BrokenLocksTest {
     Divergence found = explore(Stealable::new).divergence().orElseThrow();
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
     assertThat(found.diverged().kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
-    assertThat(found.text("")).contains("trying Acquire(c = a): the implementation did what the spec forbids in this "
-        + "state");
+    assertThat(found.text("")).contains("trying Acquire(c = a): the implementation did what the spec forbids");
     assertThat(Files.readString(PAGE)).contains(found.text(""));
   }
 
@@ -91,7 +90,7 @@ class BrokenLocksTest {
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
     assertThat(found.diverged().kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
     assertThat(words(found)).contains(
-        "trying Write(c = a): the implementation did what the spec forbids in this state", "written 2 1");
+        "trying Write(c = a): the implementation did what the spec forbids", "written 2 1");
   }
 
   private static final class Unfenced extends FencedLock {

@@ -156,7 +156,7 @@ class MeterTest {
 
     Conformance torn = Conformance.of(SPEC, CFG, MeterSpec.class, Chatty::new).without(Check.UNKNOWN_OUTCOME);
     assertThatThrownBy(torn::check).isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("the step failed under way", "The store: ");
+        .hasMessageContainingAll("the step failed on an injected store failure", "The store: ");
   }
 
   @Test

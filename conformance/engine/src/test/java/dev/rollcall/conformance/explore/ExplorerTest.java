@@ -112,7 +112,7 @@ class ExplorerTest {
   @Test
   void doing_what_is_disabled_and_refusing_what_is_enabled_read_differently() {
     assertThat(report(divergence(Flaw.NO_FREE)))
-        .contains("in state 1, trying Acquire(c = ", "the implementation did what the spec forbids in this state",
+        .contains("in state 1, trying Acquire(c = ", "the implementation did what the spec forbids",
             "(disabled in the spec)");
     assertThat(report(divergence(Flaw.TOO_STRICT)))
         .contains("at step 7, Acquire(c = ", "the spec takes this step, but the implementation refuses it",
@@ -121,7 +121,7 @@ class ExplorerTest {
 
   @Test
   void a_failing_store_is_told_with_the_step() {
-    assertThat(report(divergence(Flaw.TORN))).contains("the step failed under way", "UNAVAILABLE at store call 1");
+    assertThat(report(divergence(Flaw.TORN))).contains("the step failed on an injected store failure", "UNAVAILABLE at store call 1");
     assertThat(report(divergence(Flaw.APPLIES_TWICE)))
         .contains("after an unknown outcome", "The store: UNKNOWN_COMMITTED");
     assertThat(report(divergence(Flaw.COUNTS_RELEASES)))

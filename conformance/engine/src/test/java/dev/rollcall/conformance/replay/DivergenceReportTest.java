@@ -75,7 +75,7 @@ class DivergenceReportTest {
     assertThat(new DivergenceReport("t", 9, failure, "").text())
         .contains("  prefix  1 step; the trace takes 9 to get there")
         .contains("\n  v\n    spec            word word")
-        .contains("\n                  word")
+        .contains("\n                      word")
         .contains("\n    implementation  short\n");
   }
 
@@ -126,7 +126,7 @@ class DivergenceReportTest {
     assertThat(report(ToyLock.Fault.GREEDY, trace, "").text())
         .isEqualTo(
             """
-                DIVERGED  in state 1, trying Ask(c = alice): the implementation did what the spec forbids in this state
+                DIVERGED  in state 1, trying Ask(c = alice): the implementation did what the spec forbids
 
                   trace   traces/lock.itf.json
                   spec    Lock, model MCLock, seed 42

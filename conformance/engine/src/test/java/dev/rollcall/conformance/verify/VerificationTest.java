@@ -357,7 +357,7 @@ class VerificationTest {
     Verdict verdict = verifyOn(elsewhere(Optional.empty()));
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.notRun())
-        .containsExactly(new Verdict.NotRun("Elsewhere", "asked for by verify --store elsewhere"));
+        .containsExactly(new Verdict.NotRun("Elsewhere", "enable it with verify --store elsewhere"));
     assertThat(verdict.suites()).extracting(Verdict.SuiteRow::name).noneMatch(name -> name.startsWith("Elsewhere"));
   }
 
@@ -373,7 +373,7 @@ class VerificationTest {
     assertThat(covering.steps()).isGreaterThanOrEqualTo(24);
     // In each of the 21 states once: as many as exploration has tried.
     assertThat(covering.refused()).isEqualTo(60);
-    assertThat(covering.note()).contains("once in each of its states");
+    assertThat(covering.note()).contains("once per state");
   }
 
   @Test

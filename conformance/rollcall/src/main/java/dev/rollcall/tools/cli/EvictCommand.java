@@ -33,8 +33,7 @@ import picocli.CommandLine.Parameters;
             + "node."},
     footer = {
         "", "Exit codes: 0 the node has left; 1 it did not leave in time, or was marked as failed; 2 bad usage, no "
-            + "such "
-            + "cluster or node, or a store error.",
+            + "such cluster or node, or a store error.",
         "", "Examples:",
         "  scripts/rollcall evict --cluster orders n3",
         "  scripts/rollcall evict --cluster orders --wait 5m n3"})

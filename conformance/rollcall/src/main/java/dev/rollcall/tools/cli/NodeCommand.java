@@ -37,8 +37,7 @@ import picocli.CommandLine.Option;
             + "nodes mark it as failed after their --failure-timeout."},
     footer = {
         "", "Exit codes: 0 the node left; 1 it ended without leaving, or another process took over its id; 2 bad "
-            + "usage, "
-            + "the store cannot be opened or read, or another live process has this id.",
+            + "usage, the store cannot be opened or read, or another live process has this id.",
         "", "Examples:",
         "  scripts/rollcall node --cluster orders --id n1 --address localhost:7001",
         "  scripts/rollcall node --cluster orders --id n2 --address localhost:7002 --actors cart-1,cart-2"})

@@ -85,7 +85,7 @@ class EvictCommandTest {
     });
     CommandRun run = evict("n2");
     assertThat(run.err()).isEqualTo("n2 was failed after 2.0 s: it died, or lost the store, before it had left. If "
-        + "its process lives, it stays out.\n");
+        + "its process is alive, it does not rejoin.\n");
     assertThat(run.exit()).isEqualTo(1);
     CommandRun again = evict("n2");
     assertThat(again.err()).startsWith("n2 is Failed: it can be asked only after it has joined again.");

@@ -111,7 +111,7 @@ class ForgetCommandTest {
     world.whenAsked = () -> world.beats("n2");
     CommandRun run = forget("n2");
     assertThat(run.exit()).isEqualTo(1);
-    assertThat(run.err()).contains("refused: n2 beats");
+    assertThat(run.err()).contains("refused: n2 sends heartbeats");
     assertThat(state("n2")).isEqualTo(NodeState.ACTIVE);
   }
 

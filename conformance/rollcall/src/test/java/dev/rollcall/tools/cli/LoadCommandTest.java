@@ -21,7 +21,7 @@ class LoadCommandTest {
     CommandRun done = CommandRun.into(temp, "load --nodes 3 --seconds 4 --seed 5");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("the embedded store", "a heartbeat each 3333 ms, seed 5", "3 nodes", "view read",
-        "heartbeats due a second", "ok   conflicts for each commit: heartbeats 0.000, one key for all");
+        "heartbeats due per second", "ok   conflicts for each commit: heartbeats 0.000, one key for all");
     JsonNode report = new ObjectMapper().readTree(temp.resolve("load.json").toFile());
     assertThat(report.get("seed").asInt()).isEqualTo(5);
     assertThat(report.get("clusters")).hasSize(1);

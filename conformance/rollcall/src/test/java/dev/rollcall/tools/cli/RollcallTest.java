@@ -190,7 +190,7 @@ class RollcallTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"check Quick --out /dev/null/x, no directory", "demo --minutes 5, --storm",
+  @CsvSource({"check Quick --out /dev/null/x, not a writable directory", "demo --minutes 5, --storm",
       "check --threads 0, --threads 0"})
   void whatCannotWorkIsRefusedBeforeAnyWorkBegins(String line, String named) {
     assertThat(execute(line.split(" "))).isEqualTo(2);
