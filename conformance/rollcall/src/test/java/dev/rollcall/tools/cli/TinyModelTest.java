@@ -75,6 +75,16 @@ class TinyModelTest {
     assertThat(Files.readString(temp.resolve("out/benchmark.json"))).contains("exploring with failing stores");
   }
   @Test
+  void when_a_verification_fails_then_it_prints_its_problems_and_tables_only_with_details() {
+    CommandRun brief = run("verify", "--quick", "--no-fail-fast");
+    assertThat(brief.exit()).as(brief.err()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(brief.out()).contains("FAIL this set has no witness", "\nNOT VERIFIED (quick)", "FoundationDB not run")
+        .doesNotContain("Model checking (TLC)");
+    assertThat(run("verify", "--quick", "--no-fail-fast", "--details").out()).contains("Model checking (TLC)",
+        "\nNOT VERIFIED (quick)");
+  }
+
+  @Test
   void verify_deep_explores_production_and_says_what_it_does_not_check() throws IOException {
     CommandRun none = run("verify", "--deep", "--minutes", "1");
     assertThat(none.exit()).isEqualTo(Rollcall.BAD_INPUT);
