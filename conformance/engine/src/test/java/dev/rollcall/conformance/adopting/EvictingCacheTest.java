@@ -147,6 +147,6 @@ class EvictingCacheTest {
     assertThatThrownBy(() -> of(Hoarding::new).check()).isInstanceOf(AssertionError.class)
         .hasMessageContaining("Shrink: the implementation reaches a different state than the spec");
     assertThatThrownBy(() -> of(Forgetful::new).check()).isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("The spec lets this step lead to 2 states. Production reaches none of them");
+        .hasMessageContainingAll("The spec lets this step lead to 2 states. The implementation reaches none");
   }
 }

@@ -121,11 +121,12 @@ class ExplorerTest {
 
   @Test
   void a_failing_store_is_told_with_the_step() {
-    assertThat(report(divergence(Flaw.TORN))).contains("the step failed on an injected store failure", "UNAVAILABLE at store call 1");
+    assertThat(report(divergence(Flaw.TORN)))
+        .contains("the step failed on an injected store failure", "UNAVAILABLE at store call 1");
     assertThat(report(divergence(Flaw.APPLIES_TWICE)))
         .contains("after an unknown outcome", "The store: UNKNOWN_COMMITTED");
     assertThat(report(divergence(Flaw.COUNTS_RELEASES)))
-        .contains("remembers something else", "the first time:", "this time:", "@MayDiffer");
+        .contains("hidden state depends on the path taken", "the first time:", "this time:", "@MayDiffer");
   }
 
   @Test

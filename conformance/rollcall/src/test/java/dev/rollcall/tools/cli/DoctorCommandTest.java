@@ -207,7 +207,7 @@ class DoctorCommandTest {
     world.set(heartbeat("n9"), Bytes.EMPTY);
     CommandRun run = doctor("--remove");
     assertThat(run.exit()).isEqualTo(2);
-    assertThat(run.err()).contains("error: whether to remove keys has to be decided by somebody", "--yes")
+    assertThat(run.err()).contains("error: whether to remove keys needs confirmation", "--yes")
         .doesNotContain("\tat ");
     assertThat(world.store.snapshot().get(heartbeat("n9"))).isNotNull();
     assertThat(doctor("--remove", "--json").err()).startsWith("error: --json").contains("--yes");

@@ -192,7 +192,7 @@ class ForgetCommandTest {
     world.whenAsked = () -> before[0] = world.store.snapshot();
     CommandRun run = forget("n2");
     assertThat(run.exit()).isEqualTo(2);
-    assertThat(run.err()).contains("error: whether to remove n2 has to be decided by somebody", "--yes")
+    assertThat(run.err()).contains("error: whether to remove n2 needs confirmation", "--yes")
         .doesNotContain("\tat ");
     assertThat(world.store.snapshot()).isSameAs(before[0]);
     assertThat(forget("--yes", "n2").exit()).isZero();
