@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
+import me.tongfei.progressbar.DelegatingProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
 import me.tongfei.progressbar.ProgressBarStyle;
@@ -61,9 +62,12 @@ final class ConsoleProgress implements Progress {
     this.room = columns - BAR - stage.length();
     ProgressBarBuilder builder = new ProgressBarBuilder().setTaskName(stage).setInitialMax(jobs)
         .setStyle(ProgressBarStyle.ASCII).setUpdateIntervalMillis(500).continuousUpdate();
-    this.bar = columns > 0 && jobs > 0
-        ? (verbosity == Verbosity.BRIEF ? builder.clearDisplayOnFinish() : builder).build()
-        : null;
+    if (verbosity == Verbosity.BRIEF) {
+      // The library's own consumer would leave an empty line where the bar was.
+      builder.clearDisplayOnFinish()
+          .setConsumer(new DelegatingProgressBarConsumer(line -> out.print("\r" + line), columns - 1));
+    }
+    this.bar = columns > 0 && jobs > 0 ? builder.build() : null;
   }
 
   /** Opens the display of a stage on the error output. */

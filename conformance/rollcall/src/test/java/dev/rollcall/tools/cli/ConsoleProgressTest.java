@@ -42,6 +42,15 @@ class ConsoleProgressTest {
   }
 
   @Test
+  void when_a_brief_stage_ends_on_a_terminal_then_its_bar_leaves_no_line() {
+    try (Progress progress = progress(80, 1, ConsoleProgress.Verbosity.BRIEF)) {
+      progress.done("one");
+    }
+    assertThat(printed.toString(StandardCharsets.UTF_8)).contains("stage").doesNotContain("\n")
+        .endsWith(" ".repeat(79) + "\r");
+  }
+
+  @Test
   void withoutATerminalShortJobsPrintNothing() {
     try (Progress progress = progress(0, 2)) {
       progress.at("one", "begins");
