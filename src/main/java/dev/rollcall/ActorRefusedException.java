@@ -1,6 +1,6 @@
 package dev.rollcall;
 
-/** An actor was not activated, deactivated or placed. Nothing was changed. */
+/** Thrown when a request to activate, deactivate, place or move an actor is refused. The request had no effect. */
 public final class ActorRefusedException extends IllegalStateException {
   private static final long serialVersionUID = 1L;
 
@@ -11,6 +11,7 @@ public final class ActorRefusedException extends IllegalStateException {
     this.reason = reason;
   }
 
+  /** Returns the reason why the request was refused. */
   public Refusal reason() {
     return reason;
   }
@@ -18,9 +19,10 @@ public final class ActorRefusedException extends IllegalStateException {
   private static String advice(Refusal reason) {
     return switch (reason) {
       case NOT_IN_THIS_STATE -> "; the member has not joined, or is leaving";
-      case PLACED_ELSEWHERE -> "; Actors.locate says where it is";
+      case PLACED_ELSEWHERE -> "; use Actors.locate to find its host";
       case TARGET_NOT_ACTIVE ->
-          "; no member takes it now: it needs an Active member that hosts actors, and is not its host";
+          "; the target must be an Active member other than the current host that accepts actors, is not leaving or "
+              + "failing, and is below its limit";
       case NO_LIVE_LEASE, CONFLICT, STORE_UNAVAILABLE -> "; try again later";
       default -> "";
     };

@@ -197,7 +197,7 @@ public final class MemberBuilder implements ClusterMember.Builder {
   public MemberBuilder leaveOnClose(Duration atMost) {
     if (atMost == null || atMost.isNegative()) {
       throw new IllegalArgumentException(
-          "leaveOnClose is " + atMost + ", but must not be negative. Zero switches it off");
+          "leaveOnClose is " + atMost + ", but must not be negative. Use zero to close without leaving");
     }
     this.leaveOnClose = atMost;
     return this;
@@ -226,6 +226,9 @@ public final class MemberBuilder implements ClusterMember.Builder {
     if (actorFactory != null && actorListener != ActorListener.SILENT) {
       throw new IllegalStateException(node + " has both an actorFactory and an actorListener, but only one of them can "
           + "start and stop its actors. Move the listener's code into the factory and its workers' close()");
+    }
+    if (actorFactory != null && hosting() == Hosting.NONE) {
+      throw new IllegalStateException(node + " has an actorFactory, but hostsActors(false): remove one of them");
     }
     NodeContext context = new NodeContext(
         node, address, tags, hosting(), keys, store, clock, wallClock, peer -> true, config, UUID::randomUUID, journal);

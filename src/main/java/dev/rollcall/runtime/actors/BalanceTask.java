@@ -16,6 +16,7 @@ import dev.rollcall.runtime.loop.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -41,8 +41,9 @@ public final class BalanceTask extends MemberTask {
   private static final int MOST = 100;
 
   /**
-   * The most nodes that are compared each time. In a larger cluster, they are other ones each time. All are compared only
-   * if the strategy would move actors: it may see by chance few nodes of a zone, and so take the zone for an empty one.
+   * The most nodes that are compared each time. In a larger cluster, they are other ones each time. All are compared
+   * only if the strategy would move actors: it may see by chance few nodes of a zone, and so take the zone for an empty
+   * one.
    */
   private static final int MOST_NODES = 64;
 
@@ -66,6 +67,10 @@ public final class BalanceTask extends MemberTask {
   /** Whether some nodes of a large cluster were compared, and the next comparison is of all. */
   private boolean comparesAll;
   private @Nullable Question question;
+  /** The nodes that were sent their first actor, and have not been ready for more since. */
+  private final Set<NodeId> tried = new HashSet<>();
+  /** Until when this member waits for them. */
+  private final Deadline triedUntil = clock.deadline();
 
   /**
    * What the strategy was asked: where it would place some actors of this member now.
@@ -94,7 +99,7 @@ public final class BalanceTask extends MemberTask {
     }
     MembershipView view = member.process().view();
     if (!deadline.isSet() || (!churn.knows(view) && !actors.hasClaims())) {
-      // A member without actors has none to give away, and so need not read who has come.
+      // A member without actors has none to hand over, and so need not read who has joined.
       churn.skipTo(view);
       beginAgainIn(pause());
     } else if (!churn.knows(view)) {
@@ -143,6 +148,11 @@ public final class BalanceTask extends MemberTask {
     SortedMap<NodeId, NodeLoad> loads =
         some.isEmpty() ? new TreeMap<>()
             : comparesAll ? allLoads() : actors.directory().loads(nodes(), member.damage::found);
+    tried.removeIf(node -> loads.containsKey(node) || triedUntil.isDue());
+    if (!tried.isEmpty()) {
+      deadline.in(member.config.leaseDuration().dividedBy(ROUNDS));
+      return;
+    }
     // A node that takes actors is left out if its data cannot be read. It must not look as if it took none.
     boolean isKnown = loads.containsKey(member.self) || member.node.hosting() != Hosting.ANY;
     if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
@@ -214,8 +224,14 @@ public final class BalanceTask extends MemberTask {
       return;
     }
     int most = Math.max(1, actors.table().count() / PART);
-    Map<ActorId, NodeId> now = moves.entrySet().stream().limit(most)
-        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one, TreeMap::new));
+    Map<ActorId, NodeId> now = new TreeMap<>();
+    moves.forEach((actor, node) -> {
+      // A node without actors may be unable to start any, so it gets only one at first.
+      if (now.size() < most && (Objects.requireNonNull(asked.loads.get(node)).actors() > 0 || tried.add(node))) {
+        now.put(actor, node);
+      }
+    });
+    triedUntil.in(pause());
     deadline.in(member.config.leaseDuration().multipliedBy(parts).dividedBy(ROUNDS));
     actors.rebalance(now, placement.limits());
   }

@@ -124,14 +124,23 @@ public final class ElectionPolicy implements Policy {
         .decide(() -> locks.computeIfAbsent(election, id -> new LockQueue(this, id, dispatcher)).request(thread));
   }
 
+  /** Returns the names of the elections that the member leads now, without those of locks. */
+  public List<String> led() {
+    return table.running().keySet().stream().filter(id -> !MemberLock.isLock(id)).map(ActorId::value).toList();
+  }
+
   boolean isLock(ActorId election) {
     return locks.containsKey(election);
   }
 
   /** In a change: returns why waiting for a lock is in vain; empty if it is not. */
   Optional<String> whyNoLock() {
-    return table.situation().phase() == Situation.Phase.CLOSED ? Optional.of(member.self + " was closed")
-        : terminal().map(why -> member.self + " must join again: " + why.text());
+    return switch (table.situation().phase()) {
+      case CLOSED -> Optional.of(member.self + " was closed");
+      // The waiter may be a stop callback, for which the member would wait in turn.
+      case LEAVING -> Optional.of(member.self + " is leaving");
+      case OUT, ACTIVE -> terminal().map(why -> member.self + " must join again: " + why.text());
+    };
   }
 
   /** In a change: drops a lock that has neither waiters nor a holder, and its candidacy. */
@@ -215,6 +224,7 @@ public final class ElectionPolicy implements Policy {
   public CompletableFuture<Void> leave() {
     return owner.decide(() -> {
       table.broadcast(Transition.LEAVE);
+      List.copyOf(locks.values()).forEach(LockQueue::advance);
       return table.when(() -> table.claims() == 0);
     });
   }
@@ -225,7 +235,7 @@ public final class ElectionPolicy implements Policy {
   }
 
   /**
-   * Gives up all elections for good. The future completes when others can lead them, except for one that is given up
+   * Gives up all elections permanently. The future completes when others can lead them, except for one that is given up
    * only after the caller has returned.
    */
   public CompletableFuture<Void> close() {
@@ -267,7 +277,7 @@ public final class ElectionPolicy implements Policy {
     table.request(election, Transition.RESIGN);
   }
 
-  /** Lets others lead for the time of a lease, because a job has thrown. Does nothing if that term is over. */
+  /** Lets others lead for the time of a lease, because a job has thrown. Does nothing if that term has ended. */
   void jobFailed(ActorId election, long term, Throwable thrown) {
     ThrownFor failure = ThrownFor.now(owner, election, thrown);
     owner.change(() -> {
@@ -277,7 +287,8 @@ public final class ElectionPolicy implements Policy {
         owner.later(() -> member.metrics.jobFailed(election.value()));
         table.fire(election, Transition.YIELD);
         owner
-            .later(() -> member.failures.warn("service failed", " election=" + election + "; others may lead", thrown));
+            .later(() -> member.failures.warn("service failed", " election=" + election + "; giving up leadership",
+                thrown));
       }
     });
   }
@@ -287,7 +298,8 @@ public final class ElectionPolicy implements Policy {
     Optional<Complaint> thrown = owner.read(() -> Optional.ofNullable(latestFailure))
         .filter(failure -> failure.isRecent(member))
         .map(failure -> new Complaint(Complaint.Code.JOB_FAILED,
-            "the job of election " + failure.subject() + " threw, so others may lead: " + failure.thrown()));
+            "the job of election " + failure.subject() + " threw, so this member gave up leadership: "
+                + failure.thrown()));
     return Stream.concat(
         calls.complaint(election -> jobs.has(election) ? "; its job has not ended" : "").stream(), thrown.stream());
   }

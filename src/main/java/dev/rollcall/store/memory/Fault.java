@@ -11,13 +11,13 @@ public record Fault(Kind kind, int call) {
 
   /** The possible faults. */
   public enum Kind {
-    /** No fault: the underlying store decides. */
+    /** No fault: the underlying store determines the outcome. */
     NONE,
-    /** The store is not reached; nothing is applied. */
+    /** The store is unavailable; nothing is applied. */
     UNAVAILABLE,
     /** The commit conflicts; nothing is applied. */
     CONFLICT,
-    /** The commit is tried. If it succeeds, its outcome is reported as unknown. */
+    /** The commit is attempted. If it succeeds, its outcome is reported as unknown. */
     UNKNOWN_COMMITTED,
     /** Nothing is applied, and the outcome is reported as unknown. */
     UNKNOWN_NOT_COMMITTED
@@ -40,11 +40,11 @@ public record Fault(Kind kind, int call) {
 
   public Fault {
     if (call < 0) {
-      throw new IllegalArgumentException("call " + call + " is negative; 0 is the begin of the transaction");
+      throw new IllegalArgumentException("call " + call + " is negative; call 0 begins the transaction");
     }
   }
 
-  /** Returns a fault in which the store is not reached from this call on; see {@link #call}. */
+  /** Returns a fault that makes the store unavailable from the given call onwards; see {@link #call}. */
   public static Fault unavailableAt(int call) {
     return new Fault(Kind.UNAVAILABLE, call);
   }

@@ -1,5 +1,6 @@
 package dev.rollcall.tools.cli;
 
+import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.ReportPage.Style;
 import dev.rollcall.conformance.report.ReportPage.Track;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
@@ -45,6 +46,14 @@ import picocli.CommandLine.Parameters;
         "  scripts/rollcall report conformance/traces/ZombieReturns.itf.json",
         "  scripts/rollcall report target/rollcall/schedule-4.json --without SendHeartbeat.alive"})
 final class ReportCommand implements Callable<Integer> {
+  /** The properties that the page shows first. */
+  static final List<Guarantee> GUARANTEES = List.of(
+      new Guarantee("NoSplitBrain", "At most one process at a time is primary under a valid lease."),
+      new Guarantee("MembershipConsistency", "Two processes with the same view number see the same members."),
+      new Guarantee("JoinAtomicity", "Membership, the first view and the right to act begin atomically."),
+      new Guarantee("LeaveDetection", "The latest view contains exactly the current members."),
+      new Guarantee("SingleActivation", "At most one process at a time runs an actor under a valid lease."));
+
   /** How the player draws the variables of ClusterMembership and ActorMigration. */
   private static final List<Track> TRACKS = List.of(
       new Track("time", "time", Style.plain),
@@ -94,6 +103,7 @@ final class ReportCommand implements Callable<Integer> {
   static void write(Workspace workspace) throws IOException {
     RunPage page = newPage(workspace);
     page.addRun(workspace.tracesDir(), workspace.outDir());
+    page.addGuarantees(GUARANTEES);
     page.addCode(Stream.of(Protocol.standard().actions(), ActorActions.STANDARD.all(),
         List.of(ActorActions.OF_ELECTIONS.action(TakeDueActor.class)))
         .flatMap(List::stream).map(ReportCommand::code).toList());

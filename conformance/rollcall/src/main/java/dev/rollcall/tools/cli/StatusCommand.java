@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
             + "that causes no conflicts.",
         "",
         "The store holds heartbeat counters, not timestamps, so the command measures the age of a heartbeat itself. "
-            + "It polls until every node has sent a heartbeat, or until --sample has elapsed. 'beat within 0.4 s' "
-            + "means that the counter rose at most 0.4 s ago. 'still for 4.0 s' means that it did not rise in the "
+            + "It polls until every node has sent a heartbeat, or until --sample has elapsed. 'seen within 0.4 s' "
+            + "means that the counter rose at most 0.4 s ago. 'none for 4.0 s' means that it did not rise in the "
             + "4.0 s of sampling. By default, nodes send a heartbeat every 2.5 s, a quarter of the lease."},
     footer = {
         "", "For the fields of --json, see docs/operating/inspecting.md.",
