@@ -42,7 +42,7 @@ import picocli.CommandLine.Option;
         "  scripts/verify --store fdb"})
 final class VerifyCommand implements Callable<Integer> {
   /** The properties that a result shows first. */
-  static final List<String> HEADLINE = List.of("NoSplitBrain", "MembershipConsistency");
+  private static final List<String> HEADLINE = List.of("NoSplitBrain", "MembershipConsistency");
 
   static final class SetOption {
     @Option(names = "--quick", description = "Check only the small models. Use this for every change.")
