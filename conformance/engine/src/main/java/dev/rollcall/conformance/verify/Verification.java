@@ -108,7 +108,8 @@ public final class Verification {
     Map<String, List<?>> needed = new LinkedHashMap<>(Map.of("model", manifest.modelsOf(options.set())));
     needed.put("witness", manifest.witnesses());
     needed.put("spec mutant", manifest.mutantsOf(options.set()));
-    manifest.systems().forEach(system -> needed.put("production mutant of " + system, systems.of(system).mutants()));
+    manifest.systems().forEach(system -> needed.put("implementation mutant of " + system,
+        systems.of(system).mutants()));
     List<String> wrong = new ArrayList<>();
     needed.forEach((what, entries) -> {
       if (entries.isEmpty()) {

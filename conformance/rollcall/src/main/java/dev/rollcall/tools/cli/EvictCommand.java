@@ -23,16 +23,19 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "evict",
     description = {
-        "Asks a node that lives, but is of no use, to drain and leave.",
+        "Asks a live node to drain and leave the cluster.",
         "",
-        "Its process reads the request within its refresh interval, 10 s by default, and leaves as if its application had "
-            + "asked for it: it stops its actors, resigns, waits until they are moved, and does not join again by itself. "
-            + "The command waits until it has left. A process that is dead, or cannot reach the store, does not read the "
-            + "request: 'forget' removes the dead."},
-    footer = {"",
-        "Exit codes: 0 the node has left, 1 it has not in time, or was failed; 2 bad usage, no such cluster or "
-            + "node, or the store cannot be worked with.",
-        "Examples:", "  scripts/rollcall evict --cluster orders n3",
+        "The node reads the request within its refresh interval (10 s by default) and leaves gracefully: it stops "
+            + "its actors, resigns, and waits until the actors have moved. It does not rejoin by itself. The "
+            + "command waits until the node has left.",
+        "",
+        "A process that is dead or cannot reach the store does not read the request. Use 'forget' to remove a dead "
+            + "node."},
+    footer = {
+        "", "Exit codes: 0 the node has left; 1 it did not leave in time, or was marked as failed; 2 bad usage, no "
+            + "such cluster or node, or a store error.",
+        "", "Examples:",
+        "  scripts/rollcall evict --cluster orders n3",
         "  scripts/rollcall evict --cluster orders --wait 5m n3"})
 final class EvictCommand implements Callable<Integer> {
   private static final Duration PAUSE = Duration.ofMillis(500);
@@ -42,8 +45,8 @@ final class EvictCommand implements Callable<Integer> {
   private RealCluster cluster;
 
   @Option(names = "--wait", paramLabel = "TIME", defaultValue = "90s",
-      description = "How long to wait until it has left (default: ${DEFAULT-VALUE}, more than a member drains by "
-          + "default).")
+      description = "How long to wait for the node to leave (default: ${DEFAULT-VALUE}, which exceeds the default "
+          + "drain time).")
   @Range("0s..24h")
   private Duration wait;
 
@@ -53,7 +56,7 @@ final class EvictCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     NodeId node = cluster.node(id);
-    return cluster.work("; run it again: asking twice does no harm", store -> evict(store, node));
+    return cluster.work("; run it again: repeating the request is safe", store -> evict(store, node));
   }
 
   private int evict(Store store, NodeId node) {
@@ -62,7 +65,7 @@ final class EvictCommand implements Callable<Integer> {
       throw unknown(store, node);
     } else if (found.state() == NodeState.FAILED) {
       System.err.println(
-          node + " is Failed: it can be asked only after it has joined again. If its process lives, stop it.");
+          node + " is Failed: it can be asked only after it has joined again. If its process is alive, stop it.");
       return Rollcall.VIOLATION;
     }
     Optional<Heartbeat> heartbeat = read(store, registry -> registry.heartbeat(node));
@@ -98,7 +101,7 @@ final class EvictCommand implements Callable<Integer> {
         return Rollcall.VERIFIED;
       } else if (now.state() == NodeState.FAILED) {
         System.err.println(node + " was failed after " + Seconds.text(passed) + ": it died, or lost the store, before "
-            + "it had left. If its process lives, it stays out.");
+            + "it had left. If its process is alive, it does not rejoin.");
         return Rollcall.VIOLATION;
       } else if (passed.compareTo(wait) >= 0) {
         boolean beats = !heartbeat.equals(read(store, registry -> registry.heartbeat(node)));
@@ -122,7 +125,7 @@ final class EvictCommand implements Callable<Integer> {
       return "Its heartbeat has not changed since, so its process is dead or cannot reach the store: scripts/rollcall "
           + "forget removes a dead node";
     }
-    return longEnough ? "Its process lives, and leaves when it has drained: see scripts/rollcall status"
+    return longEnough ? "Its process is alive, and leaves when it has drained: see scripts/rollcall status"
         : "It may not have read the request yet: see scripts/rollcall status";
   }
 }

@@ -16,31 +16,35 @@ import picocli.CommandLine.Option;
 @Command(
     name = "journal",
     description = {
-        "Prints what the transactions of a cluster did, oldest first, one JSON object a line.",
-        "Nodes write that down while their journal is on; docs/reference/formats.md lists the fields."},
-    footer = {"", Rollcall.EXIT_CODES + " Here 0 says only that all was printed.",
-        "Example: scripts/rollcall journal --cluster orders --limit 100"})
+        "Prints the journal of a cluster as JSON lines.",
+        "",
+        "Prints one event per line, oldest first. Nodes record events only while their journal is enabled. "
+            + "docs/reference/formats.md lists the fields."},
+    footer = {
+        "", Rollcall.EXIT_CODES + " Here 0 means only that all events were printed.",
+        "", "Example:",
+        "  scripts/rollcall journal --cluster orders --limit 100"})
 final class JournalCommand implements Callable<Integer> {
   @Mixin
   private RealCluster cluster;
 
   @Option(names = "--after", paramLabel = "VERSIONSTAMP",
-      description = "Print only what comes behind the event with this versionstamp.")
+      description = "Print only the events after this versionstamp.")
   private String after;
 
   @Option(names = "--limit", paramLabel = "N", defaultValue = "" + Long.MAX_VALUE,
-      description = "Print no more than N events (default: all).")
+      description = "Print at most N events (default: all).")
   @Range("0.." + Long.MAX_VALUE)
   private long limit;
 
   @Option(names = "--snapshot",
-      description = "Print what the store holds now, in one line: scripts/rollcall validate can begin with it.")
+      description = "Print the current state of the store as one line, from which 'validate' can start.")
   private boolean snapshot;
 
   @Override
   public Integer call() {
     Versionstamp behind = after();
-    return cluster.work("; to go on from the last line, give its versionstamp to --after", store -> {
+    return cluster.work("; to continue from the last line, pass its versionstamp to --after", store -> {
       try {
         return export(store, behind);
       } catch (DamagedValueException e) {
@@ -54,7 +58,7 @@ final class JournalCommand implements Callable<Integer> {
       System.out.println(JournalLines.line(JournalSnapshot.read(store, cluster.keys())));
     } else if (new JournalReader(store, cluster.keys()).read(behind, limit,
         entry -> Rollcall.print(JournalLines.line(entry))) == 0) {
-      System.err.println("no events; is the name right, and the journal of the nodes on?");
+      System.err.println("no events; check the cluster name, and that the nodes have the journal enabled");
     }
     return Rollcall.VERIFIED;
   }
@@ -62,7 +66,7 @@ final class JournalCommand implements Callable<Integer> {
   private static String wayOn(Keys keys, Bytes key) {
     int begin = keys.journal().length();
     boolean hasVersionstamp = key.length() >= begin + Versionstamp.LENGTH && key.get(begin) >= 0;
-    return hasVersionstamp ? "; to go on behind it: --after " + JournalLines.text(Versionstamp.at(key, begin)) : "";
+    return hasVersionstamp ? "; to continue after it: --after " + JournalLines.text(Versionstamp.at(key, begin)) : "";
   }
 
   private Versionstamp after() {

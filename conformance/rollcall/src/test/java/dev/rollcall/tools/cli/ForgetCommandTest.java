@@ -97,7 +97,7 @@ class ForgetCommandTest {
     world.join("n1", "n2");
     CommandRun run = forget("--yes", "n2");
     assertThat(run.exit()).isEqualTo(1);
-    assertThat(run.err()).contains("refused: n2 beats, so its process lives; its address is host-of-n2");
+    assertThat(run.err()).contains("refused: n2 sends heartbeats, so its process is alive; its address is host-of-n2");
     assertThat(run.out()).isEmpty();
     assertThat(state("n2")).isEqualTo(NodeState.ACTIVE);
     assertThat(Duration.ofNanos(world.nanos())).isLessThan(Duration.ofSeconds(4));
@@ -111,7 +111,7 @@ class ForgetCommandTest {
     world.whenAsked = () -> world.beats("n2");
     CommandRun run = forget("n2");
     assertThat(run.exit()).isEqualTo(1);
-    assertThat(run.err()).contains("refused: n2 beats");
+    assertThat(run.err()).contains("refused: n2 sends heartbeats");
     assertThat(state("n2")).isEqualTo(NodeState.ACTIVE);
   }
 
@@ -192,7 +192,7 @@ class ForgetCommandTest {
     world.whenAsked = () -> before[0] = world.store.snapshot();
     CommandRun run = forget("n2");
     assertThat(run.exit()).isEqualTo(2);
-    assertThat(run.err()).contains("error: whether to remove n2 has to be decided by somebody", "--yes")
+    assertThat(run.err()).contains("error: whether to remove n2 needs confirmation", "--yes")
         .doesNotContain("\tat ");
     assertThat(world.store.snapshot()).isSameAs(before[0]);
     assertThat(forget("--yes", "n2").exit()).isZero();

@@ -66,7 +66,7 @@ class RollcallTest {
   }
 
   private void isToldInOneParagraph(String... parts) {
-    assertThat(err).startsWith("error: ").contains(parts).doesNotContain("\tat ", "fault of rollcall itself");
+    assertThat(err).startsWith("error: ").contains(parts).doesNotContain("\tat ", "bug in rollcall");
   }
 
   @ParameterizedTest
@@ -94,6 +94,20 @@ class RollcallTest {
     words.addAll(List.of("--spec", temp.resolve("nowhere").toString()));
     assertThat(execute(words.toArray(String[]::new))).isEqualTo(2);
     assertThat(err).contains("nowhere", "no such file", "--spec").doesNotContain("\tat ");
+  }
+
+  @Test
+  void when_help_is_asked_for_then_it_fits_a_screen_and_names_every_command() {
+    assertThat(execute("--help")).isZero();
+    assertThat(out.lines()).hasSizeLessThanOrEqualTo(50).allMatch(line -> line.length() <= 80);
+    Rollcall.commandLine().getSubcommands().keySet().forEach(name -> assertThat(out)
+        .containsOnlyOnce(name.equals("help") ? "rollcall help COMMAND" : "\n  " + name + " "));
+  }
+
+  @Test
+  void when_a_command_shows_its_help_then_it_has_an_example() {
+    Rollcall.commandLine().getSubcommands().forEach((name, command) -> assertThat(command.getUsageMessage()).as(name)
+        .contains(name.equals("help") ? "COMMAND" : "Example"));
   }
 
   @Test
@@ -176,7 +190,7 @@ class RollcallTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"check Quick --out /dev/null/x, no directory", "demo --minutes 5, --storm",
+  @CsvSource({"check Quick --out /dev/null/x, not a writable directory", "demo --minutes 5, --storm",
       "check --threads 0, --threads 0"})
   void whatCannotWorkIsRefusedBeforeAnyWorkBegins(String line, String named) {
     assertThat(execute(line.split(" "))).isEqualTo(2);
@@ -264,7 +278,7 @@ class RollcallTest {
   @Test
   void aDeviceIsNoTraceButIsThere() {
     assertThat(run("replay", "/dev/null")).isEqualTo(2);
-    isToldInOneParagraph("/dev/null is no regular file");
+    isToldInOneParagraph("/dev/null is not a regular file");
   }
 
   @Test
