@@ -87,7 +87,8 @@ public final class AvailabilityTask extends MemberTask {
   public Stream<Complaint> complaints() {
     return trials == null || !member.lifecycle().nodeState().isAlive() ? Stream.empty()
         : Stream.of(new Complaint(Code.HOST_FAILING,
-            "this node fails to start actors that start elsewhere; it gets only trials until a start succeeds"));
+            "this node fails to start actors that other nodes can start; "
+                + "it receives only trial placements until a start succeeds"));
   }
 
   @Override
@@ -103,13 +104,17 @@ public final class AvailabilityTask extends MemberTask {
     if (failed.isNodeTheCause()) {
       failed.clear();
       trials = new Trials();
-      log.warn("host failing {}; takes no actors until a trial succeeds", member.logId());
+      log.warn("host failing {}; accepts no actors until a trial start succeeds", member.logId());
     }
     Trials failing = trials;
     // Before the state is read, so that no deadline passes unnoticed in between.
     wait = Math.min(wait, failing == null ? Deadline.NEVER : failing.left());
+    long untilStalled = starts.untilStalled();
+    hadActors |= untilStalled == 0;
+    wait = untilStalled == 0 ? wait : Math.min(wait, untilStalled);
+    State sound = untilStalled == 0 || failed.isFollowing() ? State.STARTING : State.OPEN;
     State state = member.goal() instanceof Goal.Leave ? State.LEAVING
-        : failing != null ? failing.state() : failed.mayNodeBeTheCause() ? State.UNCERTAIN : State.OPEN;
+        : failing != null ? failing.state() : failed.mayNodeBeTheCause() ? State.UNCERTAIN : sound;
     boolean matters = hadActors || hasTriedToWrite || (state == State.LEAVING && member.isActive());
     return matters ? Math.min(wait, publish(state)) : wait;
   }

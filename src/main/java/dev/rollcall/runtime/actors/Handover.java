@@ -19,9 +19,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the actors of a member that leaves to others, before it leaves, so that they wait for no primary. Each goes as
- * soon as it has stopped. What cannot be given away soon is left to the primary. Created each time the member leaves.
- * Not thread-safe.
+ * Hands the actors of a leaving member over to other members, so that they need not wait for the primary. Each moves as
+ * soon as it has stopped. Actors that cannot be handed over promptly are left to the primary. Created each time the
+ * member leaves. Not thread-safe.
  *
  * <p>TLA+: {@code HandOverActors}.
  */
@@ -33,7 +33,7 @@ public final class Handover {
   private final Supplier<Set<NodeId>> maybeDead;
   private final ActorPolicy actors;
   private final PlacementCall placement;
-  /** When a member that does not get on leaves all the same. Not set while it waits for actors to stop. */
+  /** When the member leaves even if the handover makes no progress. Not set while it waits for actors to stop. */
   private final Deadline limit;
   /** The batch for which the strategy is choosing nodes; null if there is none. */
   private @Nullable HandoverBatch batch;
@@ -46,6 +46,7 @@ public final class Handover {
   private List<ActorId> stopped = List.of();
   private int failures;
   private boolean done;
+  private boolean foundNoRoom;
 
   public Handover(MemberContext member, ActorPolicy actors, Supplier<Set<NodeId>> maybeDead) {
     this.member = member;
@@ -86,6 +87,11 @@ public final class Handover {
     return done;
   }
 
+  /** Returns whether it has ended because every other host is at its limit. */
+  public boolean foundNoRoom() {
+    return foundNoRoom;
+  }
+
   /** Returns the nanoseconds until the next check, unless the strategy answers earlier. */
   public long left() {
     return done || !member.isActive() ? Deadline.NEVER : limit.left();
@@ -106,6 +112,7 @@ public final class Handover {
       batch = null;
       Map<ActorId, NodeId> moves = chosen.moves(placement.answer().orElse(Map.of()));
       if (moves.isEmpty()) {
+        foundNoRoom = chosen.loads().values().stream().allMatch(placement.limits()::isReached);
         done = true;
         return;
       }

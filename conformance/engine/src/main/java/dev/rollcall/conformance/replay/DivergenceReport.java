@@ -1,5 +1,8 @@
 package dev.rollcall.conformance.replay;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.rollcall.conformance.replay.Difference.VariableDifference;
 import dev.rollcall.conformance.replay.ReplayResult.Details;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
@@ -14,11 +17,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -65,11 +70,39 @@ public record DivergenceReport(
     TextLayout details = new TextLayout(WIDTH);
     writeDetails(details, diverged);
     TraceHeader header = trace.header().withNote("divergence", headline(diverged)).withNote("found-in", traceName)
-        .withNote("details", details.toString().strip()).withNote("command", command);
+        .withNote("details", details.toString().strip()).withNote("command", command)
+        .withNote("kind", diverged.kind().name()).withNote("implementation", implementationState())
+        .withNote("violations", diverged.details().violations().stream()
+            .map(violation -> violation.name() + ": " + violation.explanation()).collect(Collectors.joining("\n")));
     if (diverged.tried().isPresent()) {
       header = header.withNote("tried", diverged.tried().get().step());
     }
     ItfWriter.write(new Trace(header, trace.states()), file, ItfWriter.Layout.READABLE);
+  }
+
+  /**
+   * Returns the implementation's variables that differ from the last state of the trace, as an ITF state. Empty if the
+   * implementation was not compared with that state.
+   */
+  private String implementationState() throws IOException {
+    Diverged diverged = failure.diverged();
+    List<TraceState> states = failure.trace().states();
+    Map<String, Value> last = states.get(states.size() - 1).vars();
+    // After a refusal, the latest state that was observed is the one before the step.
+    List<VariableDifference> differences = diverged.kind() == Kind.REFUSED && diverged.tried().isEmpty()
+        && states.size() > 1 ? Difference.betweenStates(last, states.get(states.size() - 2).vars())
+            : diverged.details().differences();
+    if (differences.isEmpty() || diverged.kind() == Kind.NOT_ONE_EXECUTION || differences.stream()
+        .anyMatch(each -> each.actual() == null || !each.expected().equals(last.get(each.variable())))) {
+      return "";
+    }
+    Map<String, Value> actual = new LinkedHashMap<>();
+    differences.forEach(each -> actual.put(each.variable(), each.actual()));
+    Trace alone = new Trace(TraceHeader.of("", "", "", List.copyOf(actual.keySet())),
+        List.of(new TraceState(0, TraceState.INIT, Map.of(), actual)));
+    ObjectNode state =
+        (ObjectNode) new ObjectMapper().readTree(ItfWriter.toString(alone, ItfWriter.Layout.COMPACT)).at("/states/0");
+    return state.retain(actual.keySet()).toString();
   }
 
   private static String headline(Diverged diverged) {
@@ -99,7 +132,7 @@ public record DivergenceReport(
     Details details = diverged.details();
     String after = diverged.tried().isPresent() ? "After this try" : "After this step";
     if (!details.reason().isEmpty()) {
-      out.line("Production refuses because:").blank();
+      out.line("The implementation refuses because:").blank();
       out.hanging("  ", details.reason()).blank();
     }
     if (!details.differences().isEmpty()) {
@@ -108,7 +141,7 @@ public record DivergenceReport(
       out.line(after + " every variable of the spec is as before.").blank();
     }
     if (!details.violations().isEmpty()) {
-      out.line("Broken in production " + after.toLowerCase(Locale.ROOT) + ":").blank();
+      out.line("Violated in the implementation " + after.toLowerCase(Locale.ROOT) + ":").blank();
       for (InvariantViolation violation : details.violations()) {
         out.hanging("  " + violation.name() + ": ", violation.explanation());
       }
@@ -126,10 +159,10 @@ public record DivergenceReport(
     List<Difference> parts = details.differences().stream().flatMap(variable -> variable.parts().stream()).toList();
     int paths = widest(parts, Difference::path, after);
     int left = widest(parts, Difference::left, "spec");
-    int right = widest(parts, Difference::right, "production");
+    int right = widest(parts, Difference::right, "implementation");
     if (paths + left + right + 8 <= WIDTH) {
       String row = "%-" + (paths + 2) + "s   %-" + left + "s   %s";
-      out.line(row.formatted(after, "spec", "production"));
+      out.line(row.formatted(after, "spec", "implementation"));
       for (Difference part : parts) {
         out.line(row.formatted("  " + part.path(), part.left(), part.right()));
       }
@@ -137,8 +170,8 @@ public record DivergenceReport(
       out.line(after + ":");
       for (Difference part : parts) {
         out.blank().hanging("  ", part.path());
-        out.hanging("    spec        ", part.left());
-        out.hanging("    production  ", part.right());
+        out.hanging("    spec            ", part.left());
+        out.hanging("    implementation  ", part.right());
       }
     }
     out.blank();
@@ -149,7 +182,7 @@ public record DivergenceReport(
   }
 
   private static void writeCrash(TextLayout out, Throwable crash) {
-    out.line("Production threw:").blank();
+    out.line("The implementation threw:").blank();
     String lead = "  ";
     for (Throwable cause = crash; cause != null; cause = cause.getCause()) {
       out.hanging(lead, cause.toString());
@@ -185,7 +218,7 @@ public record DivergenceReport(
       this.tried = tried;
       this.remark = switch (kind) {
         case NOT_ONE_EXECUTION -> "(with its outcome unknown)";
-        case TORN -> "(with the store failing under way)";
+        case TORN -> "(with an injected store failure)";
         default -> "(disabled in the spec)";
       };
       Stream<String> taken = trace.states().stream().filter(state -> isShown(state.index())).map(TraceState::step);

@@ -9,6 +9,7 @@ import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.Pins;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -45,10 +46,10 @@ final class SpecStage {
     /** An edit of a guard changes the counts of all models, and only a proof says at once what that means. */
     PROOFS("proofs"),
     /** Production, where the spec's state graph is known. */
-    PRODUCTION("production"),
+    PRODUCTION("conformance"),
     MODELS("models"),
     /** Production with failing stores, with mutants, and where the spec has changed. */
-    THE_REST_OF_PRODUCTION("faults, mutants of production"),
+    THE_REST_OF_PRODUCTION("store failures, mutants"),
     THE_REST("walks, witnesses, mutants");
 
     private final String title;
@@ -287,6 +288,7 @@ final class SpecStage {
   private Map<String, String> version() {
     Map<String, String> hashes = new HashMap<>();
     hashes.put(Manifest.FILE, Hash.of(options.specDir().resolve(Manifest.FILE)));
+    hashes.put(Pins.FILE, Hash.of(options.specDir().resolve(Pins.FILE)));
     all.forEach(job -> hashes.put(job.name, job.hash.get()));
     return hashes;
   }

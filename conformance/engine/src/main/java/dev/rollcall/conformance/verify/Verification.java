@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.report.Checkout;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.Systems.UnknownSystemException;
@@ -63,6 +64,7 @@ public final class Verification {
    */
   public Verdict run() throws IOException, InterruptedException {
     long start = System.nanoTime();
+    Checkout checkout = Checkout.of(options.specDir());
     Manifest manifest = Manifest.read(options.specDir());
     List<SystemFindings> found = manifest.systems().stream().map(name -> findings(manifest, name)).toList();
     SpecStage tlc = new SpecStage(options, systems, manifest, progress, problems);
@@ -84,7 +86,8 @@ public final class Verification {
     while (done < stages.size() && !problems.areEnough()) {
       stages.get(done++).run();
     }
-    return verdict(tlc.findings(), found, done == stages.size(), (System.nanoTime() - start) / 1e9);
+    return verdict(tlc.findings(), found, done == stages.size(), (System.nanoTime() - start) / 1e9)
+        .withCheckout(checkout);
   }
 
   private void report(SpecStage tlc, SpecStage.Turn turn) {
@@ -105,7 +108,8 @@ public final class Verification {
     Map<String, List<?>> needed = new LinkedHashMap<>(Map.of("model", manifest.modelsOf(options.set())));
     needed.put("witness", manifest.witnesses());
     needed.put("spec mutant", manifest.mutantsOf(options.set()));
-    manifest.systems().forEach(system -> needed.put("production mutant of " + system, systems.of(system).mutants()));
+    manifest.systems().forEach(system -> needed.put("implementation mutant of " + system,
+        systems.of(system).mutants()));
     List<String> wrong = new ArrayList<>();
     needed.forEach((what, entries) -> {
       if (entries.isEmpty()) {
@@ -129,7 +133,7 @@ public final class Verification {
         .map(proof -> Verdict.NotRun.ofProof(proof.row().name(), proof.notRun()));
     List<Verdict.NotRun> notRun = isWhole
         ? Stream.concat(noProofs, found.stream().flatMap(f -> f.notRun().stream())).distinct().toList()
-        : List.of(new Verdict.NotRun("the rest", "the first problem ended the run; --no-fail-fast goes on"));
+        : List.of(new Verdict.NotRun("the rest", "the first problem ended the run; --no-fail-fast continues"));
     Verdict.OfSpec ofSpec = new Verdict.OfSpec(
         spec.models().stream().map(SpecFindings.Model::row).toList(),
         complete.stream().flatMap(f -> spec.of(f.name()).neverTaken().stream()).distinct().sorted().toList(),

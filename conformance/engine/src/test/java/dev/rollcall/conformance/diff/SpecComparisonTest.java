@@ -60,7 +60,7 @@ class SpecComparisonTest {
           after Acquire(c = c1)
         """);
     assertThat(diff.text()).contains("\n  trace: " + trace + "\n",
-        "production no longer matches Small:\n\nDIVERGED  at step 2, ", "explore Small");
+        "the implementation no longer matches Small:\n\nDIVERGED  at step 2, ", "explore Small");
     assertThat(trace).isRegularFile();
     assertThat(diff.changesBehaviour()).isTrue();
   }
@@ -100,6 +100,16 @@ class SpecComparisonTest {
 
         No behaviour differs in 0 models; 1 could not be compared.
         """);
+  }
+
+  @Test
+  void when_a_plain_configuration_became_a_derived_one_then_only_other_constants_are_a_change() throws IOException {
+    Files.move(after.file("Small.cfg"), after.file("Base.cfg"));
+    Files.createDirectory(after.file("configs"));
+    after.with("configs/door.cfgs", "CONFIG Small EXTENDS Base");
+    assertThat(compare().text()).contains("No behaviour differs in 1 model.");
+    after.with("configs/door.cfgs", "CONFIG Small EXTENDS Base", "  CONSTANTS MaxUses = 1");
+    assertThat(compare().changesBehaviour()).isTrue();
   }
 
   @Test

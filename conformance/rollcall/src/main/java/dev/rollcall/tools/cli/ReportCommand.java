@@ -1,5 +1,6 @@
 package dev.rollcall.tools.cli;
 
+import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.ReportPage.Style;
 import dev.rollcall.conformance.report.ReportPage.Track;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
@@ -32,15 +33,27 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "report",
     description = {
-        "Writes the page of the last verification again: report.html, beside its verdict.",
+        "Writes an HTML report of the last run, or of traces.",
         "",
-        "With files, writes a page that plays these: traces (*" + ItfWriter.SUFFIX + "), schedules of the simulator "
-            + "(*.json), which are run, and journals (*.jsonl), which are validated."},
-    footer = {"", Rollcall.EXIT_CODES + " Here 0 says only that the page was written.",
-        "Examples:", "  scripts/rollcall report",
+        "Without files, it writes report.html again, next to the verdict of the last verification.",
+        "",
+        "With files, it writes a page that steps through them. It accepts traces (*" + ItfWriter.SUFFIX + "), "
+            + "simulator schedules (*.json), which it runs, and journals (*.jsonl), which it validates."},
+    footer = {
+        "", Rollcall.EXIT_CODES + " Here 0 means only that the page was written.",
+        "", "Examples:",
+        "  scripts/rollcall report",
         "  scripts/rollcall report conformance/traces/ZombieReturns.itf.json",
         "  scripts/rollcall report target/rollcall/schedule-4.json --without SendHeartbeat.alive"})
 final class ReportCommand implements Callable<Integer> {
+  /** The properties that the page shows first. */
+  static final List<Guarantee> GUARANTEES = List.of(
+      new Guarantee("NoSplitBrain", "At most one process at a time is primary under a valid lease."),
+      new Guarantee("MembershipConsistency", "Two processes with the same view number see the same members."),
+      new Guarantee("JoinAtomicity", "Membership, the first view and the right to act begin atomically."),
+      new Guarantee("LeaveDetection", "The latest view contains exactly the current members."),
+      new Guarantee("SingleActivation", "At most one process at a time runs an actor under a valid lease."));
+
   /** How the player draws the variables of ClusterMembership and ActorMigration. */
   private static final List<Track> TRACKS = List.of(
       new Track("time", "time", Style.plain),
@@ -56,7 +69,7 @@ final class ReportCommand implements Callable<Integer> {
       new Track("cut", "cut from store", Style.fault),
       new Track("partitioned", "no link", Style.fault));
 
-  @Parameters(arity = "0..*", paramLabel = "FILE", description = "What to play; without any, the last run.")
+  @Parameters(arity = "0..*", paramLabel = "FILE", description = "Files to show (default: the last run).")
   private List<Path> files = List.of();
 
   @Mixin
@@ -90,6 +103,7 @@ final class ReportCommand implements Callable<Integer> {
   static void write(Workspace workspace) throws IOException {
     RunPage page = newPage(workspace);
     page.addRun(workspace.tracesDir(), workspace.outDir());
+    page.addGuarantees(GUARANTEES);
     page.addCode(Stream.of(Protocol.standard().actions(), ActorActions.STANDARD.all(),
         List.of(ActorActions.OF_ELECTIONS.action(TakeDueActor.class)))
         .flatMap(List::stream).map(ReportCommand::code).toList());

@@ -43,7 +43,7 @@ class EvictCommandTest {
     world.join("n1", "n2");
     CommandRun run = evict("--wait", "20s", "n2");
     assertThat(run.err())
-        .endsWith("n2 is still Active after 20.0 s. Its process lives, and leaves when it has drained: see "
+        .endsWith("n2 is still Active after 20.0 s. Its process is alive, and leaves when it has drained: see "
             + "scripts/rollcall status\n");
     assertThat(run.exit()).isEqualTo(1);
   }
@@ -85,7 +85,7 @@ class EvictCommandTest {
     });
     CommandRun run = evict("n2");
     assertThat(run.err()).isEqualTo("n2 was failed after 2.0 s: it died, or lost the store, before it had left. If "
-        + "its process lives, it stays out.\n");
+        + "its process is alive, it does not rejoin.\n");
     assertThat(run.exit()).isEqualTo(1);
     CommandRun again = evict("n2");
     assertThat(again.err()).startsWith("n2 is Failed: it can be asked only after it has joined again.");
