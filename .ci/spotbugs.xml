@@ -27,7 +27,7 @@
   <!-- The parts of a member run on the member's thread only; what others may read is volatile or atomic there. -->
   <Match>
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
-    <Class name="~dev\.rollcall\.runtime\.\w+\.(MemberContext|LeaveTask\$Drain|ViewSync|ReliableExecutor|ActivationTask|BalanceTask|ElectionTask|FailureDetection|MigrationTask|PendingRequests\$Request|PrimaryElection|SelfCheck|WaitingActors|WatchSignal)"/>
+    <Class name="~dev\.rollcall\.runtime\.\w+\.(MemberContext|LeaveTask\$Drain|ViewSync|ReliableExecutor|ActivationTask|AvailabilityTask|BalanceTask|ElectionTask|FailureDetection|MigrationTask|PendingRequests\$Request|PrimaryElection|SelfCheck|WaitingActors|WatchSignal)"/>
   </Match>
   <!-- One thread at a time uses the first two; the owner's lock guards the table. -->
   <Match>
@@ -101,6 +101,8 @@
   <Match>
     <Bug pattern="UNENCRYPTED_SOCKET,UNENCRYPTED_SERVER_SOCKET"/><Class name="dev.rollcall.comparison.server.Loopback"/>
   </Match>
+  <!-- It runs git with fixed arguments, and no shell reads them. -->
+  <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.report.Checkout"/></Match>
   <!-- The user names a revision for git, and no shell reads it. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.tools\.cli\.DiffCommand.*"/></Match>
   <!-- docs/guides/distributed-checking.md, "Network and security", explains the risks of these connections. -->

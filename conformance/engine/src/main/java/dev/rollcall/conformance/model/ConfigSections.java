@@ -20,7 +20,7 @@ final class ConfigSections {
   private static final List<String> ORDER = List.of("SPECIFICATION", "INIT", "NEXT", CONSTANTS, "CONSTRAINT",
       "ACTION_CONSTRAINT", "SYMMETRY", "VIEW", "INVARIANTS", "PROPERTIES");
   private static final Pattern STRING_OR_ASSIGNMENT =
-      Pattern.compile("\"[^\"]*\"|(\\w+(?: ?\\([^()]*\\))?) ?(?:=|<-)");
+      Pattern.compile("\"[^\"]*+\"|(\\w++ ?\\([^()]*+\\)|\\w++) ?(?:=|<-)");
 
   /** By keyword, then by the name of a constant or a definition: what is written for it. */
   private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();

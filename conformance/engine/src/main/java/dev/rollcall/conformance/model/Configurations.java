@@ -32,7 +32,7 @@ public final class Configurations {
   /** Where derived configurations are, relative to the directory of the spec. */
   static final String FILES = "configs/*.cfgs";
   private static final String SUFFIX = ".cfg";
-  private static final Pattern HEAD = Pattern.compile("CONFIG +([\\w/]+)(?: +EXTENDS +([\\w/]+))? *(?:\\\\\\*.*)?");
+  private static final Pattern HEAD = Pattern.compile("CONFIG +([\\w/]+)(?: +EXTENDS +([\\w/]+)|) *(?:\\\\\\*.*|)");
   /** The files that were written for TLC in this process, by name and text. Guarded by the class. */
   private static final Map<List<String>, Path> WRITTEN = new HashMap<>();
 

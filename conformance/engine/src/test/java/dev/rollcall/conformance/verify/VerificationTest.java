@@ -4,19 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.Door;
-import dev.rollcall.conformance.explore.Variant;
 import dev.rollcall.conformance.model.BadSpecException;
-import dev.rollcall.conformance.model.DoorSpec;
-import dev.rollcall.conformance.model.Manifest;
-import dev.rollcall.conformance.model.ModelSet;
-import dev.rollcall.conformance.model.Witnesses;
-import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
-import dev.rollcall.conformance.report.VerdictSchema;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,136 +17,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The whole job on a spec of a few states, and on everything that must make it fail. */
-class VerificationTest {
-  private static final Implementation.Mutant NO_FREE = mutant("Acquire.free", Door.Flaw.NO_FREE);
-  private static final Implementation.Mutant NO_LIMIT = mutant("Acquire.limit", Door.Flaw.NO_LIMIT);
-  private static final Implementation.Mutant NO_HOLDER = mutant("Release.holder", Door.Flaw.NO_HOLDER);
-  private static final Implementation RIGHT = new Implementation(Door.factory(), List.of(NO_FREE));
-
-  private static final Map<String, String> WITNESSES = new TreeMap<>();
-  /** Files with what TLC found in earlier tests, for tests with the same spec. Production may differ. */
-  private static final Map<String, String> OF_TLC = new TreeMap<>();
-
-  @TempDir
-  private Path temp;
-  private DoorSpec door;
-
-  @BeforeAll
-  static void findTheWitnesses(@TempDir Path search) throws IOException {
-    DoorSpec spec = DoorSpec.in(search);
-    for (Manifest.Witness witness : spec.manifest().witnesses()) {
-      new WitnessFiles(search.resolve("traces"))
-          .write(witness, new Witnesses(spec.directory(), search.resolve("work")).find(witness).trace().orElseThrow());
-    }
-    WITNESSES.putAll(contents(search.resolve("traces")));
-  }
-
-  @BeforeEach
-  void commitTheWitnesses() throws IOException {
-    door = DoorSpec.in(temp);
-    write(temp.resolve("traces"), WITNESSES);
-    write(options("out", 1).keptDir(), OF_TLC);
-  }
-
-  @AfterEach
-  void keepWhatTlcFound() throws IOException {
-    OF_TLC.putAll(contents(options("out", 1).keptDir()));
-    OF_TLC.values().removeIf(result -> result.contains("\"noticed\":") || result.contains("\"written\":"));
-  }
-
-  private void forgetEarlierTests() throws IOException {
-    for (String result : OF_TLC.keySet()) {
-      Files.delete(options("out", 1).keptDir().resolve(result));
-    }
-  }
-
-  private static void write(Path directory, Map<String, String> files) throws IOException {
-    Files.createDirectories(directory);
-    for (Map.Entry<String, String> file : files.entrySet()) {
-      Files.writeString(directory.resolve(file.getKey()), file.getValue());
-    }
-  }
-
-  private static Map<String, String> contents(Path directory) throws IOException {
-    Map<String, String> contents = new TreeMap<>();
-    try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.toList()) {
-        contents.put(file.getFileName().toString(), Files.readString(file));
-      }
-    }
-    return contents;
-  }
-
-  /** For tests that are not about the mutants of the spec, each of which takes a run of TLC. */
-  private void keepOneSpecMutant() throws IOException {
-    String manifest = Files.readString(door.file("models.json"));
-    Files.writeString(door.file("models.json"),
-        manifest.replaceFirst("(?s)(\\{\"name\": \"Acquire.free\".*?\\}),.*?\\]", "$1]"));
-    door.without("mutants/Acquire.limit.mutant");
-  }
-
-  private static Implementation.Mutant mutant(String name, Door.Flaw... flaws) {
-    Set<Check> checks = Set.of(Check.TRANSITION, Check.REFUSAL);
-    return new Implementation.Mutant(new Variant(name, Door.factory(flaws), Set.of("Acquire", "Release"), checks),
-        true);
-  }
-
-  private VerifyOptions options(String out, long seed) {
-    return options(out, seed, false, false);
-  }
-
-  private VerifyOptions options(String out, long seed, boolean failFast, boolean fresh) {
-    return new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve(out), ModelSet.QUICK, seed, 1,
-        "rollcall", failFast, fresh);
-  }
-
-  private Verdict verify(Implementation implementation) {
-    return verify(implementation, options("out", 1));
-  }
-
-  private static Verdict verify(Implementation implementation, VerifyOptions options) {
-    return verify(new Systems(Map.of("door", implementation)), options);
-  }
-
-  private static Verdict verify(Systems systems, VerifyOptions options) {
-    try {
-      Verdict verdict = new Verification(options, systems, (stage, jobs) -> Progress.NONE, problem -> {}).run();
-      assertThat(VerdictSchema.errors(verdict)).isEmpty();
-      return verdict;
-    } catch (IOException | InterruptedException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  private Verdict verify() {
-    return verify(new Implementation(Door.factory(), List.of(NO_FREE, NO_LIMIT, NO_HOLDER)));
-  }
-
-  private static void failsOnlyOf(Verdict verdict, String... parts) {
-    assertThat(verdict.verified()).isFalse();
-    assertThat(verdict.problems()).singleElement().asString().contains(parts);
-  }
-
-  /** Half of the spec's entries are another system's: the walk, and one witness of two. */
-  private Verdict verifyTwo(Implementation other) throws IOException {
-    keepOneSpecMutant();
-    door.replacing("models.json", "{\"name\": \"Wander\", \"system\": \"door\"",
-        "{\"name\": \"Large\", \"system\": \"gate\"");
-    Implementation implementation = new Implementation(Door.factory(), List.of(NO_FREE));
-    return verify(new Systems(Map.of("door", implementation, "gate", other)), options("out", 1));
-  }
-
+class VerificationTest extends DoorVerification {
   @Test
   void eachSystemTakesWhatTheManifestSaysIsItsOwn() throws IOException {
     Implementation wrong = new Implementation(Door.factory(Door.Flaw.NO_LIMIT), List.of());
@@ -351,76 +217,6 @@ class VerificationTest {
   void aSpecThatDoesNotParseIsBadInput() {
     door.replacing("Door.tla", "/\\ UNCHANGED uses", "/\\ UNCHANGED usse");
     assertThatThrownBy(this::verify).isInstanceOf(BadSpecException.class).hasMessageStartingWith("Door.tla, line 25: ");
-  }
-
-  private static OtherStore elsewhere(Optional<SystemUnderTest.Factory> factory) {
-    return new OtherStore("Elsewhere", "verify --store elsewhere", factory, 2, "replay --store elsewhere");
-  }
-
-  private Verdict verifyOn(OtherStore store) throws IOException {
-    keepOneSpecMutant();
-    return verify(new Implementation(Door.factory(), List.of(NO_FREE, NO_LIMIT, NO_HOLDER), List.of(store)));
-  }
-
-  @Test
-  void aStoreThatTheRunDoesNotAskForIsNotRunAndNoProblem() throws IOException {
-    Verdict verdict = verifyOn(elsewhere(Optional.empty()));
-    assertThat(verdict.problems()).isEmpty();
-    assertThat(verdict.notRun())
-        .containsExactly(new Verdict.NotRun("Elsewhere", "enable it with verify --store elsewhere"));
-    assertThat(verdict.suites()).extracting(Verdict.SuiteRow::name).noneMatch(name -> name.startsWith("Elsewhere"));
-  }
-
-  @Test
-  void onAnotherStoreTheWitnessesAndACoveringSuiteAreReplayed() throws IOException {
-    Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory())));
-    assertThat(verdict.problems()).isEmpty();
-    assertThat(verdict.notRun()).isEmpty();
-    assertThat(verdict.suites()).extracting(Verdict.SuiteRow::name)
-        .containsExactly(
-            "witnesses of door", "walks Wander", "Elsewhere witnesses of door", "Elsewhere covering Small");
-    Verdict.SuiteRow covering = verdict.suites().get(3);
-    assertThat(covering.steps()).isGreaterThanOrEqualTo(24);
-    // In each of the 21 states once: as many as exploration has tried.
-    assertThat(covering.refused()).isEqualTo(60);
-    assertThat(covering.note()).contains("once per state");
-  }
-
-  @Test
-  void when_a_covering_model_has_symmetry_then_another_store_still_takes_every_transition() throws IOException {
-    door.replacing("Small.cfg", "INVARIANTS", "SYMMETRY Sym\nINVARIANTS")
-        .replacing("Door.tla", "Naturals, FiniteSets", "Naturals, FiniteSets, TLC")
-        .replacing("Door.tla", "Next ==", "Sym == Permutations(Clients)\nNext ==");
-    Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory())));
-    // TLC finds fewer states than are pinned.
-    assertThat(verdict.problems()).isNotEmpty().allSatisfy(problem -> assertThat(problem).startsWith("model Small: ")
-        .containsAnyOf("the manifest says", "transitions by action"));
-    Verdict.SuiteRow covering = verdict.suites().get(3);
-    assertThat(covering.name()).isEqualTo("Elsewhere covering Small");
-    assertThat(covering.steps()).isGreaterThanOrEqualTo(24);
-    assertThat(covering.note()).startsWith("every transition of the model");
-  }
-
-  @Test
-  void when_a_covering_model_has_a_view_then_the_run_fails_and_says_so() throws IOException {
-    door.replacing("Small.cfg", "INVARIANTS", "VIEW Seen\nINVARIANTS")
-        .replacing("Door.tla", "Next ==", "Seen == <<holder, uses>>\nNext ==");
-    assertThat(verifyOn(elsewhere(Optional.of(Door.factory()))).problems())
-        .anySatisfy(problem -> assertThat(problem).contains("Small has no covering suite", "a VIEW"));
-  }
-
-  @Test
-  void aDivergenceOnAnotherStoreFailsAndSaysHowToReplayItThere() throws IOException {
-    Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory(Door.Flaw.NO_LIMIT))));
-    assertThat(verdict.verified()).isFalse();
-    assertThat(verdict.problems()).isNotEmpty().allSatisfy(p -> assertThat(p).contains("suite 'Elsewhere "))
-        .first().asString().contains("replay --store elsewhere ");
-  }
-
-  @Test
-  void anotherStoreWithoutACoveringModelIsNoEvidence() throws IOException {
-    door.replacing("models.json", "\"covering\": true", "\"covering\": false");
-    failsOnlyOf(verifyOn(elsewhere(Optional.of(Door.factory()))), "Elsewhere: ", "no model is marked as covering");
   }
 
   @Test

@@ -1,0 +1,147 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.explore.Variant;
+import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.Witnesses;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.report.VerdictSchema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the whole job on a specification of a few states, with the witnesses that it needs. */
+abstract class DoorVerification {
+  static final Implementation.Mutant NO_FREE = mutant("Acquire.free", Door.Flaw.NO_FREE);
+  static final Implementation.Mutant NO_LIMIT = mutant("Acquire.limit", Door.Flaw.NO_LIMIT);
+  static final Implementation.Mutant NO_HOLDER = mutant("Release.holder", Door.Flaw.NO_HOLDER);
+  static final Implementation RIGHT = new Implementation(Door.factory(), List.of(NO_FREE));
+
+  private static final Map<String, String> WITNESSES = new TreeMap<>();
+  /** Files with what TLC found in earlier tests, for tests with the same spec. Production may differ. */
+  static final Map<String, String> OF_TLC = new TreeMap<>();
+
+  @TempDir
+  Path temp;
+  DoorSpec door;
+
+  @BeforeAll
+  static void findTheWitnesses(@TempDir Path search) throws IOException {
+    DoorSpec spec = DoorSpec.in(search);
+    for (Manifest.Witness witness : spec.manifest().witnesses()) {
+      new WitnessFiles(search.resolve("traces"))
+          .write(witness, new Witnesses(spec.directory(), search.resolve("work")).find(witness).trace().orElseThrow());
+    }
+    WITNESSES.putAll(contents(search.resolve("traces")));
+  }
+
+  @BeforeEach
+  void commitTheWitnesses() throws IOException {
+    door = DoorSpec.in(temp);
+    write(temp.resolve("traces"), WITNESSES);
+    write(options("out", 1).keptDir(), OF_TLC);
+  }
+
+  @AfterEach
+  void keepWhatTlcFound() throws IOException {
+    OF_TLC.putAll(contents(options("out", 1).keptDir()));
+    OF_TLC.values().removeIf(result -> result.contains("\"noticed\":") || result.contains("\"written\":"));
+  }
+
+  void forgetEarlierTests() throws IOException {
+    for (String result : OF_TLC.keySet()) {
+      Files.delete(options("out", 1).keptDir().resolve(result));
+    }
+  }
+
+  static void write(Path directory, Map<String, String> files) throws IOException {
+    Files.createDirectories(directory);
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Files.writeString(directory.resolve(file.getKey()), file.getValue());
+    }
+  }
+
+  static Map<String, String> contents(Path directory) throws IOException {
+    Map<String, String> contents = new TreeMap<>();
+    try (Stream<Path> files = Files.list(directory)) {
+      for (Path file : files.toList()) {
+        contents.put(file.getFileName().toString(), Files.readString(file));
+      }
+    }
+    return contents;
+  }
+
+  /** For tests that are not about the mutants of the spec, each of which takes a run of TLC. */
+  void keepOneSpecMutant() throws IOException {
+    String manifest = Files.readString(door.file("models.json"));
+    Files.writeString(door.file("models.json"),
+        manifest.replaceFirst("(?s)(\\{\"name\": \"Acquire.free\".*?\\}),.*?\\]", "$1]"));
+    door.without("mutants/Acquire.limit.mutant");
+  }
+
+  static Implementation.Mutant mutant(String name, Door.Flaw... flaws) {
+    Set<Check> checks = Set.of(Check.TRANSITION, Check.REFUSAL);
+    return new Implementation.Mutant(new Variant(name, Door.factory(flaws), Set.of("Acquire", "Release"), checks),
+        true);
+  }
+
+  VerifyOptions options(String out, long seed) {
+    return options(out, seed, false, false);
+  }
+
+  VerifyOptions options(String out, long seed, boolean failFast, boolean fresh) {
+    return new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve(out), ModelSet.QUICK, seed, 1,
+        "rollcall", failFast, fresh);
+  }
+
+  Verdict verify(Implementation implementation) {
+    return verify(implementation, options("out", 1));
+  }
+
+  static Verdict verify(Implementation implementation, VerifyOptions options) {
+    return verify(new Systems(Map.of("door", implementation)), options);
+  }
+
+  static Verdict verify(Systems systems, VerifyOptions options) {
+    try {
+      Verdict verdict = new Verification(options, systems, (stage, jobs) -> Progress.NONE, problem -> {}).run();
+      assertThat(VerdictSchema.errors(verdict)).isEmpty();
+      return verdict;
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  Verdict verify() {
+    return verify(new Implementation(Door.factory(), List.of(NO_FREE, NO_LIMIT, NO_HOLDER)));
+  }
+
+  static void failsOnlyOf(Verdict verdict, String... parts) {
+    assertThat(verdict.verified()).isFalse();
+    assertThat(verdict.problems()).singleElement().asString().contains(parts);
+  }
+
+  /** Half of the spec's entries are another system's: the walk, and one witness of two. */
+  Verdict verifyTwo(Implementation other) throws IOException {
+    keepOneSpecMutant();
+    door.replacing("models.json", "{\"name\": \"Wander\", \"system\": \"door\"",
+        "{\"name\": \"Large\", \"system\": \"gate\"");
+    Implementation implementation = new Implementation(Door.factory(), List.of(NO_FREE));
+    return verify(new Systems(Map.of("door", implementation, "gate", other)), options("out", 1));
+  }
+}

@@ -1,0 +1,84 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.report.Verdict;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The replay of traces on a second store, as a part of the whole job. */
+class OtherStoreTest extends DoorVerification {
+  private static OtherStore elsewhere(Optional<SystemUnderTest.Factory> factory) {
+    return new OtherStore("Elsewhere", "verify --store elsewhere", factory, 2, "replay --store elsewhere");
+  }
+
+  private Verdict verifyOn(OtherStore store) throws IOException {
+    keepOneSpecMutant();
+    return verify(new Implementation(Door.factory(), List.of(NO_FREE, NO_LIMIT, NO_HOLDER), List.of(store)));
+  }
+
+  @Test
+  void aStoreThatTheRunDoesNotAskForIsNotRunAndNoProblem() throws IOException {
+    Verdict verdict = verifyOn(elsewhere(Optional.empty()));
+    assertThat(verdict.problems()).isEmpty();
+    assertThat(verdict.notRun())
+        .containsExactly(new Verdict.NotRun("Elsewhere", "enable it with verify --store elsewhere"));
+    assertThat(verdict.suites()).extracting(Verdict.SuiteRow::name).noneMatch(name -> name.startsWith("Elsewhere"));
+  }
+
+  @Test
+  void onAnotherStoreTheWitnessesAndACoveringSuiteAreReplayed() throws IOException {
+    Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory())));
+    assertThat(verdict.problems()).isEmpty();
+    assertThat(verdict.notRun()).isEmpty();
+    assertThat(verdict.suites()).extracting(Verdict.SuiteRow::name)
+        .containsExactly(
+            "witnesses of door", "walks Wander", "Elsewhere witnesses of door", "Elsewhere covering Small");
+    Verdict.SuiteRow covering = verdict.suites().get(3);
+    assertThat(covering.steps()).isGreaterThanOrEqualTo(24);
+    // In each of the 21 states once: as many as exploration has tried.
+    assertThat(covering.refused()).isEqualTo(60);
+    assertThat(covering.note()).contains("once per state");
+  }
+
+  @Test
+  void when_a_covering_model_has_symmetry_then_another_store_still_takes_every_transition() throws IOException {
+    door.replacing("Small.cfg", "INVARIANTS", "SYMMETRY Sym\nINVARIANTS")
+        .replacing("Door.tla", "Naturals, FiniteSets", "Naturals, FiniteSets, TLC")
+        .replacing("Door.tla", "Next ==", "Sym == Permutations(Clients)\nNext ==");
+    Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory())));
+    // TLC finds fewer states than are pinned.
+    assertThat(verdict.problems()).isNotEmpty().allSatisfy(problem -> assertThat(problem).startsWith("model Small: ")
+        .containsAnyOf("the manifest says", "transitions by action"));
+    Verdict.SuiteRow covering = verdict.suites().get(3);
+    assertThat(covering.name()).isEqualTo("Elsewhere covering Small");
+    assertThat(covering.steps()).isGreaterThanOrEqualTo(24);
+    assertThat(covering.note()).startsWith("every transition of the model");
+  }
+
+  @Test
+  void when_a_covering_model_has_a_view_then_the_run_fails_and_says_so() throws IOException {
+    door.replacing("Small.cfg", "INVARIANTS", "VIEW Seen\nINVARIANTS")
+        .replacing("Door.tla", "Next ==", "Seen == <<holder, uses>>\nNext ==");
+    assertThat(verifyOn(elsewhere(Optional.of(Door.factory()))).problems())
+        .anySatisfy(problem -> assertThat(problem).contains("Small has no covering suite", "a VIEW"));
+  }
+
+  @Test
+  void aDivergenceOnAnotherStoreFailsAndSaysHowToReplayItThere() throws IOException {
+    Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory(Door.Flaw.NO_LIMIT))));
+    assertThat(verdict.verified()).isFalse();
+    assertThat(verdict.problems()).isNotEmpty().allSatisfy(p -> assertThat(p).contains("suite 'Elsewhere "))
+        .first().asString().contains("replay --store elsewhere ");
+  }
+
+  @Test
+  void anotherStoreWithoutACoveringModelIsNoEvidence() throws IOException {
+    door.replacing("models.json", "\"covering\": true", "\"covering\": false");
+    failsOnlyOf(verifyOn(elsewhere(Optional.of(Door.factory()))), "Elsewhere: ", "no model is marked as covering");
+  }
+}
