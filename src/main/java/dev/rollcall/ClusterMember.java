@@ -239,7 +239,7 @@ public interface ClusterMember extends AutoCloseable {
 
     /**
      * Sets the listener that is invoked when actors start and stop on this member. See {@link #hostsActors} for the
-     * behavior of a member without one.
+     * behaviour of a member without one.
      */
     Builder actorListener(ActorListener listener);
 

@@ -8,9 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import me.tongfei.progressbar.DelegatingProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBar;
 import me.tongfei.progressbar.ProgressBarBuilder;
+import me.tongfei.progressbar.ProgressBarConsumer;
 import me.tongfei.progressbar.ProgressBarStyle;
 
 /**
@@ -63,11 +63,39 @@ final class ConsoleProgress implements Progress {
     ProgressBarBuilder builder = new ProgressBarBuilder().setTaskName(stage).setInitialMax(jobs)
         .setStyle(ProgressBarStyle.ASCII).setUpdateIntervalMillis(500).continuousUpdate();
     if (verbosity == Verbosity.BRIEF) {
-      // The library's own consumer would leave an empty line where the bar was.
-      builder.clearDisplayOnFinish()
-          .setConsumer(new DelegatingProgressBarConsumer(line -> out.print("\r" + line), columns - 1));
+      builder.setConsumer(new ErasedLine(out, columns - 1));
     }
     this.bar = columns > 0 && jobs > 0 ? builder.build() : null;
+  }
+
+  /** The library's own consumers leave an empty line, and its thread may draw once more after the bar is closed. */
+  private static final class ErasedLine implements ProgressBarConsumer {
+    private final PrintStream out;
+    private final int width;
+    private boolean isClosed;
+
+    ErasedLine(PrintStream out, int width) {
+      this.out = out;
+      this.width = width;
+    }
+
+    @Override
+    public int getMaxRenderedLength() {
+      return width;
+    }
+
+    @Override
+    public synchronized void accept(String line) {
+      if (!isClosed) {
+        out.print("\r" + line);
+      }
+    }
+
+    @Override
+    public synchronized void close() {
+      accept(" ".repeat(width) + "\r");
+      isClosed = true;
+    }
   }
 
   /** Opens the display of a stage on the error output. */

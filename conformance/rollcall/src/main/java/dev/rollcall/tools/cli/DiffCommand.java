@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "diff",
     description = {
-        "Shows how a change of the specification affects its behavior.",
+        "Shows how a change of the specification affects its behaviour.",
         "",
         "Compares the specification with an earlier version: definitions, numbers of states, and numbers of "
             + "transitions per action. Lists the steps that only one version allows, each with a shortest trace "
@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
         "If steps differ, it also checks whether the implementation still conforms. diff.html in the output "
             + "directory shows these steps."},
     footer = {
-        "", "Exit codes: 0 the behavior is the same, 1 it differs or a changed action is never taken, 2 bad usage or "
+        "", "Exit codes: 0 the behaviour is the same, 1 it differs or a changed action is never taken, 2 bad usage or "
             + "input.",
         "", "Examples:",
         "  scripts/rollcall diff HEAD",

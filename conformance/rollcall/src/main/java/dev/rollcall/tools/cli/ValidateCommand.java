@@ -35,7 +35,7 @@ import picocli.CommandLine.ParentCommand;
     description = {
         "Checks the journal of a cluster against the specification.",
         "",
-        "Decides whether the journal is a behavior of the TLA+ specification. Give it files from 'journal', or "
+        "Decides whether the journal is a behaviour of the TLA+ specification. Give it files from 'journal', or "
             + "--cluster to follow a live cluster from now on. If an event is impossible, the command shows which "
             + "condition of the specification was not met.",
         "",

@@ -67,7 +67,7 @@ class ReportCommandTest {
     for (Guarantee guarantee : ReportCommand.GUARANTEES) {
       Set<String> systems = new TreeSet<>();
       for (Manifest.Model model : manifest.models()) {
-        if (Files.readString(Path.of("../../tla", model.cfg())).contains(guarantee.property())) {
+        if (model.config(Path.of("../../tla")).properties().contains(guarantee.property())) {
           systems.add(model.system());
         }
       }
