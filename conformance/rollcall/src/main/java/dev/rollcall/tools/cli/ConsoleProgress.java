@@ -39,6 +39,7 @@ final class ConsoleProgress implements Progress {
   private final String stage;
   private final int jobs;
   private final ProgressBar bar;
+  private final ErasedLine line;
   private final int room;
   private final Map<String, String> running = new LinkedHashMap<>();
   private final Verbosity verbosity;
@@ -62,13 +63,14 @@ final class ConsoleProgress implements Progress {
     this.room = columns - BAR - stage.length();
     ProgressBarBuilder builder = new ProgressBarBuilder().setTaskName(stage).setInitialMax(jobs)
         .setStyle(ProgressBarStyle.ASCII).setUpdateIntervalMillis(500).continuousUpdate();
+    this.line = new ErasedLine(out, columns - 1);
     if (verbosity == Verbosity.BRIEF) {
-      builder.setConsumer(new ErasedLine(out, columns - 1));
+      builder.setConsumer(line);
     }
     this.bar = columns > 0 && jobs > 0 ? builder.build() : null;
   }
 
-  /** The library's own consumers leave an empty line, and its thread may draw once more after the bar is closed. */
+  /** Shows a bar until it is closed. The library's own consumers would leave an empty line. */
   private static final class ErasedLine implements ProgressBarConsumer {
     private final PrintStream out;
     private final int width;
@@ -85,9 +87,9 @@ final class ConsoleProgress implements Progress {
     }
 
     @Override
-    public synchronized void accept(String line) {
+    public synchronized void accept(String bar) {
       if (!isClosed) {
-        out.print("\r" + line);
+        out.print("\r" + bar);
       }
     }
 
@@ -150,6 +152,10 @@ final class ConsoleProgress implements Progress {
     if (bar != null) {
       bar.setExtraMessage("");
       bar.close();
+      if (verbosity == Verbosity.BRIEF) {
+        // The library does not close the consumer of a bar that it has not drawn before.
+        line.close();
+      }
     } else if (verbosity == Verbosity.FULL && nanoTime.getAsLong() - start >= MOMENT_NANOS) {
       out.printf(Locale.ROOT, "  %s %d/%d in %.1f s%n", stage, done, jobs, (nanoTime.getAsLong() - start) / 1e9);
     }

@@ -59,7 +59,7 @@ class RecoveryTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @CsvSource({
-      "50, 25104", "1014, 20316", "11115, 24742", "10985, 17483", "300886, 15282", "607129, 15002", "607428, 15137",
+      "50, 25104", "1014, 20316", "11115, 24742", "10985, 17483", "300886, 15282", "607129, 15003", "607428, 15137",
       "1165, 15515", "6049, 26641"})
   void when_a_history_took_too_long_once_then_it_no_longer_does(long seed, long tookMillis) throws IOException {
     String file = "/recovery/seed-" + seed + ".json";

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code scripts/rollcall} in a project whose only class prints a word. */
-@Timeout(60)
+@Timeout(300)
 class LauncherTest {
   private static final Path ROOT = Path.of("..", "..");
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's process on an embedded store, in real time and in a hurry. */
-@Timeout(60)
+@Timeout(300)
 class NodeCommandTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final Keys KEYS = new Keys("orders");

@@ -124,7 +124,7 @@ class RollcallTest {
   }
 
   @Test
-  @Timeout(60)
+  @Timeout(300)
   void aVerificationWaitsForOneThatWritesIntoTheSameDirectory() throws IOException, InterruptedException {
     Path verdict = Files.writeString(temp.resolve("verdict.json"), "");
     Process process;

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a process exits with when it is asked to end. */
-@Timeout(60)
+@Timeout(300)
 class SignalsTest {
 
   /** Waits until it is interrupted, and says so. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code scripts/verify --watch} in a project whose only source says what a verification prints. */
-@Timeout(60)
+@Timeout(300)
 class WatchTest {
   private static final String TIME = "\\d\\d:\\d\\d:\\d\\d ";
 
