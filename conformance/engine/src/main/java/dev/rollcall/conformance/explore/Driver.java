@@ -175,11 +175,11 @@ final class Driver {
     Map<Map<String, Value>, Transition> states = allowed.size() == 1 ? Map.of() : Successors.byState(allowed);
     if (states.size() <= 1) {
       taken.add(step.instance);
-      take(step, new Successors(states.isEmpty() ? allowed.get(0) : states.values().iterator().next()));
+      take(step, allowed, new Successors(states.isEmpty() ? allowed.get(0) : states.values().iterator().next()));
     } else {
       Set<Transition> produced = new HashSet<>();
       for (Transition wanted : states.values()) {
-        produced.add(take(step, new Successors(wanted, states)));
+        produced.add(take(step, allowed, new Successors(wanted, states)));
       }
       counts.choices.count(step.instance, state, states.values(), produced);
     }
@@ -187,7 +187,7 @@ final class Driver {
   }
 
   /** Takes a step once, and returns where it has led. */
-  private Transition take(Steps.Known step, Successors successors) {
+  private Transition take(Steps.Known step, List<Transition> allowed, Successors successors) {
     ActionInstance instance = step.instance;
     current = instance;
     system.restore(snapshot);
@@ -195,6 +195,10 @@ final class Driver {
     Optional<Mismatch> mismatch = check.take(instance.action(), instance.params(), landed.to().values());
     if (mismatch.isPresent()) {
       landed = successors.choice(system, mismatch).orElseThrow(() -> diverged(instance, successors, mismatch.get()));
+    }
+    if (check.returned().isPresent()) {
+      fail(Check.TRANSITION, instance, Optional.of(landed.to()),
+          Successors.compare(check.returned().get(), allowed, landed.to()));
     }
     counts.excluded += landed.isExcluded() ? 1 : 0;
     Object hidden = null;

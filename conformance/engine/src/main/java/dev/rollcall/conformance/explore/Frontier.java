@@ -31,6 +31,7 @@ final class Frontier {
   private final AtomicLong found = new AtomicLong();
   private volatile boolean spilled;
   private volatile boolean full;
+  private volatile boolean hasDetours;
 
   Frontier(ExploreOptions options) {
     this.options = options;
@@ -102,6 +103,7 @@ final class Frontier {
 
   /** Adds a state that the system has reached by another step than TLC, perhaps after TLC had left it. */
   void detour(StateHandle state, long source, int label, Object snapshot) {
+    hasDetours = true;
     synchronized (detours) {
       detours.putIfAbsent(state.fingerprint(), new Detour(state, source, label, snapshot));
     }
@@ -124,6 +126,11 @@ final class Frontier {
       }
       return null;
     }
+  }
+
+  /** Returns whether the system has left TLC's breadth-first order, so that ways may not be shortest ones. */
+  boolean hasDetours() {
+    return hasDetours;
   }
 
   Object initial(long state) {

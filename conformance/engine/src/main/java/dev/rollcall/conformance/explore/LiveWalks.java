@@ -11,12 +11,14 @@ import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.replay.StepResult.Returned;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -107,8 +109,17 @@ final class LiveWalks {
         if (choice.isPresent()) {
           to = choice.get().to();
         }
-        way.add(new TraceState(way.size(), step.action(), step.params(), to.values()));
-        if (mismatch.isPresent() && choice.isEmpty()) {
+        Map<String, Value> params = step.params();
+        if (choice.isPresent()) {
+          mismatch = Optional.empty();
+        }
+        if (mismatch.isEmpty() && check.returned().isPresent()) {
+          List<Transition> allowed = allowed(at, step, system).toList();
+          mismatch = Successors.compare(check.returned().get(), allowed, to);
+          params = params(allowed, to, check.returned().get());
+        }
+        way.add(new TraceState(way.size(), step.action(), params, to.values()));
+        if (mismatch.isPresent()) {
           return Optional.of(diverged(way, mismatch.get()));
         }
         taken++;
@@ -119,6 +130,14 @@ final class LiveWalks {
       }
     }
     return Optional.empty();
+  }
+
+  /** A replay compares the returned value with the trace, which therefore needs the parameters that the system chose. */
+  private static Map<String, Value> params(List<Transition> allowed, StateHandle to, Returned returned) {
+    List<Map<String, Value>> all = allowed.stream().filter(step -> step.to().values().equals(to.values()))
+        .map(step -> step.label().params()).toList();
+    return all.stream().filter(params -> returned.expected(params, to.values()).equals(returned.value())).findFirst()
+        .orElse(all.get(0));
   }
 
   /** Where the system has gone if the spec allows it, but it went elsewhere when it was explored. */

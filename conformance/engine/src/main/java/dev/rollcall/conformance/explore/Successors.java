@@ -2,7 +2,9 @@ package dev.rollcall.conformance.explore;
 
 import dev.rollcall.conformance.replay.Difference;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
+import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.replay.StepResult.Returned;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
@@ -32,6 +34,12 @@ record Successors(Transition wanted, Map<Map<String, Value>, Transition> allowed
       states.merge(step.to().values(), step, (first, second) -> first.isNew() ? first : second);
     }
     return states;
+  }
+
+  /** Compares a returned value with what those of the steps return that lead to the state that was reached. */
+  static Optional<Mismatch> compare(Returned returned, List<Transition> steps, StateHandle reached) {
+    return StepCheck.compare(returned, steps.stream().filter(step -> step.to().values().equals(reached.values()))
+        .map(step -> returned.expected(step.label().params(), reached.values())).toList());
   }
 
   /** Of several successors, the one that a state resembles most. */

@@ -84,7 +84,8 @@ public sealed interface ReplayResult {
     CHANGED_THOUGH_REFUSED("the implementation refuses what the spec forbids in this state, but changes its state"),
     HIDDEN_STATE_DIFFERS("the implementation reaches the spec's state, but its hidden state depends on the path taken"),
     NOT_ONE_EXECUTION("after an unknown outcome, the implementation does not end in the state of a single execution"),
-    TORN("the step failed on an injected store failure, but changed the implementation's state");
+    TORN("the step failed on an injected store failure, but changed the implementation's state"),
+    RETURN_DIFFERS("the implementation returns a different value than the spec");
 
     final String text;
 

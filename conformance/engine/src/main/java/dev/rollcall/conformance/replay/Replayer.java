@@ -10,10 +10,12 @@ import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.TraceStream;
 import dev.rollcall.conformance.trace.Value;
 import java.io.IOException;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeSet;
 
 /**
  * Drives a new system through a trace, and after each step compares what production shows with what the spec says.
@@ -65,6 +67,11 @@ public final class Replayer {
     }
 
     ReplayResult of(SystemUnderTest.Factory factory) {
+      if (!Collections.disjoint(factory.unobserved(), state.vars().keySet())) {
+        throw new UnreplayableTraceException("the adapter does not observe " + new TreeSet<>(factory.unobserved())
+            + ", and one trace does not tell which other values are possible. Explore the model instead. If the steps"
+            + " determine these variables, leave them out of the trace with ItfOptions.ignoring");
+      }
       StepCheck.checkVariables(state.vars().keySet(), factory.variables());
       SystemUnderTest system;
       try {
@@ -83,7 +90,8 @@ public final class Replayer {
           check.compare(state.vars()).map(this::diverged).or(() -> tryDisabled(system, check));
       while (diverged.isEmpty() && trace.hasNext()) {
         state = trace.next();
-        diverged = check.take(state.action(), params(system), state.vars()).map(this::diverged);
+        diverged = check.take(state.action(), params(system), state.vars()).or(() -> compareReturned(check))
+            .map(this::diverged);
         if (diverged.isEmpty()) {
           coverage.count(state.action());
           diverged = tryDisabled(system, check);
@@ -94,6 +102,11 @@ public final class Replayer {
       }
       trace.loop().ifPresent(loop -> close(loop, check));
       return new Conforms(state.index(), coverage.refusals().total() - refusedBefore);
+    }
+
+    private Optional<Mismatch> compareReturned(StepCheck check) {
+      return check.returned()
+          .flatMap(value -> StepCheck.compare(value, List.of(value.expected(state.params(), state.vars()))));
     }
 
     private Map<String, Value> params(SystemUnderTest system) {

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.replay;
 import dev.rollcall.conformance.replay.ActionCoverage.RefusalCounts;
 import dev.rollcall.conformance.replay.ReplayResult.Details;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
+import dev.rollcall.conformance.replay.StepResult.Returned;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import dev.rollcall.conformance.trace.Value;
 import java.util.List;
@@ -18,6 +19,7 @@ public final class StepCheck {
 
   private final SystemUnderTest system;
   private final BiPredicate<Map<String, Value>, Map<String, Value>> same;
+  private Optional<Returned> returned = Optional.empty();
 
   public StepCheck(SystemUnderTest system) {
     this(system, Map::equals);
@@ -48,6 +50,7 @@ public final class StepCheck {
    */
   public Optional<Mismatch> take(String action, Map<String, Value> params, Map<String, Value> expected) {
     StepResult result;
+    returned = Optional.empty();
     try {
       result = system.perform(action, params, expected);
     } catch (RuntimeException | Error e) {
@@ -56,7 +59,24 @@ public final class StepCheck {
     if (result instanceof StepResult.Refused refused) {
       return Optional.of(withExtraSteps(new Mismatch(Kind.REFUSED, Details.refused(refused.reason()))));
     }
+    returned = ((StepResult.Performed) result).returned();
     return compare(expected);
+  }
+
+  /** Returns what the latest step of {@link #take} returned. Its caller compares that, as it knows the spec's steps. */
+  public Optional<Returned> returned() {
+    return returned;
+  }
+
+  /** Compares a returned value with those that the spec allows. */
+  public static Optional<Mismatch> compare(Returned returned, List<Value> allowed) {
+    if (allowed.contains(returned.value())) {
+      return Optional.empty();
+    }
+    List<String> values = allowed.stream().distinct().map(Value::toString).toList();
+    return Optional.of(new Mismatch(Kind.RETURN_DIFFERS, new Details("", List.of(), List.of(), Optional.empty()))
+        .withNote("The implementation returned " + returned.value() + ". The spec allows " + returned.name() + " = "
+            + String.join(" or ", values) + "."));
   }
 
   /** Compares the state the system is in, and asks it for broken properties. */
@@ -91,11 +111,12 @@ public final class StepCheck {
   }
 
   /** Checks that trace and projection have the same variables, as some would go unchecked otherwise. */
-  static void checkVariables(Set<String> inTrace, Set<String> projected) {
+  public static void checkVariables(Set<String> inTrace, Set<String> projected) {
     if (!inTrace.equals(projected)) {
       throw new UnreplayableTraceException("the trace and the projection have different variables"
           + only("trace", inTrace, projected) + only("projection", projected, inTrace)
-          + ". Show every variable of the spec, in an annotated adapter with @SpecVariable, and no other");
+          + ". Show every variable of the spec, in an annotated adapter with @SpecVariable, and no other. To explore"
+          + " without a variable, declare it with @Unobserved");
     }
   }
 

@@ -98,6 +98,14 @@ public interface SystemUnderTest extends AutoCloseable {
     Set<String> variables();
 
     /**
+     * The spec's other variables, which these systems do not show. Exploration tracks their possible values. A variable
+     * that is in neither set is an error, so that none goes unchecked by mistake.
+     */
+    default Set<String> unobserved() {
+      return Set.of();
+    }
+
+    /**
      * A new system in its initial state, sharing nothing with others.
      *
      * @param header the trace's header, with its constants

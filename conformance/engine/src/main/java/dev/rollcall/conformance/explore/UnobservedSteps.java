@@ -1,0 +1,253 @@
+package dev.rollcall.conformance.explore;
+
+import dev.rollcall.conformance.explore.CoveringSuite.Walk;
+import dev.rollcall.conformance.explore.Exploration.Divergence;
+import dev.rollcall.conformance.explore.Exploration.StepCounts;
+import dev.rollcall.conformance.explore.Exploration.Walked;
+import dev.rollcall.conformance.explore.PossibleStates.Move;
+import dev.rollcall.conformance.explore.PossibleStates.Possible;
+import dev.rollcall.conformance.explore.StateTracker.Observation;
+import dev.rollcall.conformance.explore.TransitionGraph.TransitionGraphBuilder;
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepCheck;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.tlc.SpecInfo;
+import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Takes the steps of an exploration in which variables are not observed. The explorer then cannot follow TLC state by
+ * state, as it does not know which state the implementation is in. So, after TLC has checked the model, this goes breadth
+ * first through the sets of {@link PossibleStates}. Used once, by one thread.
+ */
+final class UnobservedSteps {
+  private static final int MOST_TRACKED = 1_000_000;
+  private static final int MOST_SETS = 100_000;
+
+  private final StateTracker tracker;
+  private final ExploreOptions options;
+  private final StepCounts counts;
+  private final Optional<HiddenAudit> audit;
+  private final Map<Object, Long> numbers = new HashMap<>();
+  private final Queue<Node> queue = new ArrayDeque<>();
+  private final Set<Long> reached = new HashSet<>();
+  private final Set<String> withoutStore = new HashSet<>();
+
+  // What the live walks need. The label of an edge is the index of its move.
+  private final TransitionGraphBuilder graph = new TransitionGraphBuilder();
+  private final Map<Long, StateHandle> starts = new HashMap<>();
+  private final List<Move> moves = new ArrayList<>();
+  private int walks;
+  private long walked;
+
+  private long tracked;
+  private int length;
+
+  UnobservedSteps(StateTracker tracker, ExploreOptions options, StepCounts counts, Optional<HiddenAudit> audit) {
+    this.tracker = tracker;
+    this.options = options;
+    this.counts = counts;
+    this.audit = audit;
+  }
+
+  /** @param steered the possible state towards which the system was steered on its way here */
+  private record Node(long number, PossibleStates possible, Possible steered, Object snapshot) {}
+
+  /** Rejects a declaration under which a variable would go unchecked by mistake, or the tracking would be wrong. */
+  static void validate(SystemUnderTest.Factory factory, SpecInfo spec) {
+    Set<String> shown = new TreeSet<>(spec.variables());
+    for (String name : new TreeSet<>(factory.unobserved())) {
+      if (!shown.remove(name)) {
+        throw new UnreplayableTraceException(
+            name + " is declared as unobserved, but the spec has no such variable; it has " + spec.variables());
+      } else if (factory.variables().contains(name)) {
+        throw new UnreplayableTraceException(name + " is declared as unobserved, but the adapter shows it");
+      }
+    }
+    StepCheck.checkVariables(shown, factory.variables());
+    if (spec.lacksStates()) {
+      throw new UnreplayableTraceException("variables cannot be left unobserved with SYMMETRY or a VIEW, under which TLC"
+          + " leaves out states that may be possible. Remove it from the configuration");
+    }
+  }
+
+  /**
+   * Explores until the first divergence.
+   *
+   * @param isOver asked before each set; ends the exploration early
+   */
+  Optional<Divergence> explore(BooleanSupplier isOver) {
+    for (StateHandle initial : tracker.initials()) {
+      try (ExplorableSystem system = tracker.start(initial)) {
+        Observation begun = tracker.begin(system, initial);
+        if (begun.divergence().isPresent()) {
+          return begun.divergence();
+        }
+        long number = add(system, begun.next(), initial.values());
+        graph.initial(number);
+        starts.putIfAbsent(number, initial);
+      }
+    }
+    try (ExplorableSystem system = tracker.start(tracker.initials().iterator().next())) {
+      for (Node node = queue.poll(); node != null && !isOver.getAsBoolean(); node = queue.poll()) {
+        for (Move move : moves(system, node)) {
+          Optional<Divergence> divergence = take(system, node, move);
+          if (divergence.isPresent()) {
+            length = node.possible.length() + 1;
+            return divergence;
+          }
+        }
+      }
+    }
+    return options.has(Check.LIVE_WALK) && !isOver.getAsBoolean() ? walk() : Optional.empty();
+  }
+
+  /** Without hidden state to tell systems apart, each is steered on from where it was steered to. */
+  private List<Move> moves(ExplorableSystem system, Node node) {
+    List<Move> all = tracker.moves(system, node.possible);
+    return audit.isPresent() ? all : all.stream().filter(move -> {
+      List<Move> own = tracker.moves(system, List.of(node.steered), move.step());
+      return own.isEmpty() || own.contains(move);
+    }).toList();
+  }
+
+  private Optional<Divergence> take(ExplorableSystem system, Node node, Move move) {
+    ActionInstance step = move.step();
+    try {
+      if (!tracker.canTake(system, node.possible, step)) {
+        throw new UnreplayableTraceException("some of the possible states allow this step and others do not, and the"
+            + " implementation is not asked to refuse it. Observe the variables of its guard, or let the implementation"
+            + " refuse it: it must not be an environment action, and the check of refusals must be on");
+      }
+      system.restore(node.snapshot);
+      Observation seen = tracker.take(system, node.possible, move);
+      if (seen.divergence().isPresent()) {
+        return seen.divergence();
+      }
+      PossibleStates next = seen.next();
+      if (seen.refusal().isPresent()) {
+        counts.coverage.refusals().count(step.action(), seen.refusal().get());
+      } else {
+        counts.coverage.count(step.action());
+        counts.excluded += next.isInModel() ? 0 : 1;
+      }
+      if (next.length() > node.possible.length() && next.isInModel()) {
+        Optional<Divergence> differs = audit(system, node.possible, next, seen.refusal().map(reason -> step));
+        if (differs.isPresent()) {
+          return differs;
+        }
+        long number = add(system, next, seen.refusal().isPresent() ? node.steered.state.values() : move.wanted());
+        graph.edge(node.number, number, Integer.toString(moves.size()));
+        moves.add(move);
+      }
+      if (seen.refusal().isEmpty() && withoutStore.add(step.action())) {
+        rejectStore(system, node, move);
+      }
+      return Optional.empty();
+    } catch (UnreplayableTraceException e) {
+      List<String> way = node.steered.behaviour().stream().skip(1).map(TraceState::step).toList();
+      e.locate("trying " + step + (way.isEmpty() ? " at the start" : " after " + String.join(", ", way)), way.size());
+      throw e;
+    }
+  }
+
+  /** Hidden state may differ among several possible states. It must not once the state is known. */
+  private Optional<Divergence> audit(
+      ExplorableSystem system, PossibleStates from, PossibleStates next, Optional<ActionInstance> refused) {
+    if (audit.isEmpty() || next.states().size() > 1) {
+      return Optional.empty();
+    }
+    Possible only = next.states().values().iterator().next();
+    return audit.get().check(only.state.fingerprint(), system.hiddenState()).flatMap(mismatch -> tracker
+        .diverged(refused.isPresent() ? next : from, Check.HIDDEN_STATE, only, null, mismatch).divergence());
+  }
+
+  private void rejectStore(ExplorableSystem system, Node node, Move move) {
+    boolean injects = options.has(Check.UNKNOWN_OUTCOME) || options.has(Check.TORN_STEP);
+    String action = move.step().action();
+    Map<String, Value> params = move.step().params();
+    system.restore(node.snapshot);
+    if ((injects && system.performUnder(StoreFault.CONFLICT, action, params, move.wanted()).isPresent())
+        || (options.has(Check.LATE_SETTLEMENT)
+            && system.performUnder(StoreFault.UNKNOWN_COMMITTED, action, params, () -> {}).isPresent())) {
+      throw new UnreplayableTraceException("store failures cannot be injected while variables are unobserved. Observe"
+          + " all variables, or skip those checks: without(UNKNOWN_OUTCOME, TORN_STEP, LATE_SETTLEMENT)");
+    }
+  }
+
+  /** One set can stand for systems that have made different hidden choices. Each of them is explored. */
+  private long add(ExplorableSystem system, PossibleStates possible, Map<String, Value> wanted) {
+    Possible steered = possible.states().getOrDefault(wanted, possible.states().values().iterator().next());
+    Object key = List.of(possible.key(), audit.isPresent() ? system.hiddenState() : steered.state.values());
+    long next = numbers.size();
+    Long known = numbers.putIfAbsent(key, next);
+    if (known != null) {
+      return known;
+    }
+    tracked += possible.states().size();
+    if (tracked > MOST_TRACKED || numbers.size() > MOST_SETS) {
+      throw new UnreplayableTraceException(String.format(Locale.ROOT,
+          "the limit for unobserved variables is %,d sets of possible states, with %,d states in all. Observe more"
+              + " variables or use smaller constants. If the implementation has a field that no step depends on, such as"
+              + " a counter, annotate it with @MayDiffer",
+          MOST_SETS, MOST_TRACKED));
+    }
+    possible.states().values().stream().filter(each -> each.isInModel)
+        .forEach(each -> reached.add(each.state.fingerprint()));
+    queue.add(new Node(next, possible, steered, system.snapshot()));
+    return next;
+  }
+
+  /** Does what {@link LiveWalks} does, with sets for states. */
+  private Optional<Divergence> walk() {
+    TransitionGraph all = graph.build();
+    for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
+      walks++;
+      StateHandle initial = starts.get(all.key(walk.start()));
+      try (ExplorableSystem system = tracker.start(initial)) {
+        Observation seen = tracker.begin(system, initial);
+        for (int i = 0; i < walk.length() && seen.divergence().isEmpty() && seen.next().isInModel(); i++) {
+          Move move = moves.get(Integer.parseInt(all.label(walk.edge(i))));
+          // The system may have chosen another way than when it was explored.
+          if (tracker.canTake(system, seen.next(), move.step())) {
+            length = seen.next().length() + 1;
+            seen = tracker.take(system, seen.next(), move);
+            walked++;
+          }
+        }
+        if (seen.divergence().isPresent()) {
+          return seen.divergence().map(found -> new Divergence(Check.LIVE_WALK, found.trace(), found.diverged()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the steps of the divergence that was found, including refusals that rule out states. */
+  int length() {
+    return length;
+  }
+
+  /** Returns the number of the model's states that were possible at some time. */
+  long reached() {
+    return reached.size();
+  }
+
+  Walked walked() {
+    return new Walked(walks, walked, "");
+  }
+}
