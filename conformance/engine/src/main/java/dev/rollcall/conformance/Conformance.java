@@ -188,6 +188,8 @@ public final class Conformance {
       text.append(String.format(Locale.ROOT, "; %s ended in %,d of %,d allowed ways", choice.getKey(),
           choice.getValue().produced(), choice.getValue().allowed()));
     }
+    factory.impossibleChecks().forEach(
+        (check, why) -> text.append("; not checked: ").append(check.title()).append(" (").append(why).append(')'));
     return text.append(String.format(Locale.ROOT, "; %.1f s", found.tlc().stats().seconds())).toString();
   }
 }

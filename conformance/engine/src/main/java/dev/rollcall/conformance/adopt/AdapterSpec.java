@@ -4,6 +4,7 @@ import dev.rollcall.conformance.adopt.TypeConversion.Unconvertible;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.trace.Value;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
@@ -47,14 +48,19 @@ record AdapterSpec(
    * Reads the annotations.
    *
    * @param driven an object to be driven, as new
-   * @param goesBack whether it has to be able to go back
    * @throws BadAdapterException if they do not make sense
    */
-  static AdapterSpec of(Class<?> spec, Object driven, boolean goesBack) {
+  static AdapterSpec of(Class<?> spec, Object driven) {
     AdapterErrors errors = new AdapterErrors(spec);
-    AdapterSpec adapter = new Reader(new Source(spec, driven.getClass(), errors), errors).read(driven, goesBack);
+    AdapterSpec adapter = new Reader(new Source(spec, driven.getClass(), errors), errors).read(driven);
     errors.throwIfAny();
     return adapter;
+  }
+
+  /** Returns whether an adapter has a {@link SpecState}, valid or not. */
+  static boolean declaresState(Class<?> spec) {
+    return Stream.<AnnotatedElement>concat(Source.lineage(spec).stream(), Source.allFields(spec).stream())
+        .anyMatch(element -> element.isAnnotationPresent(SpecState.class));
   }
 
   /** Returns the sets that parameters range over and that the spec has to know. */
@@ -80,7 +86,7 @@ record AdapterSpec(
   /** Reads the annotations of one adapter. Each error is noted, so that all are found at once. */
   private record Reader(Source source, AdapterErrors errors) {
 
-    AdapterSpec read(Object driven, boolean goesBack) {
+    AdapterSpec read(Object driven) {
       AdapterSpec adapter = new AdapterSpec(
           members(SpecAction.class, SpecAction::value, this::checkAction),
           members(SpecVariable.class, SpecVariable::value, this::checkVariable),
@@ -93,10 +99,6 @@ record AdapterSpec(
       }
       if (source.members(SpecVariable.class).isEmpty()) {
         errors.add(name, "it names no variable; put @SpecVariable before the methods or fields that show them");
-      }
-      if (goesBack && whole().isEmpty() && source.fields(SpecState.class).isEmpty()) {
-        errors.add(name, "it does not say how to go back to where it was; put @SpecState(copy = \"copy\") on the type,"
-            + " or @SpecState on the fields that change");
       }
       return adapter;
     }

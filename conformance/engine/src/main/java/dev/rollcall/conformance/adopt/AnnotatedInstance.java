@@ -31,8 +31,11 @@ final class AnnotatedInstance implements ExplorableSystem {
   private final Optional<Call> store;
   private final boolean goesBack;
   private final State state;
+  private final Owned owned;
 
-  AnnotatedInstance(AdapterSpec adapter, VariableMap.Names names, Object driven, TraceHeader header, TraceState first) {
+  AnnotatedInstance(AdapterSpec adapter, VariableMap.Names names, Object driven, TraceHeader header, TraceState first,
+      Owned owned) {
+    this.owned = owned;
     this.actions = new Actions(adapter.actions());
     this.names = names;
     this.store = adapter.store();
@@ -181,5 +184,10 @@ final class AnnotatedInstance implements ExplorableSystem {
   @Override
   public Object hiddenState() {
     return state.hidden();
+  }
+
+  @Override
+  public void close() {
+    owned.close();
   }
 }

@@ -2,6 +2,7 @@ package dev.rollcall.conformance.adopt;
 
 import dev.rollcall.conformance.adopt.TypeConversion.Unconvertible;
 import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.ReplayedSystem;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
@@ -14,12 +15,16 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Makes a class explorable through the annotations {@link SpecAction}, {@link SpecVariable}, {@link SpecInvariant} and
- * {@link SpecState}. They can be on the class itself, on an adapter that holds it, or on an interface that only names
+ * Makes a class explorable through the annotations {@link SpecAction}, {@link SpecVariable} and {@link
+ * SpecInvariant}. They can be on the class itself, on an adapter that holds it, or on an interface that only names
  * its methods, so that the implementation does not depend on them.
  *
  * <p>Each action is tried with all values of its parameters ({@link In}), and the class must refuse those that the
  * specification disables. With {@link SpecStore}, each step is also tried with injected store failures.
+ *
+ * <p>Each state is reached by replaying its steps on a new object ({@link ReplayedSystem}), which is closed afterwards if
+ * it is {@link AutoCloseable}. With {@link SpecState}, states are copied instead: that is faster, and also checks hidden
+ * state.
  */
 public final class AnnotatedSystem {
   private AnnotatedSystem() {}
@@ -33,7 +38,7 @@ public final class AnnotatedSystem {
    */
   public static ExplorableSystem.Factory of(Supplier<?> adapter) {
     Object first = next(adapter);
-    return new Factory(first.getClass(), first, adapter, true);
+    return explorable(first.getClass(), first, adapter);
   }
 
   /**
@@ -47,12 +52,21 @@ public final class AnnotatedSystem {
    * @throws BadAdapterException if the annotations are invalid or do not match the class; the message lists all errors
    */
   public static ExplorableSystem.Factory of(Class<?> spec, Supplier<?> driven) {
-    return new Factory(spec, next(driven), driven, true);
+    return explorable(spec, next(driven), driven);
+  }
+
+  private static ExplorableSystem.Factory explorable(Class<?> spec, Object first, Supplier<?> supplier) {
+    if (AdapterSpec.declaresState(spec)) {
+      return new Factory(spec, first, supplier, false);
+    }
+    try (Owned sample = new Owned(true)) {
+      return ReplayedSystem.factory(new Factory(spec, sample.add(first), supplier, true));
+    }
   }
 
   /**
-   * Like {@link #of(Supplier)}, but only for replaying traces. A replay restores no state, so {@link SpecState} is
-   * optional. Without it, a refused step is only checked for changes to the variables.
+   * Like {@link #of(Supplier)}, but only for replaying traces. It closes no objects. Without {@link
+   * SpecState}, a refused step is only checked for changes to the variables.
    */
   public static SystemUnderTest.Factory forReplay(Supplier<?> adapter) {
     Object first = next(adapter);
@@ -77,14 +91,16 @@ public final class AnnotatedSystem {
     private final VariableMap.Names names;
     private final Class<?> type;
     private final Supplier<?> supplier;
+    private final boolean closes;
 
-    Factory(Class<?> spec, Object first, Supplier<?> supplier, boolean goesBack) {
+    Factory(Class<?> spec, Object first, Supplier<?> supplier, boolean closes) {
+      this.closes = closes;
       this.type = first.getClass();
       if (!spec.isInterface() && !spec.isInstance(first)) {
         throw new BadAdapterException(spec.getName() + " is neither an interface nor a superclass of "
             + type.getName() + "; make it an interface that names the methods of that class");
       }
-      this.adapter = AdapterSpec.of(spec, first, goesBack);
+      this.adapter = AdapterSpec.of(spec, first);
       this.names = new VariableMap.Names(List.copyOf(adapter.variables().keySet()));
       this.supplier = supplier;
     }
@@ -96,13 +112,24 @@ public final class AnnotatedSystem {
 
     @Override
     public ExplorableSystem start(TraceHeader header, TraceState first) {
-      Object driven = next(supplier);
+      Owned owned = new Owned(closes);
+      try {
+        return start(header, first, owned);
+      } catch (RuntimeException | Error e) {
+        try (owned) {
+          throw e;
+        }
+      }
+    }
+
+    private ExplorableSystem start(TraceHeader header, TraceState first, Owned owned) {
+      Object driven = owned.add(next(supplier));
       if (driven.getClass() != type) {
         throw new BadAdapterException("the supplier gave a " + type.getName() + " first and a "
             + driven.getClass().getName() + " now; let it give objects of one class");
       }
       Object started = adapter.init().map(init -> start(init, driven, header, first)).orElse(driven);
-      return new AnnotatedInstance(adapter, names, started, header, first);
+      return new AnnotatedInstance(adapter, names, owned.add(started), header, first, owned);
     }
 
     private static Object start(SpecMember<SpecInit> init, Object driven, TraceHeader header, TraceState first) {

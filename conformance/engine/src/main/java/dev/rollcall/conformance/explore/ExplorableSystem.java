@@ -76,6 +76,14 @@ public interface ExplorableSystem extends SystemUnderTest {
     return performUnder(fault, action, params);
   }
 
+  /**
+   * Called when an exploration has ended, before its verdict, and possibly after {@link #close}. A system that restores
+   * states by replay checks here that its steps can be repeated, and leaves nothing open.
+   *
+   * @throws ReplayedSystem.NotDeterministicException if they cannot
+   */
+  default void checkRepeatable() {}
+
   /** The whole snapshot: nothing else can have changed. */
   @Override
   default Object fingerprint() {
@@ -117,6 +125,11 @@ public interface ExplorableSystem extends SystemUnderTest {
      * verification fails if any other is missing, or if one of these is shown after all.
      */
     default Map<String, String> impossibleEffects() {
+      return Map.of();
+    }
+
+    /** The checks that cannot be made on its systems, each with the reason. They are skipped, and must be reported. */
+    default Map<Check, String> impossibleChecks() {
       return Map.of();
     }
 

@@ -53,6 +53,7 @@ public final class Explorer implements TransitionListener {
   private final AtomicReference<StepFinding> finding = new AtomicReference<>();
   private final AtomicReference<Throwable> broken = new AtomicReference<>();
   private final Queue<Driver> drivers = new ConcurrentLinkedQueue<>();
+  private final Queue<ExplorableSystem> open = new ConcurrentLinkedQueue<>();
   @SuppressWarnings("ThreadLocalUsage") // One driver a thread and run.
   private final ThreadLocal<Driver> mine = ThreadLocal.withInitial(this::newDriver);
 
@@ -71,10 +72,10 @@ public final class Explorer implements TransitionListener {
     this.module = module;
     this.model = model;
     this.factory = factory;
-    this.options = options;
+    this.options = options.without(factory.impossibleChecks().keySet().toArray(Check[]::new));
     this.kills = new VariantKills(variants);
     this.frontier = new Frontier(options);
-    this.audit = options.has(Check.HIDDEN_STATE) ? Optional.of(new HiddenAudit()) : Optional.empty();
+    this.audit = this.options.has(Check.HIDDEN_STATE) ? Optional.of(new HiddenAudit()) : Optional.empty();
   }
 
   /**
@@ -96,10 +97,27 @@ public final class Explorer implements TransitionListener {
   }
 
   Exploration run(TlcRun run) {
-    return Tlc.check(run.withSets(factory.sets()).withTransitions(this), result -> {
-      Optional<Outcome> cut = result.passed() ? goOn(run, result.stats().seconds()) : Optional.empty();
-      return exploration(cut.map(result::withOutcome).orElse(result), Optional.empty());
-    });
+    try {
+      return Tlc.check(run.withSets(factory.sets()).withTransitions(this), result -> {
+        Optional<Outcome> cut = result.passed() ? goOn(run, result.stats().seconds()) : Optional.empty();
+        return exploration(cut.map(result::withOutcome).orElse(result), Optional.empty());
+      });
+    } finally {
+      closeSystems();
+    }
+  }
+
+  /** Closes the workers' systems. A failure to do so does not replace an earlier finding. */
+  private void closeSystems() {
+    for (ExplorableSystem system = open.poll(); system != null; system = open.poll()) {
+      try {
+        system.close();
+      } catch (RuntimeException e) {
+        if (finding.get() == null) {
+          broken.compareAndSet(null, e);
+        }
+      }
+    }
   }
 
   /**
@@ -152,6 +170,8 @@ public final class Explorer implements TransitionListener {
   }
 
   private Exploration exploration(CheckResult result, Optional<GraphDigest> digest) {
+    List<ExplorableSystem> systems = List.copyOf(open);
+    closeSystems();
     if (broken.get() != null) {
       throw failure(broken.get(), result.spec());
     }
@@ -159,6 +179,7 @@ public final class Explorer implements TransitionListener {
     Optional<Divergence> divergence = finding.get() != null
         ? Optional.of(new TraceReconstruction(header, frontier, labels::get, initials).to(finding.get()))
         : result.passed() ? walks.flatMap(LiveWalks::take) : Optional.empty();
+    systems.forEach(ExplorableSystem::checkRepeatable);
     String noWalks = options.has(Check.LIVE_WALK) && lacksStates
         ? "the configuration uses SYMMETRY or a VIEW, under which TLC leaves states out" : "";
     return new Exploration(result, divergence, counts, kills.all(),
@@ -227,6 +248,7 @@ public final class Explorer implements TransitionListener {
             : mismatch.get().kind() == Kind.STATE_DIFFERS && mismatch.get().details().violations().isEmpty()
                 ? byState.get(system.project()) : null;
         if (at == null) {
+          system.checkRepeatable();
           throw found(new StepFinding(Check.TRANSITION, wanted, Optional.empty(), Optional.empty(),
               lacksStates ? elsewhere(mismatch.orElseThrow()) : mismatch.orElseThrow()));
         }
@@ -264,7 +286,9 @@ public final class Explorer implements TransitionListener {
     TraceState start = traceOf(first);
     List<VariantDriver> variants = kills.variants().stream()
         .map(variant -> new VariantDriver(variant, variant.factory().start(header, start), kills, options)).toList();
-    Driver driver = new Driver(this, factory.start(header, start), first.values(), variants);
+    ExplorableSystem system = factory.start(header, start);
+    open.add(system);
+    Driver driver = new Driver(this, system, first.values(), variants);
     drivers.add(driver);
     return driver;
   }

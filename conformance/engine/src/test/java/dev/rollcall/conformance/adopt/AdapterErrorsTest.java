@@ -51,8 +51,7 @@ class AdapterErrorsTest {
   void a_class_without_annotations() {
     assertHasErrors(new Object(),
         "Object: it names no action; put @SpecAction before the methods that take steps",
-        "Object: it names no variable; put @SpecVariable before the methods or fields that show them",
-        "Object: it does not say how to go back to where it was; put @SpecState(copy = \"copy\") on the type");
+        "Object: it names no variable; put @SpecVariable before the methods or fields that show them");
   }
 
   @Test
@@ -330,8 +329,7 @@ class AdapterErrorsTest {
             "Misnamed.jump(): " + Fine.class.getName() + " has no method of this name with these parameters; call it as"
                 + " the class does, or give it a body here",
             "Misnamed.count(): it returns String here, but int in " + Fine.class.getName()
-                + "; let both return the same",
-            "Misnamed: it does not say how to go back");
+                + "; let both return the same");
     assertThatThrownBy(() -> AnnotatedSystem.of(String.class, Fine::new)).isInstanceOf(BadAdapterException.class)
         .hasMessageContaining("java.lang.String is neither an interface nor a superclass of " + Fine.class.getName());
   }

@@ -1,0 +1,46 @@
+package dev.rollcall.conformance.adopt;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** The objects that were created for one system, to be closed with it. Not thread-safe. */
+final class Owned implements AutoCloseable {
+  private final boolean closes;
+  private final Deque<AutoCloseable> open = new ArrayDeque<>();
+
+  /** @param closes false if the objects are not the engine's to close, because copies may share what they hold */
+  Owned(boolean closes) {
+    this.closes = closes;
+  }
+
+  /** Returns the object. */
+  Object add(Object object) {
+    if (closes && object instanceof AutoCloseable closeable && open.stream().noneMatch(known -> known == closeable)) {
+      open.push(closeable);
+    }
+    return object;
+  }
+
+  /** Closes all objects, the latest first, even if one fails. */
+  @Override
+  public void close() {
+    BadAdapterException failure = null;
+    for (AutoCloseable object = open.poll(); object != null; object = open.poll()) {
+      try {
+        object.close();
+      } catch (Exception e) {
+        if (e instanceof InterruptedException) {
+          Thread.currentThread().interrupt();
+        }
+        if (failure == null) {
+          failure = new BadAdapterException(object.getClass().getName() + ".close() threw " + e
+              + "; let it succeed in every state, because the engine closes each object that it is done with");
+        }
+        failure.addSuppressed(e);
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+}

@@ -1,0 +1,396 @@
+package dev.rollcall.conformance.explore;
+
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepResult;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Makes a system explorable that cannot be copied. A snapshot is the list of steps that led to a state. Restoring it
+ * costs nothing until the next step, which first replays the list on a new system and closes the old one. Every replayed
+ * step must give the result and the variables that it gave the first time.
+ *
+ * <p>Only the variables are visible, so a refused step may have changed something else. Once snapshots are in use, a
+ * system that has refused a step therefore takes no other. Without snapshots, as in a walk or the replay of a trace, one
+ * system takes all steps. Not thread-safe.
+ */
+public final class ReplayedSystem implements ExplorableSystem {
+  private static final int EARLY_STEPS = 64;
+  private static final int REPEATS = 8;
+
+  private final SystemUnderTest.Factory factory;
+  /** The first steps that were tried. Repeated at the end, they show state that outlives a system. */
+  private final List<History> early = new ArrayList<>();
+  private final Set<String> actionsWithoutStore = new HashSet<>();
+  /** The latest step that was tried, whatever became of it. */
+  private History latest;
+  /** The state that callers see. */
+  private History at;
+  /** Null if none is open. */
+  private SystemUnderTest live;
+  /** The state of {@link #live}; null if it is of no further use. */
+  private History liveAt;
+  private boolean hasRefused;
+  private boolean usesSnapshots;
+
+  private ReplayedSystem(SystemUnderTest.Factory factory, TraceHeader header, TraceState first) {
+    this.factory = factory;
+    this.live = factory.start(header, first);
+    try {
+      at = new History(null, header, first, null, observe(system -> null));
+    } catch (RuntimeException | Error e) {
+      closeAfter(e);
+      throw e;
+    }
+    liveAt = at;
+    latest = at;
+  }
+
+  /**
+   * Returns a factory of explorable systems.
+   *
+   * @param factory starts systems that are deterministic, and share no mutable state. If they are {@link
+   *     ExplorableSystem}s, store failures are injected too, but their own snapshots are not used
+   */
+  public static ExplorableSystem.Factory factory(SystemUnderTest.Factory factory) {
+    return new Replaying(factory);
+  }
+
+  private record Replaying(SystemUnderTest.Factory plain) implements ExplorableSystem.Factory {
+    @Override
+    public ExplorableSystem start(TraceHeader header, TraceState first) {
+      return new ReplayedSystem(plain, header, first);
+    }
+
+    @Override
+    public Set<String> variables() {
+      return plain.variables();
+    }
+
+    @Override
+    public Set<String> sets() {
+      return plain instanceof ExplorableSystem.Factory full ? full.sets() : Set.of();
+    }
+
+    @Override
+    public Map<String, Set<String>> refusalReasons() {
+      return plain instanceof ExplorableSystem.Factory full ? full.refusalReasons() : Map.of();
+    }
+
+    @Override
+    public Set<String> actWithoutStore() {
+      return plain instanceof ExplorableSystem.Factory full ? full.actWithoutStore() : Set.of();
+    }
+
+    @Override
+    public Map<Check, String> impossibleChecks() {
+      return Map.of(Check.HIDDEN_STATE, "states are replayed, not copied, so only variables are compared, also after"
+          + " a refusal");
+    }
+  }
+
+  private record Step(String action, Map<String, Value> params, Function<SystemUnderTest, Object> call) {
+    @Override
+    public String toString() {
+      return new ActionInstance(action, params).step();
+    }
+  }
+
+  /**
+   * What a step did.
+   *
+   * @param result what it returned; null at the start, and if it threw
+   * @param variables null after a crash
+   * @param crash what the step or the projection threw; null if nothing
+   */
+  private record Outcome(Object result, Map<String, Value> variables, Throwable crash) {
+    private Object answer() {
+      Object answer = result instanceof Optional<?> faulted
+          ? faulted.map(step -> ((FaultedStep) step).result()).orElse(null) : result;
+      // The text of a reason may hold a time or an identity hash.
+      return answer instanceof StepResult.Refused ? StepResult.Refused.class : answer;
+    }
+
+    boolean isRefusal() {
+      return StepResult.Refused.class.equals(answer());
+    }
+
+    boolean repeats(Outcome first) {
+      return Objects.equals(answer(), first.answer()) && Objects.equals(variables, first.variables);
+    }
+
+    void throwIfCrashed() {
+      if (crash instanceof Error error) {
+        throw error;
+      } else if (crash instanceof RuntimeException exception) {
+        throw exception;
+      }
+    }
+
+    @Override
+    public String toString() {
+      return crash != null ? "threw " + crash : (result == null ? "" : result + ", ") + new TreeMap<>(variables);
+    }
+  }
+
+  /** A start and the steps since, as a list that shares its prefix with others. Immutable; compared by identity. */
+  private static final class History {
+    /** Null at the start, like {@link #step}. */
+    final History before;
+    final TraceHeader header;
+    final TraceState first;
+    final Step step;
+    final Outcome outcome;
+
+    History(History before, TraceHeader header, TraceState first, Step step, Outcome outcome) {
+      this.before = before;
+      this.header = header;
+      this.first = first;
+      this.step = step;
+      this.outcome = outcome;
+    }
+
+    @Override
+    public String toString() {
+      Deque<String> steps = new ArrayDeque<>();
+      for (History each = this; each.before != null; each = each.before) {
+        steps.push(each.step.toString());
+      }
+      return steps.isEmpty() ? "at the start" : "after " + String.join(", ", steps);
+    }
+  }
+
+  @Override
+  public StepResult perform(String action, Map<String, Value> params) {
+    return (StepResult) take(new Step(action, params, system -> system.perform(action, params)));
+  }
+
+  @Override
+  public StepResult perform(String action, Map<String, Value> params, Map<String, Value> wanted) {
+    return (StepResult) take(new Step(action, params, system -> system.perform(action, params, wanted)));
+  }
+
+  @Override
+  public Optional<FaultedStep> performUnder(StoreFault fault, String action, Map<String, Value> params) {
+    return performUnder(fault, action, params, Map.of());
+  }
+
+  @Override
+  public Optional<FaultedStep> performUnder(
+      StoreFault fault, String action, Map<String, Value> params, Map<String, Value> wanted) {
+    if (actionsWithoutStore.contains(action) || !(anySystem() instanceof ExplorableSystem)) {
+      return Optional.empty();
+    }
+    Optional<?> taken = (Optional<?>) take(
+        new Step(action, params, system -> ((ExplorableSystem) system).performUnder(fault, action, params, wanted)));
+    if (taken.isEmpty()) {
+      actionsWithoutStore.add(action);
+    }
+    return taken.map(FaultedStep.class::cast);
+  }
+
+  private Object take(Step step) {
+    if (hasRefused && usesSnapshots) {
+      liveAt = null;
+    }
+    catchUp();
+    liveAt = null;
+    Outcome outcome = observe(step.call());
+    if (Optional.empty().equals(outcome.result())) {
+      liveAt = at; // The action uses no store, so it was not taken.
+      return outcome.result();
+    }
+    latest = new History(at, at.header, at.first, step, outcome);
+    if (early.size() < EARLY_STEPS) {
+      early.add(latest);
+    }
+    if (outcome.isRefusal() && Objects.equals(outcome.variables(), at.outcome.variables())) {
+      hasRefused = true;
+    } else {
+      at = latest;
+    }
+    liveAt = at;
+    outcome.throwIfCrashed();
+    return outcome.result();
+  }
+
+  /** Projects exactly once after each step, also in a replay, because reading a variable may have side effects. */
+  private Outcome observe(Function<SystemUnderTest, Object> call) {
+    try {
+      return new Outcome(call.apply(live), live.project(), null);
+    } catch (UnreplayableTraceException | OutOfMemoryError e) {
+      throw e;
+    } catch (RuntimeException | Error e) {
+      return new Outcome(null, null, e);
+    }
+  }
+
+  /** Brings the live system to the state that callers see, by as few steps as possible. */
+  private void catchUp() {
+    History from = liveAt;
+    Deque<History> missing = new ArrayDeque<>();
+    for (History each = at; each != null && each != from; each = each.before) {
+      missing.push(each);
+    }
+    for (History next : missing) {
+      if (next.before == null) {
+        close();
+      }
+      liveAt = null;
+      Outcome again = next.before == null ? restart(next) : observe(next.step.call());
+      if (!again.repeats(next.outcome)) {
+        throw new NotDeterministicException(next, again);
+      }
+      liveAt = next;
+    }
+  }
+
+  private Outcome restart(History start) {
+    hasRefused = false;
+    try {
+      live = factory.start(start.header, start.first);
+    } catch (UnreplayableTraceException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      throw new NotDeterministicException(start, new Outcome(null, null, e));
+    }
+    return observe(system -> null);
+  }
+
+  /** Returns a system for questions whose answers do not depend on its state. */
+  private SystemUnderTest anySystem() {
+    if (live == null) {
+      catchUp();
+    }
+    return live;
+  }
+
+  @Override
+  public void checkRepeatable() {
+    History current = at;
+    List<History> repeated = new ArrayList<>(early);
+    for (int i = 0; i < REPEATS; i++) {
+      repeated.add(latest);
+    }
+    try {
+      for (History history : repeated) {
+        closeQuietly();
+        at = history;
+        catchUp();
+      }
+    } finally {
+      at = current;
+      closeQuietly();
+    }
+  }
+
+  /** For a state that was closed before, or that has diverged: a failure to close it is no news. */
+  private void closeQuietly() {
+    closeAfter(new IllegalStateException());
+  }
+
+  private void closeAfter(Throwable failure) {
+    try {
+      close();
+    } catch (RuntimeException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
+  @Override
+  public Map<String, Value> project() {
+    at.outcome.throwIfCrashed();
+    return at.outcome.variables();
+  }
+
+  @Override
+  public List<InvariantViolation> violatedInvariants() {
+    catchUp();
+    return live.violatedInvariants();
+  }
+
+  @Override
+  public Set<String> chosenParameters(String action) {
+    return anySystem().chosenParameters(action);
+  }
+
+  @Override
+  public List<ActionInstance> instances() {
+    return anySystem().instances();
+  }
+
+  @Override
+  public List<String> extraSteps() {
+    return live == null ? List.of() : live.extraSteps();
+  }
+
+  @Override
+  public Object snapshot() {
+    usesSnapshots = true;
+    return at;
+  }
+
+  @Override
+  public void restore(Object snapshot) {
+    usesSnapshots = true;
+    at = (History) snapshot;
+    if (hasRefused) {
+      liveAt = null;
+    }
+  }
+
+  @Override
+  public Object fingerprint() {
+    return at;
+  }
+
+  @Override
+  public List<String> changesSince(Object fingerprint) {
+    return List.of();
+  }
+
+  @Override
+  public Object hiddenState() {
+    return "not visible";
+  }
+
+  @Override
+  public void close() {
+    SystemUnderTest done = live;
+    live = null;
+    liveAt = null;
+    if (done != null) {
+      done.close();
+    }
+  }
+
+  /** The same steps on a new system gave another outcome, so no verdict is possible. */
+  public static final class NotDeterministicException extends UnreplayableTraceException {
+    private static final long serialVersionUID = 1L;
+
+    private NotDeterministicException(History history, Outcome again) {
+      super("the implementation is not deterministic, so its states cannot be reached by replay. A new instance differs "
+          + history + ":\n  the first time: " + history.outcome + "\n  this time:      " + again
+          + "\nLook for the system clock, random numbers without a seed, threads, and state that outlives an instance,"
+          + " such as static fields and files. Or let the engine copy the state, in an annotated adapter with"
+          + " @SpecState");
+      if (again.crash() != null) {
+        addSuppressed(again.crash());
+      }
+    }
+  }
+}
