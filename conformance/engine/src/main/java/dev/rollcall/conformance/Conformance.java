@@ -157,7 +157,9 @@ public final class Conformance {
         .filter(missing -> options.checks().contains(Check.REFUSAL))
         .forEach(
             missing -> gaps.add("the class never refused " + missing + ", so that refusal is untested"));
-    if (everySuccessor) {
+    if (everySuccessor && !found.unobserved().isEmpty()) {
+      gaps.add("withEverySuccessor() cannot be checked without observing " + String.join(", ", found.unobserved()));
+    } else if (everySuccessor) {
       found.choices().counts().values().stream().filter(choice -> choice.produced() < choice.allowed())
           .forEach(choice -> gaps.add("the class never did what the spec allows: " + choice.missed()));
     }
@@ -187,6 +189,9 @@ public final class Conformance {
     for (Map.Entry<String, Choice> choice : found.choices().counts().entrySet()) {
       text.append(String.format(Locale.ROOT, "; %s ended in %,d of %,d allowed ways", choice.getKey(),
           choice.getValue().produced(), choice.getValue().allowed()));
+    }
+    if (!found.unobserved().isEmpty()) {
+      text.append("; not observed: ").append(String.join(", ", found.unobserved()));
     }
     factory.impossibleChecks().forEach(
         (check, why) -> text.append("; not checked: ").append(check.title()).append(" (").append(why).append(')'));

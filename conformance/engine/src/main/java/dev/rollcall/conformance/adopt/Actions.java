@@ -25,8 +25,9 @@ record Actions(Map<String, SpecMember<SpecAction>> byName) {
       throw new UnknownActionException(name, byName.keySet());
     }
     Object[] arguments = arguments(action, params, wanted);
+    Object returned;
     try {
-      return result(action.call().on(driven, arguments), action.annotation().refusal());
+      returned = action.call().on(driven, arguments);
     } catch (RuntimeException e) {
       Throwable thrown = e instanceof UndeclaredThrowableException ? e.getCause() : e;
       for (Class<?> refusing : action.annotation().refusedBy()) {
@@ -36,6 +37,18 @@ record Actions(Map<String, SpecMember<SpecAction>> byName) {
         }
       }
       throw e;
+    }
+    return action.annotation().returns().isEmpty() ? result(returned, action.annotation().refusal())
+        : StepResult.returned(action.annotation().returns(), value(action, returned));
+  }
+
+  private static Value value(SpecMember<SpecAction> action, Object returned) {
+    String none = action.annotation().none();
+    try {
+      return TypeConversion.toValue(action.type(), none.isEmpty() ? null : Value.of(none), null).apply(returned);
+    } catch (Unconvertible e) {
+      throw new BadAdapterException(action.where() + ", its return value: "
+          + e.getMessage().replace("@SpecVariable(none", "@SpecAction(none"));
     }
   }
 

@@ -63,6 +63,12 @@ record AdapterSpec(
         .anyMatch(element -> element.isAnnotationPresent(SpecState.class));
   }
 
+  /** Returns the variables that an adapter declares as {@link Unobserved}. */
+  static Set<String> unobserved(Class<?> spec) {
+    return Source.lineage(spec).stream().map(type -> type.getAnnotation(Unobserved.class)).filter(Objects::nonNull)
+        .findFirst().map(declared -> Set.copyOf(List.of(declared.value()))).orElse(Set.of());
+  }
+
   /** Returns the sets that parameters range over and that the spec has to know. */
   Set<String> sets() {
     Set<String> sets = new TreeSet<>();
@@ -97,7 +103,7 @@ record AdapterSpec(
       if (source.methods(SpecAction.class).isEmpty()) {
         errors.add(name, "it names no action; put @SpecAction before the methods that take steps");
       }
-      if (source.members(SpecVariable.class).isEmpty()) {
+      if (source.members(SpecVariable.class).isEmpty() && unobserved(source.spec()).isEmpty()) {
         errors.add(name, "it names no variable; put @SpecVariable before the methods or fields that show them");
       }
       return adapter;
@@ -136,6 +142,14 @@ record AdapterSpec(
 
     private void checkAction(Member member, SpecAction annotation) {
       Type returned = type(member);
+      if (!annotation.returns().isEmpty()) {
+        if (returned == void.class || !annotation.refusal().isEmpty()) {
+          errors.add(member, "with returns, it must return a value, and can refuse only by an exception in refusedBy");
+        } else {
+          checkConvertible(member);
+        }
+        return;
+      }
       if (!annotation.refusal().isEmpty() && returned != boolean.class) {
         errors.add(member, "it has a refusal, but does not return the boolean that would tell; return one, or leave the"
             + " refusal out");
@@ -144,7 +158,7 @@ record AdapterSpec(
       if (!Set.of(void.class, boolean.class, String.class, Optional.class).contains(raw)
           && !StepResult.class.isAssignableFrom(raw)) {
         errors.add(member, "it returns " + raw.getSimpleName() + ", which does not say whether the step was taken;"
-            + " return void, boolean, String, Optional or StepResult");
+            + " return void, boolean, String, Optional or StepResult, or compare the value with @SpecAction(returns = ...)");
       }
     }
 

@@ -89,6 +89,7 @@ public final class AnnotatedSystem {
   private static final class Factory implements ExplorableSystem.Factory {
     private final AdapterSpec adapter;
     private final VariableMap.Names names;
+    private final Set<String> unobserved;
     private final Class<?> type;
     private final Supplier<?> supplier;
     private final boolean closes;
@@ -102,12 +103,18 @@ public final class AnnotatedSystem {
       }
       this.adapter = AdapterSpec.of(spec, first);
       this.names = new VariableMap.Names(List.copyOf(adapter.variables().keySet()));
+      this.unobserved = AdapterSpec.unobserved(spec);
       this.supplier = supplier;
     }
 
     @Override
     public Set<String> variables() {
       return Set.copyOf(names.list());
+    }
+
+    @Override
+    public Set<String> unobserved() {
+      return unobserved;
     }
 
     @Override

@@ -7,7 +7,7 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a method that takes one step of the specification. Its parameters are those of the action, in the same order.
- * Its return value reports the outcome:
+ * Unless it is compared with the specification ({@link #returns}), its return value reports the outcome:
  *
  * <table>
  *   <caption>Results</caption>
@@ -38,6 +38,16 @@ public @interface SpecAction {
    * Evict(k)} of a cache becomes {@code evict()}, which may remove any {@code k} that the specification allows.
    */
   String[] chooses() default {};
+
+  /**
+   * Compares the method's return value with the specification. Names a parameter of the action, usually one that the
+   * class {@link #chooses}, or else a variable, whose value after the step counts. The method then refuses only by an
+   * exception in {@link #refusedBy}.
+   */
+  String returns() default "";
+
+  /** With {@link #returns}, the specification's value for null and an empty Optional, such as {@code None}. */
+  String none() default "";
 
   /** Marks a step of the environment, such as a crash. It cannot be refused, so it is not tried where disabled. */
   boolean environment() default false;

@@ -11,6 +11,7 @@ import dev.rollcall.conformance.trace.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,12 +35,27 @@ import java.util.SortedMap;
  * @param digest of the system's state graph, if the system was explored without TLC: whether it conforms is not known
  *     until this is compared with the digest of the spec's graph
  * @param effects what the steps showed of the effects of actions; only where variants are tried
+ * @param unobserved the spec's variables that the system does not show, sorted. With any, {@code reached} counts the states
+ *     that were possible at some time, and {@code choices} is empty
  */
 public record Exploration(
     CheckResult tlc, Optional<Divergence> divergence, ActionCoverage coverage, FaultCounts faults,
     SortedMap<String, Map<Check, String>> noticed, ChoiceCounts choices, Walked walked, long reached,
     long excluded, long reachedAgain, long audited, int hiddenStates, Optional<GraphDigest> digest,
-    EffectCoverage effects) {
+    EffectCoverage effects, List<String> unobserved) {
+
+  public Exploration {
+    unobserved = unobserved.stream().sorted().toList();
+  }
+
+  /** An exploration that observed every variable. */
+  public Exploration(CheckResult tlc, Optional<Divergence> divergence, ActionCoverage coverage, FaultCounts faults,
+      SortedMap<String, Map<Check, String>> noticed, ChoiceCounts choices, Walked walked, long reached,
+      long excluded, long reachedAgain, long audited, int hiddenStates, Optional<GraphDigest> digest,
+      EffectCoverage effects) {
+    this(tlc, divergence, coverage, faults, noticed, choices, walked, reached, excluded, reachedAgain, audited,
+        hiddenStates, digest, effects, List.of());
+  }
 
   /** An exploration that did not examine effects. */
   public Exploration(CheckResult tlc, Optional<Divergence> divergence, ActionCoverage coverage, FaultCounts faults,
@@ -55,6 +71,11 @@ public record Exploration(
     this(tlc, divergence, counts.coverage, counts.faults, noticed, counts.choices, walked, frontier.reached(),
         counts.excluded, counts.reachedAgain, audit.map(HiddenAudit::states).orElse(0L),
         audit.map(HiddenAudit::hiddenStates).orElse(0), digest, counts.effects);
+  }
+
+  Exploration with(Divergence other) {
+    return new Exploration(tlc, Optional.of(other), coverage, faults, noticed, choices, walked, reached, excluded,
+        reachedAgain, audited, hiddenStates, digest, effects, unobserved);
   }
 
   /** Returns whether the model was explored to its end without a divergence. */

@@ -8,6 +8,7 @@ import dev.rollcall.conformance.explore.VariantDriver.VariantKills;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.CheckResult;
@@ -35,6 +36,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /**
  * Has an implementation take every transition of a model while TLC finds them. For each transition the snapshot that
@@ -69,6 +71,9 @@ public final class Explorer implements TransitionListener {
 
   Explorer(
       String module, String model, ExplorableSystem.Factory factory, ExploreOptions options, List<Variant> variants) {
+    if (!variants.isEmpty() && !factory.unobserved().isEmpty()) {
+      throw new IllegalArgumentException("variants can only be tried if every variable is observed");
+    }
     this.module = module;
     this.model = model;
     this.factory = factory;
@@ -79,15 +84,22 @@ public final class Explorer implements TransitionListener {
   }
 
   /**
-   * Explores a model until its end or the first place where system and spec part. With one worker the way there is a shortest
-   * one, and the same each time.
+   * Explores a model until its end or the first place where system and spec part. The way there is a shortest
+   * one, or else its report says that this is not known.
    *
    * @param run the model, which is called like its configuration; its own listener of transitions is not called
    * @throws dev.rollcall.conformance.replay.UnreplayableTraceException if spec and adapter do not fit together
    * @throws OutOfMemoryException if the heap is too small even without snapshots
    */
   public static Exploration run(TlcRun run, ExplorableSystem.Factory factory, ExploreOptions options) {
-    return run(run, run.model(), factory, options, List.of());
+    Exploration found = new Explorer(run.rootModule(), run.model(), factory, options, List.of()).run(run, true);
+    if (run.workers() > 1 && found.unobserved().isEmpty()
+        && found.divergence().filter(first -> first.check() != Check.LIVE_WALK).isPresent()) {
+      // Several workers do not go strictly breadth first.
+      Exploration again = run(run.withWorkers(1), factory, options);
+      return again.divergence().isPresent() ? again : found;
+    }
+    return found;
   }
 
   /** Does the same under another name of the model, and tries variants of the system on the way. */
@@ -97,14 +109,70 @@ public final class Explorer implements TransitionListener {
   }
 
   Exploration run(TlcRun run) {
+    return run(run, factory.impossibleChecks().containsKey(Check.HIDDEN_STATE));
+  }
+
+  /** @param searches whether other paths are searched for a shorter counterexample even if no walk has found it */
+  private Exploration run(TlcRun run, boolean searches) {
     try {
       return Tlc.check(run.withSets(factory.sets()).withTransitions(this), result -> {
+        if (!factory.unobserved().isEmpty()) {
+          return trackPossibleStates(run, result);
+        }
         Optional<Outcome> cut = result.passed() ? goOn(run, result.stats().seconds()) : Optional.empty();
-        return exploration(cut.map(result::withOutcome).orElse(result), Optional.empty());
+        Exploration found = exploration(cut.map(result::withOutcome).orElse(result), Optional.empty());
+        return found.divergence().map(first -> found.with(shortest(run, first, searches))).orElse(found);
       });
     } finally {
       closeSystems();
     }
+  }
+
+  private Divergence shortest(TlcRun run, Divergence found, boolean searches) {
+    int length = ShortestPath.length(found);
+    if (length <= 1) {
+      return found;
+    } else if (found.check() == Check.LIVE_WALK) {
+      return shorten(run, found, length);
+    } else if (run.workers() > 1) {
+      return ShortestPath.notKnown(found, "it was found with several workers");
+    } else if (!frontier.hasDetours() && (audit.isPresent() || !searches)) {
+      return found;
+    }
+    return searches && (found.check() == Check.TRANSITION || found.check() == Check.REFUSAL)
+        ? shorten(run, found, length) : ShortestPath.notKnown(found, "only one path to each state was taken");
+  }
+
+  private Divergence shorten(TlcRun run, Divergence found, int length) {
+    // What a walk finds is what hidden state does not show.
+    boolean mergesPaths = audit.isPresent() && found.check() != Check.LIVE_WALK;
+    return new ShortestPath(tracker(), mergesPaths, run.cancelled()).shorten(found, length);
+  }
+
+  private StateTracker tracker() {
+    return new StateTracker(header, factory, initials.values(), options);
+  }
+
+  /** Takes the steps of a system that leaves variables unobserved, once TLC has checked the model. */
+  private Exploration trackPossibleStates(TlcRun run, CheckResult result) {
+    if (broken.get() != null) {
+      throw failure(broken.get(), result.spec());
+    }
+    Supplier<Optional<Outcome>> cut = limits(run, result.stats().seconds());
+    AtomicReference<Optional<Outcome>> end = new AtomicReference<>(Optional.empty());
+    UnobservedSteps steps = new UnobservedSteps(tracker(), options, counts);
+    Optional<Divergence> divergence;
+    try {
+      divergence = result.passed() && !initials.isEmpty()
+          ? steps.explore(() -> end.updateAndGet(before -> before.or(cut)).isPresent()) : Optional.empty();
+    } catch (UnknownActionException | OutOfMemoryError e) {
+      throw failure(e, result.spec());
+    }
+    divergence = divergence.map(
+        found -> audit.isPresent() && found.check() != Check.LIVE_WALK ? found : shorten(run, found, steps.length()));
+    return new Exploration(end.get().map(result::withOutcome).orElse(result), divergence, counts.coverage,
+        counts.faults, kills.all(), counts.choices, steps.walked(), steps.reached(), counts.excluded, 0, 0, 0,
+        Optional.empty(), counts.effects, List.copyOf(factory.unobserved()));
   }
 
   /** Closes the workers' systems. A failure to do so does not replace an earlier finding. */
@@ -129,7 +197,9 @@ public final class Explorer implements TransitionListener {
   public static Exploration run(
       ClosedModel model, ExplorableSystem.Factory factory, ExploreOptions options, List<Variant> variants,
       ClosedExplorer.Options how) {
-    if (variants.isEmpty() && ClosedExplorer.CHECKS.containsAll(options.checks())) {
+    if (!factory.unobserved().isEmpty()) {
+      throw new UnreplayableTraceException("an exploration without TLC must observe every variable");
+    } else if (variants.isEmpty() && ClosedExplorer.CHECKS.containsAll(options.checks())) {
       return ClosedExplorer.run(model, factory, options, how);
     }
     Explorer explorer = new Explorer(model.header().module(), model.header().model(), factory, options, variants);
@@ -152,14 +222,12 @@ public final class Explorer implements TransitionListener {
 
   /** Explores what the system reached only by its own choice. Returns why it ended too early, if it did. */
   private Optional<Outcome> goOn(TlcRun run, double seconds) {
-    long start = System.nanoTime();
-    double limit = run.timeLimit().map(Duration::toNanos).orElse(Long.MAX_VALUE) - seconds * 1e9;
+    Supplier<Optional<Outcome>> limits = limits(run, seconds);
     try {
       for (StateHandle state = frontier.nextDetour(); state != null; state = frontier.nextDetour()) {
-        if (run.cancelled().getAsBoolean()) {
-          return Optional.of(new Outcome.Cancelled());
-        } else if (System.nanoTime() - start > limit) {
-          return Optional.of(new Outcome.TimedOut());
+        Optional<Outcome> cut = limits.get();
+        if (cut.isPresent()) {
+          return cut;
         }
         mine.get().explore(state, state.steps());
       }
@@ -167,6 +235,14 @@ public final class Explorer implements TransitionListener {
       // The finding is kept.
     }
     return Optional.empty();
+  }
+
+  /** Tells why work that follows TLC's, which took so many seconds, has to end now, if it has to. */
+  private static Supplier<Optional<Outcome>> limits(TlcRun run, double seconds) {
+    long start = System.nanoTime();
+    double limit = run.timeLimit().map(Duration::toNanos).orElse(Long.MAX_VALUE) - seconds * 1e9;
+    return () -> run.cancelled().getAsBoolean() ? Optional.of(new Outcome.Cancelled())
+        : System.nanoTime() - start > limit ? Optional.of(new Outcome.TimedOut()) : Optional.empty();
   }
 
   private Exploration exploration(CheckResult result, Optional<GraphDigest> digest) {
@@ -203,6 +279,13 @@ public final class Explorer implements TransitionListener {
   public void onLoaded(SpecInfo spec) {
     header = TraceHeader.of(module, model, "TLC", spec.variables()).withConstants(spec.constants());
     lacksStates = spec.lacksStates();
+    if (!factory.unobserved().isEmpty()) {
+      try {
+        UnobservedSteps.validate(factory, spec);
+      } catch (UnreplayableTraceException e) {
+        broken.compareAndSet(null, e);
+      }
+    }
     if (options.has(Check.LIVE_WALK) && !lacksStates) {
       walks = Optional.of(new LiveWalks(header, factory));
     }
@@ -218,6 +301,11 @@ public final class Explorer implements TransitionListener {
   public void onExpanded(StateHandle state, List<Transition> steps) {
     if (finding.get() != null) {
       throw new Stop();
+    } else if (!factory.unobserved().isEmpty()) {
+      if (broken.get() != null) {
+        throw new Stop();
+      }
+      return;
     }
     try {
       if (first == null) {

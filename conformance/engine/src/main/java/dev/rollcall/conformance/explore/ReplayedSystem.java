@@ -82,6 +82,11 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
 
     @Override
+    public Set<String> unobserved() {
+      return plain.unobserved();
+    }
+
+    @Override
     public Set<String> sets() {
       return plain instanceof ExplorableSystem.Factory full ? full.sets() : Set.of();
     }

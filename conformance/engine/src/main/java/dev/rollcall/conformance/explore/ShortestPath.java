@@ -5,6 +5,7 @@ import dev.rollcall.conformance.explore.PossibleStates.Move;
 import dev.rollcall.conformance.explore.StateTracker.Observation;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.tlc.StateHandle;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -63,6 +64,15 @@ final class ShortestPath {
    * @param length of the given one, including refusals that rule out states
    */
   Divergence shorten(Divergence found, int length) {
+    try {
+      return search(found, length);
+    } catch (UnreplayableTraceException e) {
+      // What was found stays a finding.
+      return notKnown(found, "the search for one failed, because " + e.getMessage());
+    }
+  }
+
+  private Divergence search(Divergence found, int length) {
     for (StateHandle initial : tracker.initials()) {
       try (ExplorableSystem system = tracker.start(initial)) {
         Observation begun = tracker.begin(system, initial);

@@ -181,7 +181,7 @@ final class StateTracker {
    *
    * @param tried the step that was tried in its last state; null if the last step diverges
    */
-  Observation diverged(PossibleStates from, Check check, Possible end, ActionInstance tried, Mismatch mismatch) {
+  private Observation diverged(PossibleStates from, Check check, Possible end, ActionInstance tried, Mismatch mismatch) {
     List<TraceState> states = end.behaviour();
     TraceState last = states.get(states.size() - 1);
     Mismatch noted = unobserved.isEmpty() ? mismatch

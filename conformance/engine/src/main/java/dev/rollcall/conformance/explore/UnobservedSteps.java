@@ -41,7 +41,7 @@ final class UnobservedSteps {
   private final StateTracker tracker;
   private final ExploreOptions options;
   private final StepCounts counts;
-  private final Optional<HiddenAudit> audit;
+  private final boolean seesHiddenState;
   private final Map<Object, Long> numbers = new HashMap<>();
   private final Queue<Node> queue = new ArrayDeque<>();
   private final Set<Long> reached = new HashSet<>();
@@ -57,11 +57,11 @@ final class UnobservedSteps {
   private long tracked;
   private int length;
 
-  UnobservedSteps(StateTracker tracker, ExploreOptions options, StepCounts counts, Optional<HiddenAudit> audit) {
+  UnobservedSteps(StateTracker tracker, ExploreOptions options, StepCounts counts) {
     this.tracker = tracker;
     this.options = options;
     this.counts = counts;
-    this.audit = audit;
+    this.seesHiddenState = options.has(Check.HIDDEN_STATE);
   }
 
   /** @param steered the possible state towards which the system was steered on its way here */
@@ -95,6 +95,7 @@ final class UnobservedSteps {
       try (ExplorableSystem system = tracker.start(initial)) {
         Observation begun = tracker.begin(system, initial);
         if (begun.divergence().isPresent()) {
+          system.checkRepeatable();
           return begun.divergence();
         }
         long number = add(system, begun.next(), initial.values());
@@ -108,10 +109,12 @@ final class UnobservedSteps {
           Optional<Divergence> divergence = take(system, node, move);
           if (divergence.isPresent()) {
             length = node.possible.length() + 1;
+            system.checkRepeatable();
             return divergence;
           }
         }
       }
+      system.checkRepeatable();
     }
     return options.has(Check.LIVE_WALK) && !isOver.getAsBoolean() ? walk() : Optional.empty();
   }
@@ -119,7 +122,7 @@ final class UnobservedSteps {
   /** Without hidden state to tell systems apart, each is steered on from where it was steered to. */
   private List<Move> moves(ExplorableSystem system, Node node) {
     List<Move> all = tracker.moves(system, node.possible);
-    return audit.isPresent() ? all : all.stream().filter(move -> {
+    return seesHiddenState ? all : all.stream().filter(move -> {
       List<Move> own = tracker.moves(system, List.of(node.steered), move.step());
       return own.isEmpty() || own.contains(move);
     }).toList();
@@ -146,10 +149,6 @@ final class UnobservedSteps {
         counts.excluded += next.isInModel() ? 0 : 1;
       }
       if (next.length() > node.possible.length() && next.isInModel()) {
-        Optional<Divergence> differs = audit(system, node.possible, next, seen.refusal().map(reason -> step));
-        if (differs.isPresent()) {
-          return differs;
-        }
         long number = add(system, next, seen.refusal().isPresent() ? node.steered.state.values() : move.wanted());
         graph.edge(node.number, number, Integer.toString(moves.size()));
         moves.add(move);
@@ -165,17 +164,6 @@ final class UnobservedSteps {
     }
   }
 
-  /** Hidden state may differ among several possible states. It must not once the state is known. */
-  private Optional<Divergence> audit(
-      ExplorableSystem system, PossibleStates from, PossibleStates next, Optional<ActionInstance> refused) {
-    if (audit.isEmpty() || next.states().size() > 1) {
-      return Optional.empty();
-    }
-    Possible only = next.states().values().iterator().next();
-    return audit.get().check(only.state.fingerprint(), system.hiddenState()).flatMap(mismatch -> tracker
-        .diverged(refused.isPresent() ? next : from, Check.HIDDEN_STATE, only, null, mismatch).divergence());
-  }
-
   private void rejectStore(ExplorableSystem system, Node node, Move move) {
     boolean injects = options.has(Check.UNKNOWN_OUTCOME) || options.has(Check.TORN_STEP);
     String action = move.step().action();
@@ -189,10 +177,10 @@ final class UnobservedSteps {
     }
   }
 
-  /** One set can stand for systems that have made different hidden choices. Each of them is explored. */
+  /** Systems that have made different hidden choices share a set. That is no divergence: each is explored. */
   private long add(ExplorableSystem system, PossibleStates possible, Map<String, Value> wanted) {
     Possible steered = possible.states().getOrDefault(wanted, possible.states().values().iterator().next());
-    Object key = List.of(possible.key(), audit.isPresent() ? system.hiddenState() : steered.state.values());
+    Object key = List.of(possible.key(), seesHiddenState ? system.hiddenState() : steered.state.values());
     long next = numbers.size();
     Long known = numbers.putIfAbsent(key, next);
     if (known != null) {

@@ -13,6 +13,7 @@ const DIVERGENCES = {
   CHANGED_THOUGH_REFUSED: ["The implementation refuses ", " but changes its state"],
   HIDDEN_STATE_DIFFERS: ["After ", ", the implementation's hidden state depends on the path taken"],
   NOT_ONE_EXECUTION: ["After an unknown commit outcome, ", " does not take effect exactly once"],
+  RETURN_DIFFERS: ["", " returns a different value than the specification"],
   TORN: ["After an injected store failure, ", " leaves the implementation's state changed"]
 };
 

@@ -1,0 +1,116 @@
+package dev.rollcall.conformance.adopting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.Conformance;
+import dev.rollcall.conformance.adopt.AnnotatedSystem;
+import dev.rollcall.conformance.adopt.SpecAction;
+import dev.rollcall.conformance.adopt.SpecVariable;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.replay.ReplayResult;
+import dev.rollcall.conformance.replay.ReplayResult.Diverged;
+import dev.rollcall.conformance.replay.ReplayResult.Kind;
+import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Return values of a class that shows every variable. */
+class ReturnedValuesTest {
+  @TempDir
+  private Path temp;
+
+  /** Hands out the numbers 1 and 2. */
+  static class Tickets {
+    private final TreeSet<Integer> free = new TreeSet<>(Set.of(1, 2));
+    private final int offset;
+
+    Tickets(int offset) {
+      this.offset = offset;
+    }
+
+    int draw() {
+      int ticket = free.last();
+      free.remove(ticket);
+      return ticket + (free.isEmpty() ? offset : 0);
+    }
+
+    Set<Integer> free() {
+      return free;
+    }
+  }
+
+  interface TicketsSpec {
+    @SpecAction(chooses = "t", returns = "t", refusedBy = NoSuchElementException.class)
+    int draw();
+
+    @SpecVariable
+    Set<Integer> free();
+  }
+
+  interface Misspelt extends TicketsSpec {
+    @Override
+    @SpecAction(chooses = "t", returns = "u", refusedBy = NoSuchElementException.class)
+    int draw();
+  }
+
+  private Conformance tickets(Class<?> adapter, int offset) throws IOException {
+    Path spec = Files.write(temp.resolve("Tickets.tla"), List.of("---- MODULE Tickets ----", "VARIABLE free",
+        "Init == free = {1, 2}", "Draw(t) == t \\in free /\\ free' = free \\ {t}",
+        "Next == \\E t \\in {1, 2} : Draw(t)", "===="));
+    Path cfg = Files.writeString(temp.resolve("Tickets.cfg"), "INIT Init NEXT Next");
+    return Conformance.of(spec, cfg, adapter, () -> new Tickets(offset));
+  }
+
+  @Test
+  void when_the_class_returns_the_parameter_that_it_chose_then_it_conforms() throws IOException {
+    assertThat(tickets(TicketsSpec.class, 0).check().walked().steps()).isEqualTo(2);
+  }
+
+  @Test
+  void when_the_state_is_right_but_the_returned_value_is_not_then_the_class_diverges() {
+    assertThatThrownBy(() -> tickets(TicketsSpec.class, 1).check()).isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("at step 2", "returns a different value", "returned 2. The spec allows t = 1.");
+  }
+
+  @Test
+  void when_the_spec_has_nothing_of_that_name_then_the_adapter_is_rejected() {
+    assertThatThrownBy(() -> tickets(Misspelt.class, 0).check()).isInstanceOf(UnreplayableTraceException.class)
+        .hasMessageContaining("returns u, which is neither");
+  }
+
+  @Test
+  void when_a_trace_is_replayed_then_returned_values_are_compared() {
+    Trace trace = new Trace(TraceHeader.of("Tickets", "", "", List.of("free")),
+        List.of(new TraceState(0, TraceState.INIT, Map.of(), free(1, 2)),
+            new TraceState(1, "Draw", Map.of("t", Value.of(2)), free(1)),
+            new TraceState(2, "Draw", Map.of("t", Value.of(1)), free())));
+
+    assertThat(replay(trace, 0)).isEqualTo(new ReplayResult.Conforms(2));
+    assertThat(replay(trace, 1)).isInstanceOfSatisfying(Diverged.class,
+        diverged -> assertThat(diverged.kind()).isEqualTo(Kind.RETURN_DIFFERS));
+  }
+
+  private static Map<String, Value> free(long... tickets) {
+    return Map.of("free", Value.setOf(Arrays.stream(tickets).<Value>mapToObj(Value::of).toList()));
+  }
+
+  private static ReplayResult replay(Trace trace, int offset) {
+    return new Replayer(AnnotatedSystem.forReplay(TicketsSpec.class, () -> new Tickets(offset)))
+        .replay(trace.stream("tickets"), new ActionCoverage());
+  }
+}

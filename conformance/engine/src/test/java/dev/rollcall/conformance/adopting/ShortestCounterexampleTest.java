@@ -1,0 +1,181 @@
+package dev.rollcall.conformance.adopting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.adopt.AnnotatedSystem;
+import dev.rollcall.conformance.adopt.SpecAction;
+import dev.rollcall.conformance.adopt.SpecState;
+import dev.rollcall.conformance.adopt.SpecVariable;
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.Exploration.Divergence;
+import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Faults that exploration first meets at the end of a longer path than they need. */
+class ShortestCounterexampleTest {
+  @TempDir
+  private Path temp;
+
+  /** Counts modulo 20, in steps of one or two. */
+  static class Dial {
+    /** How often each was turned. No copy knows of it. */
+    private static final Map<Dial, Integer> WORN = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private final int breaksAtStep;
+    private final int breaksAtPosition;
+    private int position;
+
+    Dial(int breaksAtStep, int breaksAtPosition) {
+      this.breaksAtStep = breaksAtStep;
+      this.breaksAtPosition = breaksAtPosition;
+    }
+
+    void one() {
+      turn(1);
+    }
+
+    void two() {
+      turn(2);
+    }
+
+    /** Only a step of one that follows enough others is lost. */
+    private void turn(int by) {
+      int steps = WORN.merge(this, 1, Integer::sum);
+      boolean isLost = by == 1 && (position == breaksAtPosition || (steps >= breaksAtStep && position % 4 == 3));
+      position = isLost ? position : (position + by) % 20;
+    }
+
+    int position() {
+      return position;
+    }
+
+    Dial copy() {
+      Dial copy = new Dial(breaksAtStep, breaksAtPosition);
+      copy.position = position;
+      return copy;
+    }
+  }
+
+  interface Replayed {
+    @SpecAction
+    void one();
+
+    @SpecAction
+    void two();
+
+    @SpecVariable
+    int position();
+  }
+
+  @SpecState(copy = "copy")
+  interface Copied extends Replayed {}
+
+  private TlcRun model() throws IOException {
+    Path spec = Files.write(temp.resolve("Dial.tla"), List.of("---- MODULE Dial ----", "EXTENDS Naturals",
+        "VARIABLE position", "Init == position = 0", "One == position' = (position + 1) % 20",
+        "Two == position' = (position + 2) % 20", "Next == One \\/ Two", "===="));
+    return TlcRun.of(spec, Files.writeString(temp.resolve("Dial.cfg"), "INIT Init NEXT Next")).withWorkers(1);
+  }
+
+  private static void assertShortest(Exploration found, Check check, int steps) {
+    Divergence divergence = found.divergence().orElseThrow();
+    assertThat(divergence.check()).isEqualTo(check);
+    assertThat(divergence.trace().steps()).isEqualTo(steps);
+    assertThat(divergence.text("")).doesNotContain("not known");
+  }
+
+  @Test
+  void when_the_class_is_correct_then_nothing_is_reported() throws IOException {
+    assertThat(Explorer.run(model(), AnnotatedSystem.of(Copied.class, () -> new Dial(1000, -1)), ExploreOptions.ALL)
+        .passed()).isTrue();
+  }
+
+  @Test
+  void when_a_walk_without_loops_finds_the_fault_then_a_shortest_path_is_reported() throws IOException {
+    assertShortest(Explorer.run(model(), AnnotatedSystem.of(Copied.class, () -> new Dial(6, -1)), ExploreOptions.ALL),
+        Check.LIVE_WALK, 6);
+  }
+
+  @Test
+  void when_the_first_path_to_a_state_misses_the_fault_then_a_shortest_path_is_reported() throws IOException {
+    // The first paths to 3, 7 and 11 have 2, 4 and 6 steps, so that exploration meets the fault at step 7.
+    assertShortest(Explorer.run(model(), AnnotatedSystem.of(Replayed.class, () -> new Dial(6, -1)), ExploreOptions.ALL),
+        Check.TRANSITION, 6);
+  }
+
+  @Test
+  void when_several_workers_find_the_fault_then_a_shortest_path_is_reported() throws IOException {
+    assertShortest(Explorer.run(model().withWorkers(2), AnnotatedSystem.of(Copied.class, () -> new Dial(1000, 14)),
+        ExploreOptions.ALL), Check.TRANSITION, 8);
+  }
+
+  @Test
+  void when_several_workers_are_not_followed_by_one_then_the_report_says_so() throws IOException {
+    Exploration found = Explorer.run(model().withWorkers(2), "Dial",
+        AnnotatedSystem.of(Copied.class, () -> new Dial(1000, 14)), ExploreOptions.ALL, List.of());
+
+    assertThat(found.divergence().orElseThrow().text("")).contains("not known to be a shortest one");
+  }
+
+  /** Climbs one rung at a time, or leaps. It is stuck on rung 4. */
+  static class Ladder {
+    private int rung;
+
+    void climb() {
+      rung = Math.min(rung + 1, 4);
+    }
+
+    void leap() {
+      rung = rung == 0 ? 7 : 4;
+    }
+
+    int rung() {
+      return rung;
+    }
+
+    Ladder copy() {
+      Ladder copy = new Ladder();
+      copy.rung = rung;
+      return copy;
+    }
+  }
+
+  @SpecState(copy = "copy")
+  interface LadderSpec {
+    @SpecAction(environment = true)
+    void climb();
+
+    @SpecAction(environment = true)
+    void leap();
+
+    @SpecVariable
+    int rung();
+  }
+
+  @Test
+  void when_the_class_chooses_other_successors_than_tlc_then_a_shortest_path_is_reported() throws IOException {
+    // TLC first comes to rung 7 by a climb that the class does not choose, so that the leaps are explored last.
+    Path spec = Files.write(temp.resolve("Ladder.tla"), List.of("---- MODULE Ladder ----", "EXTENDS Naturals",
+        "VARIABLE rung", "Init == rung = 0", "Climb == rung < 5 /\\ rung' \\in IF rung = 0 THEN {1, 7} ELSE {rung + 1}",
+        "Leap == rung \\in {0, 7} /\\ rung' = IF rung = 0 THEN 7 ELSE 4", "Next == Climb \\/ Leap", "===="));
+    TlcRun run = TlcRun.of(spec, Files.writeString(temp.resolve("Ladder.cfg"), "INIT Init NEXT Next")).withWorkers(1);
+    ExplorableSystem.Factory ladders = AnnotatedSystem.of(LadderSpec.class, Ladder::new);
+
+    Divergence asMet = Explorer.run(run, "Ladder", ladders, ExploreOptions.ALL, List.of()).divergence().orElseThrow();
+    assertThat(asMet.trace().steps()).isEqualTo(5);
+    assertThat(asMet.text("")).contains("not known to be a shortest one");
+    assertShortest(Explorer.run(run, ladders, ExploreOptions.ALL), Check.TRANSITION, 3);
+  }
+}

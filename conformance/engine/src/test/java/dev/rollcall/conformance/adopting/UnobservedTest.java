@@ -1,0 +1,236 @@
+package dev.rollcall.conformance.adopting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.Conformance;
+import dev.rollcall.conformance.adopt.AnnotatedSystem;
+import dev.rollcall.conformance.adopt.In;
+import dev.rollcall.conformance.adopt.SpecAction;
+import dev.rollcall.conformance.adopt.SpecState;
+import dev.rollcall.conformance.adopt.SpecStore;
+import dev.rollcall.conformance.adopt.SpecVariable;
+import dev.rollcall.conformance.adopt.StoreFailures;
+import dev.rollcall.conformance.adopt.Unobserved;
+import dev.rollcall.conformance.adopt.Wanted;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Classes that do not show every variable of their specification. */
+class UnobservedTest {
+  @TempDir
+  private Path temp;
+
+  enum Fault {
+    NONE, OPENS_BOTH, OPENS_NEITHER, OPENS_UNHIDDEN, WRONG_ROOM_IF_RIGHT, PEEK_LIES, REFUSAL_MOVES_PRIZE
+  }
+
+  /** Hides a prize behind one of two doors. Only that door opens. */
+  static class Game {
+    final Fault fault;
+    String phase = "start";
+    String prize = "none";
+
+    Game(Fault fault) {
+      this.fault = fault;
+    }
+
+    boolean hide(String side) {
+      if (!phase.equals("start")) {
+        return false;
+      }
+      phase = "hidden";
+      prize = side;
+      return true;
+    }
+
+    boolean open(String door) {
+      boolean isRight = fault == Fault.OPENS_BOTH || (fault != Fault.OPENS_NEITHER && door.equals(prize));
+      if (phase.equals("hidden") ? !isRight : !(fault == Fault.OPENS_UNHIDDEN && phase.equals("start"))) {
+        prize = fault == Fault.REFUSAL_MOVES_PRIZE && phase.equals("hidden") ? door : prize;
+        return false;
+      }
+      phase = fault == Fault.WRONG_ROOM_IF_RIGHT && prize.equals("right") ? "start" : "won";
+      return true;
+    }
+
+    String peek() {
+      if (phase.equals("start")) {
+        throw new IllegalStateException("nothing is hidden");
+      }
+      return fault == Fault.PEEK_LIES ? "left" : prize;
+    }
+
+    String phase() {
+      return phase;
+    }
+
+    Game copy() {
+      Game copy = new Game(fault);
+      copy.phase = phase;
+      copy.prize = prize;
+      return copy;
+    }
+  }
+
+  interface Undeclared {
+    @SpecAction
+    boolean hide(@Wanted("prize") String side);
+
+    @SpecAction
+    boolean open(@In("Doors") String d);
+
+    @SpecAction(returns = "prize", refusedBy = IllegalStateException.class)
+    String peek();
+
+    @SpecVariable
+    String phase();
+  }
+
+  @Unobserved("prize")
+  interface Replayed extends Undeclared {}
+
+  @SpecState(copy = "copy")
+  interface Copied extends Replayed {}
+
+  @Unobserved("price")
+  interface Misspelt extends Undeclared {}
+
+  @Unobserved({"prize", "phase"})
+  interface ShownToo extends Undeclared {}
+
+  interface OpenedByEnvironment extends Replayed {
+    @Override
+    @SpecAction(environment = true)
+    boolean open(String d);
+  }
+
+  interface WithStore extends Replayed {
+    @SpecStore
+    default StoreFailures store() {
+      return new StoreFailures(IllegalStateException::new, IllegalStateException::new, IllegalStateException::new);
+    }
+  }
+
+  private Conformance game(Class<?> adapter, Fault fault, String... config) throws IOException {
+    Path spec = Files.write(temp.resolve("Game.tla"), List.of("---- MODULE Game ----", "VARIABLES phase, prize",
+        "Doors == {\"left\", \"right\"}", "Init == phase = \"start\" /\\ prize = \"none\"",
+        "Hide == phase = \"start\" /\\ phase' = \"hidden\" /\\ prize' \\in Doors",
+        "Open(d) == phase = \"hidden\" /\\ prize = d /\\ phase' = \"won\" /\\ UNCHANGED prize",
+        "Peek == phase # \"start\" /\\ UNCHANGED <<phase, prize>>",
+        "Next == Hide \\/ Peek \\/ \\E d \\in Doors : Open(d)", "Phase == phase", "NotRight == prize # \"right\"",
+        "===="));
+    Path cfg = Files.write(temp.resolve("Game.cfg"), List.of("INIT Init NEXT Next", String.join("\n", config)));
+    return Conformance.of(spec, cfg, adapter, () -> new Game(fault));
+  }
+
+  private void assertDiverges(Fault fault, String... texts) {
+    for (Class<?> adapter : List.of(Copied.class, Replayed.class)) {
+      assertThatThrownBy(() -> game(adapter, fault).check()).as(adapter.getSimpleName())
+          .isInstanceOf(AssertionError.class).hasMessageContainingAll(texts).hasMessageNotContaining("not known");
+    }
+  }
+
+  @Test
+  void when_the_class_is_correct_then_it_conforms_and_the_result_names_what_was_not_observed() throws IOException {
+    for (Class<?> adapter : List.of(Copied.class, Replayed.class)) {
+      Exploration found = game(adapter, Fault.NONE).check();
+
+      assertThat(found.unobserved()).containsExactly("prize");
+      assertThat(found.reached()).isEqualTo(5);
+      assertThat(found.walked().steps()).isPositive();
+    }
+  }
+
+  @Test
+  void when_a_possible_state_is_outside_the_constraint_then_it_stays_possible() throws IOException {
+    assertThat(game(Copied.class, Fault.NONE, "CONSTRAINT NotRight").check().passed()).isTrue();
+  }
+
+  @Test
+  void when_each_refusal_is_possible_but_not_both_then_the_class_diverges() {
+    assertDiverges(Fault.OPENS_NEITHER, "at step 2, Open(", "the implementation refuses it", "1 state was possible");
+  }
+
+  @Test
+  void when_a_returned_value_has_ruled_out_a_step_then_taking_it_diverges() {
+    assertDiverges(Fault.OPENS_BOTH, "in state 2, trying Open(", "did what the spec forbids");
+  }
+
+  @Test
+  void when_no_possible_state_allows_a_step_then_taking_it_diverges() {
+    assertDiverges(Fault.OPENS_UNHIDDEN, "in state 0, trying Open(", "did what the spec forbids");
+  }
+
+  @Test
+  void when_only_one_hidden_choice_is_faulty_then_it_is_found_with_the_states_that_were_possible() {
+    assertDiverges(Fault.WRONG_ROOM_IF_RIGHT, "at step 2, Open(d = right)", "reaches a different state", "2 states",
+        "prize = left", "prize = right");
+  }
+
+  @Test
+  void when_a_returned_value_contradicts_a_refusal_then_the_class_diverges() {
+    assertDiverges(Fault.PEEK_LIES, "DIVERGED", "Not observed: prize");
+  }
+
+  @Test
+  void when_a_refusal_changes_what_is_not_observed_then_the_class_diverges() {
+    assertThatThrownBy(() -> game(Copied.class, Fault.REFUSAL_MOVES_PRIZE).check()).isInstanceOf(AssertionError.class)
+        .hasMessageContaining("but changes its");
+  }
+
+  private void assertRejected(Class<?> adapter, String text, String... config) {
+    assertThatThrownBy(() -> game(adapter, Fault.NONE, config).check()).isInstanceOf(UnreplayableTraceException.class)
+        .hasMessageContaining(text);
+  }
+
+  @Test
+  void when_a_variable_is_forgotten_or_misspelt_then_the_adapter_is_rejected() {
+    assertRejected(Undeclared.class, "only in the trace: prize");
+    assertRejected(Misspelt.class, "price is declared as unobserved, but the spec has no such variable");
+    assertRejected(ShownToo.class, "phase is declared as unobserved, but the adapter shows it");
+  }
+
+  @Test
+  void when_the_tracking_could_be_wrong_then_the_check_is_rejected() {
+    assertRejected(Copied.class, "SYMMETRY or a VIEW", "VIEW Phase");
+    assertRejected(OpenedByEnvironment.class, "some of the possible states allow this step and others do not");
+    assertRejected(WithStore.class, "store failures cannot be injected");
+    assertThatThrownBy(() -> game(Copied.class, Fault.NONE).withEverySuccessor().check())
+        .hasMessageContaining("withEverySuccessor() cannot be checked");
+  }
+
+  @Test
+  void when_too_many_states_are_possible_then_the_check_is_rejected() throws IOException {
+    Path spec = Files.write(temp.resolve("Wide.tla"), List.of("---- MODULE Wide ----", "EXTENDS Naturals",
+        "VARIABLES phase, prize", "Doors == {\"left\"}", "Init == phase = \"start\" /\\ prize \\in 0..1000",
+        "Next == UNCHANGED <<phase, prize>>", "===="));
+    Path cfg = Files.writeString(temp.resolve("Wide.cfg"), "INIT Init NEXT Next");
+
+    assertThatThrownBy(() -> Conformance.check(spec, cfg, Copied.class, () -> new Game(Fault.NONE)))
+        .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining("more than 1,000 states");
+  }
+
+  @Test
+  void when_a_trace_has_an_unobserved_variable_then_it_is_not_replayed() {
+    Trace trace = new Trace(TraceHeader.of("Game", "", "", List.of("phase", "prize")), List.of(
+        new TraceState(0, TraceState.INIT, Map.of(), Map.of("phase", Value.of("start"), "prize", Value.of("none")))));
+    Replayer replayer = new Replayer(AnnotatedSystem.forReplay(Replayed.class, () -> new Game(Fault.NONE)));
+
+    assertThatThrownBy(() -> replayer.replay(trace.stream("game"), new ActionCoverage()))
+        .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining("does not observe [prize]");
+  }
+}
