@@ -13,7 +13,6 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -256,31 +255,9 @@ record AdapterSpec(
     }
 
     private Set<Field> mayDiffer() {
-      Set<Field> fields = new HashSet<>();
-      Set<Class<?>> types = Source.lineage(source.spec());
-      types.addAll(Source.lineage(source.driven()));
-      for (Class<?> type : types) {
-        for (MayDiffer declared : type.getAnnotationsByType(MayDiffer.class)) {
-          find(type, declared).ifPresent(fields::add);
-        }
-        if (!Source.isOfJdk(type)) {
-          Arrays.stream(type.getDeclaredFields()).filter(field -> field.isAnnotationPresent(MayDiffer.class))
-              .forEach(fields::add);
-        }
-      }
+      Set<Field> fields = MayDifferFields.declaredBy(source.spec(), errors);
+      fields.addAll(MayDifferFields.declaredBy(source.driven(), errors));
       return fields;
-    }
-
-    private Optional<Field> find(Class<?> on, MayDiffer declared) {
-      Class<?> of = declared.of() == void.class ? on : declared.of();
-      Optional<Field> found = Arrays.stream(of.getDeclaredFields())
-          .filter(field -> field.getName().equals(declared.field())).findFirst();
-      if (found.isEmpty()) {
-        errors.add(on.getSimpleName(), "@MayDiffer is about the field \"" + declared.field() + "\" of " + of.getName()
-            + ", which has none of that name; it has "
-            + Arrays.stream(of.getDeclaredFields()).map(Field::getName).sorted().toList());
-      }
-      return found;
     }
   }
 }

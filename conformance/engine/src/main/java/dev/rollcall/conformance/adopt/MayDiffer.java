@@ -8,8 +8,9 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a field that no step depends on, so that its value may differ between two paths to the same specification
- * state. A refused step must still leave it unchanged. Annotate the field itself if it belongs to the adapter or to the
- * object under test. For a field of any other class, annotate the adapter's type.
+ * state. A refused step must still leave it unchanged. Annotate the field itself, at any depth of the {@link
+ * SpecState}. For a field of a class that you cannot change, annotate the adapter's type, or the type of an object that
+ * holds it. Classes listed in {@link SpecState#immutable} are compared only with {@code equals}.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.FIELD})

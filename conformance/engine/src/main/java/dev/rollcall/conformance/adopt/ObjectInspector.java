@@ -36,6 +36,8 @@ final class ObjectInspector {
   private final List<Object> steps = new ArrayList<>();
   /** Where an object was met that cannot be looked into, the first of each class. */
   private final Map<Class<?>, String> closed = new LinkedHashMap<>();
+  /** The fields that the classes of the objects in {@link #within} declare to make no difference. */
+  private final List<Field> declaredWithin = new ArrayList<>();
   private boolean leavesOut;
   private boolean lenient;
   private Sharing sharing;
@@ -81,6 +83,7 @@ final class ObjectInspector {
     leavesOut = without;
     lenient = trusting;
     within.clear();
+    declaredWithin.clear();
     closed.clear();
     steps.clear();
     steps.add(path);
@@ -119,6 +122,9 @@ final class ObjectInspector {
       return object;
     } else if (shape.obstacle != null) {
       return opaque(object.getClass(), shape.obstacle);
+    } else if (lenient && shape.extendsJdk) {
+      // A test clock that is declared irrelevant or constant may tick, and be shared between copies.
+      return new ObjectSnapshot.Opaque(object.getClass());
     }
     for (int i = within.size() - 1; i >= 0; i--) {
       if (within.get(i) == object) {
@@ -154,10 +160,14 @@ final class ObjectInspector {
       values.add(contents(object, shape));
     }
     boolean outer = lenient;
-    for (Part field : shape.fields) {
-      lenient = outer || field.mayDiffer;
-      values.add(field.mayDiffer && leavesOut ? ObjectSnapshot.LEFT_OUT : see(field, field.call.on(object)));
+    int declaredOutside = declaredWithin.size();
+    declaredWithin.addAll(shape.declared);
+    for (Part part : shape.fields) {
+      boolean differs = part.mayDiffer || declaredWithin.contains(part.field);
+      lenient = outer || differs;
+      values.add(differs && leavesOut ? ObjectSnapshot.LEFT_OUT : see(part, part.call.on(object)));
     }
+    declaredWithin.subList(declaredOutside, declaredWithin.size()).clear();
     lenient = outer;
     return new ObjectSnapshot(object.getClass(), shape.names, values.toArray());
   }
@@ -226,10 +236,10 @@ final class ObjectInspector {
     POSSIBLE
   }
 
-  private record Part(String name, Call call, boolean mayDiffer) {
+  private record Part(Field field, Call call, boolean mayDiffer) {
     @Override
     public String toString() {
-      return "." + name;
+      return "." + field.getName();
     }
   }
 
@@ -239,18 +249,29 @@ final class ObjectInspector {
    * @param names of the contents, if any, and of each field; empty if there are only contents
    * @param contents reads the contents of an array or an object of the JDK's; null if there are none
    * @param obstacle why such an object cannot be looked into, and what helps; null if it can
+   * @param declared the fields that the class itself declares to make no difference
+   * @param extendsJdk whether it extends an abstract class of the JDK that has no state, such as {@code Clock}
    */
   private record Shape(
-      List<String> names, List<Part> fields, Function<Object, Object> contents, Change change, String obstacle) {
+      List<String> names, List<Part> fields, Function<Object, Object> contents, Change change, String obstacle,
+      Set<Field> declared, boolean extendsJdk) {
 
     /** A value that does not change, compared by its own equals. */
     static final Shape PLAIN = opaque(null);
 
     private static Shape opaque(String obstacle) {
-      return new Shape(List.of(), List.of(), null, Change.NEVER, obstacle);
+      return new Shape(List.of(), List.of(), null, Change.NEVER, obstacle, Set.of(), false);
     }
 
-    static Shape of(Class<?> type, Set<Field> mayDiffer, Set<Class<?>> immutable) {
+    private static boolean isStateless(Class<?> ofJdk) {
+      // Reflection hides the fields of ClassLoader.
+      return Modifier.isAbstract(ofJdk.getModifiers()) && !ClassLoader.class.isAssignableFrom(ofJdk)
+          && JdkClasses.obstacle(ofJdk).isEmpty()
+          && Source.lineage(ofJdk).stream().flatMap(type -> Arrays.stream(type.getDeclaredFields()))
+              .allMatch(field -> Modifier.isStatic(field.getModifiers()));
+    }
+
+    static Shape of(Class<?> type, Set<Field> ofAdapter, Set<Class<?>> immutable) {
       if (JdkClasses.isValue(type) || immutable.stream().anyMatch(declared -> declared.isAssignableFrom(type))) {
         return PLAIN;
       }
@@ -260,9 +281,15 @@ final class ObjectInspector {
       }
       boolean isBare = ofJdk == Object.class || ofJdk == Record.class;
       Function<Object, Object> contents = isBare ? null : JdkClasses.contents(ofJdk);
-      if (!isBare && contents == null) {
+      boolean extendsJdk = !isBare && contents == null;
+      if (extendsJdk && !isStateless(ofJdk)) {
         return opaque(JdkClasses.obstacle(type));
       }
+      AdapterErrors errors = new AdapterErrors(type);
+      Set<Field> declared = MayDifferFields.declaredBy(type, errors);
+      errors.throwIfAny();
+      Set<Field> mayDiffer = new HashSet<>(ofAdapter);
+      mayDiffer.addAll(declared);
       List<Field> fields = Source.instanceFields(type);
       boolean changes =
           fields.stream().anyMatch(field -> !Modifier.isFinal(field.getModifiers()) && !mayDiffer.contains(field));
@@ -270,9 +297,10 @@ final class ObjectInspector {
       fields.forEach(field -> names.add(field.getName()));
       try {
         List<Part> parts = fields.stream()
-            .map(field -> new Part(field.getName(), Call.of(field), mayDiffer.contains(field))).toList();
+            .map(field -> new Part(field, Call.of(field), mayDiffer.contains(field))).toList();
         return new Shape(List.copyOf(names), parts, contents,
-            changes ? Change.POSSIBLE : isBare ? Change.NEVER : JdkClasses.change(ofJdk), null);
+            changes ? Change.POSSIBLE : contents == null ? Change.NEVER : JdkClasses.change(ofJdk), null, declared,
+            extendsJdk);
       } catch (Unconvertible e) {
         return opaque(e.getMessage());
       }

@@ -124,7 +124,9 @@ final class State {
   /** Returns what may not depend on the way to this state, in a form for readers. */
   Object hidden() {
     Object[] hidden = fields.stream().map(field -> field.mayDiffer() ? ObjectSnapshot.LEFT_OUT
-        : field.isCopied() ? inspector.hidden(field.name(), field.value(driven)) : field.value(driven)).toArray();
+        : field.isCopied() || field.hasPartsThatMayDiffer() ? inspector.hidden(field.name(), field.value(driven))
+            : field.value(driven))
+        .toArray();
     return hidden.length == 1 && hidden[0] instanceof ObjectSnapshot ? hidden[0]
         : new ObjectSnapshot(driven.getClass(), fields.stream().map(StateField::name).toList(), hidden);
   }

@@ -16,8 +16,10 @@ import java.util.function.BinaryOperator;
  * @param set puts a value into it
  * @param copy makes a copy of a value, given the driven object and it; null where values never change
  * @param mayDiffer whether the field is declared to make no difference
+ * @param hasPartsThatMayDiffer whether its type names fields that make no difference, which {@code equals} would compare
  */
-record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, boolean mayDiffer) {
+record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, boolean mayDiffer,
+    boolean hasPartsThatMayDiffer) {
 
   boolean isCopied() {
     return copy != null;
@@ -50,7 +52,7 @@ record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, 
       return Optional.empty();
     }
     return copy(annotation.copy(), driven, source, driven.getSimpleName(), errors)
-        .map(copy -> new StateField(driven.getSimpleName(), null, null, copy, false));
+        .map(copy -> new StateField(driven.getSimpleName(), null, null, copy, false, false));
   }
 
   /** @param initial what the field holds at first */
@@ -60,10 +62,11 @@ record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, 
     String where = AdapterErrors.name(field);
     if (annotation.copy().isEmpty()) {
       checkEquals(field, initial, errors);
-      return Optional.of(new StateField(where, Call.of(field), Call.setting(field), null, mayDiffer));
+      return Optional.of(new StateField(where, Call.of(field), Call.setting(field), null, mayDiffer,
+          MayDifferFields.occurIn(field.getGenericType())));
     }
     return copy(annotation.copy(), field.getType(), source, where, errors)
-        .map(copy -> new StateField(where, Call.of(field), Call.setting(field), copy, mayDiffer));
+        .map(copy -> new StateField(where, Call.of(field), Call.setting(field), copy, mayDiffer, false));
   }
 
   private static void checkEquals(Field field, Object initial, AdapterErrors errors) {
