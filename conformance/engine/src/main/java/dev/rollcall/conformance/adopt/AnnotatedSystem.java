@@ -60,7 +60,11 @@ public final class AnnotatedSystem {
       return new Factory(spec, first, supplier, false);
     }
     try (Owned sample = new Owned(true)) {
-      return ReplayedSystem.factory(new Factory(spec, sample.add(first), supplier, true));
+      Factory factory = new Factory(spec, sample.add(first), supplier, true);
+      if (factory.adapter.init().isPresent()) {
+        sample.closeUninitialized();
+      }
+      return ReplayedSystem.factory(factory);
     }
   }
 

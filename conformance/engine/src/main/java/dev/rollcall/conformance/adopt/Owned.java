@@ -21,9 +21,21 @@ final class Owned implements AutoCloseable {
     return object;
   }
 
-  /** Closes all objects, the latest first, even if one fails. */
+  /** Closes objects whose {@link SpecInit} method was never called. They may fail, as they have nothing to close yet. */
+  void closeUninitialized() {
+    closeAll();
+  }
+
   @Override
   public void close() {
+    BadAdapterException failure = closeAll();
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Closes all objects, the latest first, even if one fails. Returns the failure, or null. */
+  private BadAdapterException closeAll() {
     BadAdapterException failure = null;
     for (AutoCloseable object = open.poll(); object != null; object = open.poll()) {
       try {
@@ -39,8 +51,6 @@ final class Owned implements AutoCloseable {
         failure.addSuppressed(e);
       }
     }
-    if (failure != null) {
-      throw failure;
-    }
+    return failure;
   }
 }

@@ -8,7 +8,8 @@ import java.lang.annotation.Target;
 /**
  * Marks the state that the engine saves and restores, so that it can try each transition from its source state. On the
  * adapter's type, the state is the whole object under test. On fields of the adapter, it is their values; all other
- * fields of the adapter must then be final and immutable.
+ * fields of the adapter must then be final and immutable. Without this annotation, the engine replays the steps to each
+ * state on a new object, which is slower and cannot check hidden state.
  *
  * <p>Without {@link #copy}, a field's value must be immutable (a record, a string, {@code Map.copyOf}): steps replace
  * it, and {@code equals} compares it. The engine does not check this.

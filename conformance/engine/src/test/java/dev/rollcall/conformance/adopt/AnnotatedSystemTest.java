@@ -378,6 +378,6 @@ class AnnotatedSystemTest {
     assertThat(before).isEqualTo(system.fingerprint());
     system.perform("Step", Map.of());
     assertThat(before).isNotEqualTo(system.fingerprint());
-    assertThatThrownBy(() -> AnnotatedSystem.of(Stateless::new)).isInstanceOf(BadAdapterException.class);
+    assertThat(AnnotatedSystem.of(Stateless::new).impossibleChecks()).hasSize(1);
   }
 }

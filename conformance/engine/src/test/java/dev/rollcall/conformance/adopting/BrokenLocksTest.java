@@ -218,7 +218,7 @@ class BrokenLocksTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"FencedLock.tla", "FencedLock.cfg"})
+  @ValueSource(strings = {"FencedLock.tla", "FencedLock.cfg", "FileLocks.tla", "FileLocks.cfg"})
   void the_page_shows_the_specification_as_it_is(String name) throws IOException {
     assertThat(Files.readString(PAGE)).contains("\n" + Files.readString(SPEC.resolve(name)) + "```\n");
   }

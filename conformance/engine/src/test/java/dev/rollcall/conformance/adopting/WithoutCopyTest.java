@@ -1,0 +1,207 @@
+package dev.rollcall.conformance.adopting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.Conformance;
+import dev.rollcall.conformance.adopt.AnnotatedSystem;
+import dev.rollcall.conformance.adopt.BadAdapterException;
+import dev.rollcall.conformance.adopt.In;
+import dev.rollcall.conformance.adopt.SpecAction;
+import dev.rollcall.conformance.adopt.SpecVariable;
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.ReplayedSystem.NotDeterministicException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** An adapter without a state to copy is checked by replay. */
+class WithoutCopyTest {
+  private static final Path SPEC = Path.of("src/test/resources/adopting/FileLocks.tla");
+  private static final Path CFG = Path.of("src/test/resources/adopting/FileLocks.cfg");
+
+  private final AtomicInteger created = new AtomicInteger();
+  private final AtomicInteger open = new AtomicInteger();
+  private final AtomicInteger mostOpen = new AtomicInteger();
+
+  class Locks implements AutoCloseable {
+    @SpecVariable
+    final Set<Integer> locked = new HashSet<>();
+
+    Locks() {
+      created.incrementAndGet();
+      mostOpen.accumulateAndGet(open.incrementAndGet(), Math::max);
+    }
+
+    @SpecAction(refusal = "it overlaps")
+    boolean lock(@In("Offsets") int at) {
+      return locked.stream().allMatch(other -> Math.abs(other - at) > 1) && locked.add(at);
+    }
+
+    @SpecAction(refusal = "it is not locked")
+    boolean unlock(@In("Offsets") int at) {
+      return locked.remove(at);
+    }
+
+    @Override
+    public void close() {
+      open.decrementAndGet();
+    }
+  }
+
+  private static Conformance of(Supplier<Locks> locks) {
+    return Conformance.of(SPEC, CFG, AnnotatedSystem.of(locks));
+  }
+
+  @AfterEach
+  void every_object_was_closed_once_before_the_next_was_created() {
+    assertThat(open).hasValue(0);
+    assertThat(mostOpen).hasValue(1);
+  }
+
+  @Test
+  void when_the_class_conforms_then_each_step_is_tried_on_at_most_one_new_object() {
+    Exploration found = of(Locks::new).without(Check.LIVE_WALK).check();
+
+    assertThat(found.reached()).isEqualTo(8);
+    assertThat(found.performed()).isEqualTo(20);
+    assertThat(found.coverage().refusals().total()).isEqualTo(44);
+    assertThat(found.audited()).isZero();
+    assertThat(AnnotatedSystem.of(Locks::new).impossibleChecks()).containsOnlyKeys(Check.HIDDEN_STATE);
+    // One for each step, and as many for the final repeats; the rest are for starting.
+    assertThat(created.get()).isLessThanOrEqualTo(64 + 64 + 8 + 5);
+  }
+
+  @Test
+  void when_a_refusal_would_mask_a_missing_guard_then_the_guard_is_still_missed() {
+    Conformance masking = of(() -> new Locks() {
+      private boolean hasRefused;
+
+      @Override
+      boolean lock(int at) {
+        boolean taken = super.lock(at) || (at == 3 && locked.contains(2) && !hasRefused && locked.add(at));
+        hasRefused |= !taken;
+        return taken;
+      }
+    });
+
+    assertThatThrownBy(masking::check).isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("trying Lock(at = 3)", "did what the spec forbids");
+  }
+
+  @Test
+  void when_a_refusal_changes_a_variable_then_it_diverges() {
+    Conformance clearing = of(() -> new Locks() {
+      @Override
+      boolean unlock(int at) {
+        if (!locked.contains(at)) {
+          locked.clear();
+        }
+        return super.unlock(at);
+      }
+    });
+
+    assertThatThrownBy(clearing::check).isInstanceOf(AssertionError.class).hasMessageContaining("trying Unlock");
+  }
+
+  @Test
+  void when_a_step_crashes_then_it_diverges_even_if_close_fails_too() {
+    Conformance crashing = of(() -> new Locks() {
+      private boolean isBroken;
+
+      @Override
+      boolean unlock(int at) {
+        isBroken = locked.size() == 2;
+        if (isBroken) {
+          throw new IllegalStateException("two locks");
+        }
+        return super.unlock(at);
+      }
+
+      @Override
+      public void close() {
+        super.close();
+        if (isBroken) {
+          throw new IllegalStateException("broken");
+        }
+      }
+    });
+
+    assertThatThrownBy(crashing::check).isInstanceOf(AssertionError.class).hasMessageContaining("two locks");
+  }
+
+  @Test
+  void when_close_fails_then_the_adapter_is_at_fault() {
+    Conformance failing = of(() -> new Locks() {
+      @Override
+      public void close() {
+        super.close();
+        if (!locked.isEmpty()) {
+          throw new IllegalStateException("still locked");
+        }
+      }
+    });
+
+    assertThatThrownBy(failing::check).isInstanceOf(BadAdapterException.class)
+        .hasMessageContainingAll("close() threw", "still locked");
+  }
+
+  @Test
+  void when_state_outlives_an_object_then_it_is_an_error_and_no_divergence() {
+    Set<Integer> everLocked = new HashSet<>();
+    Conformance sharing = of(() -> new Locks() {
+      @Override
+      boolean lock(int at) {
+        return !everLocked.contains(at - 1) && !everLocked.contains(at) && super.lock(at) && everLocked.add(at);
+      }
+    });
+
+    assertThatThrownBy(sharing::check).isInstanceOf(NotDeterministicException.class)
+        .hasMessageContainingAll("not deterministic", "after Lock(at = 0)", "static fields", "@SpecState");
+  }
+
+  @Test
+  void when_a_step_fails_only_once_then_it_is_an_error_and_no_divergence() {
+    AtomicInteger calls = new AtomicInteger();
+    Conformance flaky = of(() -> new Locks() {
+      @Override
+      boolean unlock(int at) {
+        return (locked.size() < 2 || !locked.contains(at) || calls.incrementAndGet() > 1) && super.unlock(at);
+      }
+    });
+
+    assertThatThrownBy(flaky::check).isInstanceOf(NotDeterministicException.class);
+  }
+
+  @Test
+  void when_only_the_text_of_a_reason_varies_then_the_class_conforms() {
+    of(() -> new Locks() {
+      @SpecAction(refusedBy = IllegalStateException.class)
+      @Override
+      boolean lock(@In("Offsets") int at) {
+        if (!super.lock(at)) {
+          throw new IllegalStateException("object " + created + " refuses");
+        }
+        return true;
+      }
+    }).check();
+  }
+
+  @Test
+  void when_the_adapter_does_not_fit_the_spec_then_its_objects_are_closed() {
+    Conformance misfit = of(() -> new Locks() {
+      @SpecAction
+      @Override
+      boolean lock(@In("{0}") int at) {
+        return super.lock(at);
+      }
+    });
+
+    assertThatThrownBy(misfit::check).hasMessageContaining("the adapter does not list it");
+  }
+}
