@@ -22,6 +22,8 @@
     <dependency><groupId>org.ow2.asm</groupId><artifactId>asm-commons</artifactId></dependency>
     <!-- Only for proofs: 60 MB with its native libraries. -->
     <dependency><groupId>tools.aqua</groupId><artifactId>z3-turnkey</artifactId><optional>true</optional></dependency>
+    <!-- Only for ConformanceTests, whose callers have their own JUnit. -->
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><optional>true</optional></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId></dependency>

@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -36,9 +38,13 @@ import java.util.stream.Collectors;
  *     FencedLockSpec.class, FencedLock::new);
  * }</pre>
  *
+ * <p>{@code ConformanceTests} runs the same check as one JUnit test per action.
+ *
  * <p>Immutable; every {@code with…} method returns a modified copy.
  */
 public final class Conformance {
+  static final String NO_STEP = "the model has no step, so it shows nothing; look at its CONSTANTS and CONSTRAINT";
+
   private static final int REPORT_EVERY_SECONDS = 10;
 
   private final TlcRun run;
@@ -114,38 +120,61 @@ public final class Conformance {
 
   /** See {@link #check(Path, Path, Class, Supplier)}. */
   public Exploration check() {
-    Exploration found = Explorer.run(run, factory, options);
-    List<String> problems = found.passed() ? gaps(found) : List.of(failure(found));
+    Exploration found = explore();
+    List<String> problems = found.passed() ? gaps(found, action -> true) : List.of(failure(found));
     if (!problems.isEmpty()) {
-      throw new AssertionError(run.rootModule() + ": " + String.join("\n", problems));
+      throw error(problems);
     }
-    System.out.println(figures(found));
-    found.tlc().warnings().forEach(warning -> System.out.println("warning: " + warning));
+    printSummary(found);
     return found;
   }
 
-  private String failure(Exploration found) {
+  TlcRun run() {
+    return run;
+  }
+
+  ExplorableSystem.Factory factory() {
+    return factory;
+  }
+
+  Exploration explore() {
+    return Explorer.run(run, factory, options);
+  }
+
+  AssertionError error(List<String> problems) {
+    return new AssertionError(run.rootModule() + ": " + String.join("\n", problems));
+  }
+
+  void printSummary(Exploration found) {
+    System.out.println(figures(found));
+    found.tlc().warnings().forEach(warning -> System.out.println("warning: " + warning));
+  }
+
+  String failure(Exploration found) {
     if (found.divergence().isPresent()) {
       Divergence divergence = found.divergence().get();
       return "the class is not as specified.\n\n" + divergence.text("");
     }
-    Outcome outcome = found.tlc().outcome();
+    return modelFailure(found.tlc().outcome(), found.tlc().spec().variables());
+  }
+
+  String modelFailure(Outcome outcome, List<String> variables) {
     List<TraceState> steps = outcome instanceof Outcome.Violated violated ? violated.counterexample().steps()
         : outcome instanceof Outcome.SpecError error ? error.trace() : List.of();
-    TraceHeader header = TraceHeader.of(run.rootModule(), "", "TLC", found.tlc().spec().variables());
+    TraceHeader header = TraceHeader.of(run.rootModule(), "", "TLC", variables);
     return "the model itself is at fault: " + ModelCheck.describe(outcome)
         + (steps.isEmpty() ? "" : "\n" + Counterexamples.text(new Trace(header, steps)));
   }
 
-  /** Returns the gaps in coverage: behaviour that the model never exercised. */
-  private List<String> gaps(Exploration found) {
+  /** Returns the gaps in the coverage of some actions: behaviour that the model never exercised. */
+  List<String> gaps(Exploration found, Predicate<String> actions) {
     List<String> gaps = new ArrayList<>();
     if (found.performed() == 0) {
-      gaps.add("the model has no step, so it shows nothing; look at its CONSTANTS and CONSTRAINT");
+      gaps.add(NO_STEP);
       return gaps;
     }
     Set<String> never = found.tlc().coverage().stream().filter(action -> !action.anonymous()).map(ActionCount::action)
-        .collect(Collectors.toCollection(TreeSet::new));
+        .filter(actions).collect(Collectors.toCollection(TreeSet::new));
     never.removeAll(found.coverage().counts().keySet());
     never.removeAll(rare);
     if (!never.isEmpty()) {
@@ -153,12 +182,15 @@ public final class Conformance {
           + ". Give the model larger bounds, or say withRareActions("
           + never.stream().map(action -> '"' + action + '"').collect(Collectors.joining(", ")) + ")");
     }
-    found.coverage().refusals().missing(factory.refusalReasons()).stream()
+    Map<String, Set<String>> reasons = new TreeMap<>(factory.refusalReasons());
+    reasons.keySet().removeIf(actions.negate());
+    found.coverage().refusals().missing(reasons).stream()
         .filter(missing -> options.checks().contains(Check.REFUSAL))
         .forEach(
             missing -> gaps.add("the class never refused " + missing + ", so that refusal is untested"));
     if (everySuccessor) {
-      found.choices().counts().values().stream().filter(choice -> choice.produced() < choice.allowed())
+      found.choices().counts().entrySet().stream().filter(entry -> actions.test(entry.getKey()))
+          .map(Map.Entry::getValue).filter(choice -> choice.produced() < choice.allowed())
           .forEach(choice -> gaps.add("the class never did what the spec allows: " + choice.missed()));
     }
     return gaps;

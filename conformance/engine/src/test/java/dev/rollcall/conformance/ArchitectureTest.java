@@ -26,6 +26,16 @@ class ArchitectureTest {
       .should().dependOnClassesThat().resideInAPackage("com.microsoft..");
 
   @ArchTest
+  static final ArchRule onlyOneClassKnowsJunit = noClasses()
+      .that().haveNameNotMatching(".*\\.ConformanceTests.*")
+      .should().dependOnClassesThat().haveNameMatching("org\\.(junit|opentest4j)\\..*|.*\\.ConformanceTests.*");
+
+  @ArchTest
+  static final ArchRule onlyTheLoaderKnowsDistributedTlc = noClasses()
+      .that().resideOutsideOfPackage("..tlc.distributed..")
+      .should().dependOnClassesThat().resideInAPackage("..tlc.distributed..");
+
+  @ArchTest
   static final ArchRule annotationsNeedOnlyWhatDrivesThem = noClasses()
       .that().resideInAPackage("..conformance.adopt..")
       .should().dependOnClassesThat(not(resideInAnyPackage("java..", "..conformance.adopt..", "..conformance.explore..",

@@ -223,7 +223,7 @@ class LauncherTest {
   void when_maven_lists_the_libraries_then_they_are_those_of_the_modules() throws IOException {
     Set<String> needed = new HashSet<>();
     for (String module : List.of("src", "conformance/engine", "conformance/rollcall")) {
-      needed.addAll(libraries(module, "(?!.*(?:>test<|>dev\\.rollcall<|pitest))"));
+      needed.addAll(libraries(module, "(?!.*(?:>test<|>dev\\.rollcall<|pitest|junit-jupiter-api))"));
     }
     needed.removeAll(libraries("", "(?=.*>test<)"));
     assertThat(libraries("scripts", "")).isNotEmpty().isEqualTo(needed);

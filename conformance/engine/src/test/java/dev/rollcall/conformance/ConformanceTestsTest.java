@@ -1,0 +1,198 @@
+package dev.rollcall.conformance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.rollcall.conformance.adopt.AnnotatedSystem;
+import dev.rollcall.conformance.adopt.SpecAction;
+import dev.rollcall.conformance.adopt.SpecState;
+import dev.rollcall.conformance.adopt.SpecVariable;
+import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
+
+/** Which of the generated tests pass, fail and are aborted. */
+class ConformanceTestsTest {
+  private static final String SPEC = """
+      ---- MODULE Level ----
+      EXTENDS Naturals
+      CONSTANT Max
+      VARIABLE n
+      Init == n = 0
+      Up == n < Max /\\ n' = n + 1
+      Down == n > 0 /\\ n' = n - 1
+      Drop == n = 3 /\\ n' = 0
+      Next == Up \\/ Down \\/ Drop
+      Low == n < 2
+      ====
+      """;
+
+  @TempDir
+  private Path directory;
+
+  @SpecState(copy = "copy")
+  interface LevelSpec {
+    @SpecAction(refusal = "it is full")
+    boolean up();
+
+    @SpecAction(refusal = "it is empty")
+    boolean down();
+
+    @SpecAction(refusal = "it is not at 3")
+    boolean drop();
+
+    @SpecVariable
+    int n();
+  }
+
+  static final class Level {
+    private final int max;
+    private final int dropsTo;
+    private int n;
+
+    Level(int start, int max, int dropsTo) {
+      this.n = start;
+      this.max = max;
+      this.dropsTo = dropsTo;
+    }
+
+    boolean up() {
+      return moveIf(n < max, n + 1);
+    }
+
+    boolean down() {
+      return moveIf(n > 0, n - 1);
+    }
+
+    boolean drop() {
+      return moveIf(n == 3, dropsTo);
+    }
+
+    private boolean moveIf(boolean isAllowed, int next) {
+      n = isAllowed ? next : n;
+      return isAllowed;
+    }
+
+    int n() {
+      return n;
+    }
+
+    Level copy() {
+      return new Level(n, max, dropsTo);
+    }
+  }
+
+  private Conformance of(String settings, Supplier<Level> level) throws IOException {
+    return Conformance.of(Files.writeString(directory.resolve("Level.tla"), SPEC),
+        Files.writeString(directory.resolve("Level.cfg"), "INIT Init NEXT Next CONSTANT " + settings), LevelSpec.class,
+        level);
+  }
+
+  private static List<String> results(Stream<DynamicTest> tests) {
+    return tests.map(test -> {
+      Throwable thrown = catchThrowable(test.getExecutable()::execute);
+      return test.getDisplayName()
+          + (thrown == null ? " passed" : thrown instanceof TestAbortedException ? " aborted" : " failed");
+    }).toList();
+  }
+
+  @Test
+  void when_the_class_conforms_then_all_tests_pass_and_share_one_exploration() throws Throwable {
+    AtomicInteger created = new AtomicInteger();
+    Conformance conformance = of("Max = 3", () -> {
+      created.incrementAndGet();
+      return new Level(0, 3, 0);
+    });
+    int beforehand = created.get();
+    List<DynamicTest> tests = ConformanceTests.perAction(conformance).toList();
+    assertThat(created).hasValue(beforehand);
+    tests.get(2).getExecutable().execute();
+    int byOneTest = created.get();
+    assertThat(results(tests.stream()))
+        .containsExactly("Down passed", "Drop passed", "Up passed", "the whole model passed");
+    assertThat(created).hasValue(byOneTest).hasValueGreaterThan(beforehand);
+  }
+
+  @Test
+  void when_an_action_diverges_then_its_test_fails_alone_with_the_shortest_path_and_no_other_passes()
+      throws IOException {
+    List<DynamicTest> tests = ConformanceTests.perAction(of("Max = 3", () -> new Level(0, 3, 1))).toList();
+    assertThatThrownBy(tests.get(1).getExecutable()::execute).hasMessageContaining("at step 4, Drop");
+    assertThat(results(tests.stream()))
+        .containsExactly("Down aborted", "Drop failed", "Up aborted", "the whole model aborted");
+  }
+
+  @Test
+  void when_a_guard_is_missing_then_the_action_that_was_tried_fails_and_not_the_one_before() throws IOException {
+    assertThat(results(ConformanceTests.perAction(of("Max = 0", () -> new Level(0, 1, 0)))))
+        .containsExactly("Down aborted", "Drop aborted", "Up failed", "the whole model aborted");
+  }
+
+  @Test
+  void when_the_initial_state_or_a_property_fails_then_the_last_test_does() throws IOException {
+    List<String> expected = List.of("Down aborted", "Drop aborted", "Up aborted", "the whole model failed");
+    assertThat(results(ConformanceTests.perAction(of("Max = 3", () -> new Level(1, 3, 0))))).isEqualTo(expected);
+    assertThat(results(ConformanceTests.perAction(of("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0)))))
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void when_an_action_is_never_taken_then_it_fails_or_if_declared_rare_is_aborted() throws IOException {
+    Conformance small = of("Max = 2", () -> new Level(0, 2, 0));
+    assertThat(results(ConformanceTests.perAction(small)))
+        .containsExactly("Down passed", "Drop failed", "Up passed", "the whole model passed");
+    assertThat(results(ConformanceTests.perAction(small.withRareActions("Drop"))))
+        .containsExactly("Down passed", "Drop aborted", "Up passed", "the whole model passed");
+  }
+
+  @Test
+  void when_the_model_is_at_fault_or_has_no_step_then_no_tests_are_generated() throws IOException {
+    Conformance unloadable = of("Other = 1", () -> new Level(0, 3, 0));
+    assertThatThrownBy(() -> ConformanceTests.perAction(unloadable)).isInstanceOf(AssertionError.class)
+        .hasMessageContaining("Max");
+    Conformance violated = of("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0));
+    assertThatThrownBy(() -> ConformanceTests.perTrace(violated)).hasMessageContaining("Low is violated");
+    Conformance empty = of("Max = 0", () -> new Level(0, 0, 0));
+    assertThatThrownBy(() -> ConformanceTests.perTrace(empty)).hasMessageContaining("has no step");
+  }
+
+  @Test
+  void when_a_transition_or_a_guard_is_wrong_then_a_covering_trace_fails() throws IOException {
+    assertThat(results(ConformanceTests.perTrace(of("Max = 3", () -> new Level(0, 3, 1)))))
+        .anyMatch(result -> result.endsWith(" failed"));
+    assertThat(results(ConformanceTests.perTrace(of("Max = 3", () -> new Level(0, 4, 0)))))
+        .anyMatch(result -> result.endsWith(" failed"));
+  }
+
+  @Test
+  void when_a_directory_has_traces_then_each_is_a_test_and_without_any_the_factory_fails() throws IOException {
+    var factory = AnnotatedSystem.forReplay(LevelSpec.class, () -> new Level(0, 3, 0));
+    assertThatThrownBy(() -> ConformanceTests.perTrace(directory, factory)).hasMessageContaining("no *.itf.json file");
+    writeStepUp("b.itf.json", 1);
+    writeStepUp("a.itf.json", 2);
+    assertThat(results(ConformanceTests.perTrace(directory, factory)))
+        .containsExactly("a.itf.json failed", "b.itf.json passed");
+  }
+
+  private void writeStepUp(String file, int to) throws IOException {
+    ItfWriter.write(new Trace(TraceHeader.of("Level", "", "", List.of("n")),
+        List.of(new TraceState(0, TraceState.INIT, Map.of(), Map.of("n", Value.of(0))),
+            new TraceState(1, "Up", Map.of(), Map.of("n", Value.of(to))))),
+        directory.resolve(file), ItfWriter.Layout.COMPACT);
+  }
+}
