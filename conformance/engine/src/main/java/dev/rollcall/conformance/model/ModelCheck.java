@@ -190,7 +190,9 @@ public final class ModelCheck {
     } else if (outcome instanceof Outcome.SpecError error) {
       String line = error.line() > 0 ? ", line " + error.line() : "";
       String place = error.file().map(file -> file + line + ": ").orElse("");
-      return place + error.message();
+      // A syntax error names its place itself.
+      boolean isPlaced = error.file().filter(file -> error.message().startsWith(file + ", line ")).isPresent();
+      return isPlaced ? error.message() : place + error.message();
     }
     return outcome instanceof Outcome.TimedOut ? "the time limit was reached"
         : "stopped, because it found far more states than it should have; it may be infinite";

@@ -8,7 +8,9 @@ import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.report.Table;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.RunStats;
+import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.TlcRun;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +22,11 @@ import java.util.stream.Collectors;
  * first look at the model, what stands in the way, and an interface to begin with. Immutable.
  */
 public final class Preflight {
+  /** Steps that are taken however short the time limit is, so that a small model is explored in full under any load. */
+  private static final int LEAST_STEPS = 1000;
+  /** Allowed beyond the time limit, for loading, the initial states and those steps. */
+  private static final Duration STARTUP = Duration.ofMinutes(1);
+
   private final String module;
   private final Exploration found;
   private final SpecSampler sampler;
@@ -33,12 +40,14 @@ public final class Preflight {
   /**
    * Looks at a model. Its properties are not checked.
    *
-   * @param run its time limit ends the look; what is found until then is enough
+   * @param run its time limit ends the look; it counts from the first step, so that loading takes none of it
    */
   public static Preflight of(TlcRun run) {
     SpecSampler sampler = new SpecSampler();
+    TlcRun limited = run.timeLimit().map(limit -> run.withTimeLimit(limit.plus(STARTUP))
+        .withCancellation(() -> sampler.hasSampled(LEAST_STEPS, limit) || run.cancelled().getAsBoolean())).orElse(run);
     Exploration found =
-        Explorer.run(run.withoutProperties(), sampler, ExploreOptions.ALL.withNotices(notice -> {}));
+        Explorer.run(limited.withoutProperties(), sampler, ExploreOptions.ALL.withNotices(notice -> {}));
     sampler.close();
     return new Preflight(run.rootModule(), found, sampler);
   }
@@ -54,20 +63,28 @@ public final class Preflight {
     if (found.divergence().isPresent()) {
       return "the engine does not understand this spec: " + found.divergence().get().text("");
     }
-    if (outcome instanceof Outcome.TimedOut && found.performed() == 0) {
-      return "no step was seen in this time; look for longer, or give the model smaller constants";
+    boolean isCut = outcome instanceof Outcome.TimedOut || outcome instanceof Outcome.Cancelled;
+    if (isCut && found.performed() == 0) {
+      return isLoaded() ? "no step was seen in this time; look for longer, or give the model smaller constants"
+          : "the specification was still loading; look for longer, or check for constants that take long to evaluate";
     }
-    boolean isEnough = outcome instanceof Outcome.Passed || outcome instanceof Outcome.TimedOut;
-    return isEnough ? "" : "the model is at fault: " + ModelCheck.describe(outcome);
+    return isCut || outcome instanceof Outcome.Passed ? "" : "the model is at fault: " + ModelCheck.describe(outcome);
+  }
+
+  private boolean isLoaded() {
+    return !found.tlc().spec().equals(SpecInfo.NONE);
   }
 
   /** Returns the actions and variables as tables for people. */
   public String text() {
+    if (!isLoaded() && !fits()) {
+      return problem() + "\n";
+    }
     List<String> lines = new ArrayList<>();
     RunStats stats = found.tlc().stats();
     lines.add(String.format(Locale.ROOT, "%s: %,d initial, %,d states and %,d steps in %.1f s%s", module,
         stats.initial(), stats.distinct(), found.performed(), stats.seconds(),
-        found.tlc().passed() ? ", which are all" : "; there are more"));
+        found.tlc().passed() ? ", which are all" : fits() ? "; there are more" : ""));
     if (!fits()) {
       lines.add(problem());
     }

@@ -5,6 +5,7 @@ import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,13 @@ final class SpecSampler implements ExplorableSystem.Factory {
   private final Map<String, Samples> variables = new LinkedHashMap<>();
   private Map<String, Value> constants = Map.of();
   private boolean isClosed;
+  private long steps;
+  private long firstStepNanos;
+
+  /** Returns whether so many steps were taken, and so much time has passed since the first. */
+  synchronized boolean hasSampled(int leastSteps, Duration time) {
+    return steps >= leastSteps && Duration.ofNanos(System.nanoTime() - firstStepNanos).compareTo(time) >= 0;
+  }
 
   /** Notes nothing more: a run that its time limit ends may still be taking a step. */
   synchronized void close() {
@@ -56,6 +64,9 @@ final class SpecSampler implements ExplorableSystem.Factory {
   private synchronized void note(String action, Map<String, Value> params, Map<String, Value> after) {
     if (isClosed) {
       return;
+    }
+    if (steps++ == 0) {
+      firstStepNanos = System.nanoTime();
     }
     note(actions.computeIfAbsent(action, key -> new LinkedHashMap<>()), params);
     note(variables, after);

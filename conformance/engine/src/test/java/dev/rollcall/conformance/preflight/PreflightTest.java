@@ -12,6 +12,7 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -115,6 +116,33 @@ class PreflightTest {
     Files.writeString(classes.resolve("Hotel.tla"), "---- MODULE Hotel ----\n" + definitions + "====\n");
     Path cfg = Files.writeString(classes.resolve("Hotel.cfg"), "INIT Init\nNEXT Next\nCONSTANT Rooms = {1, 2, 3}\n");
     return Preflight.of(TlcRun.of(classes, "Hotel", cfg)).adapter();
+  }
+
+  @Test
+  void when_loading_takes_longer_than_the_time_limit_then_a_small_model_is_still_explored_in_full() {
+    TlcRun run = TlcRun.of(SPECS, "FencedLock", SPECS.resolve("FencedLock.cfg")).withTimeLimit(Duration.ofNanos(1));
+    assertThat(Preflight.of(run).text()).contains(", which are all\n");
+  }
+
+  @Test
+  void when_a_model_is_infinite_then_the_time_limit_ends_the_look() throws IOException {
+    Preflight preflight = Preflight.of(counter("n' = n + 1").withTimeLimit(Duration.ofNanos(1)));
+    assertThat(preflight.problem()).isEmpty();
+    assertThat(preflight.text()).contains("; there are more\n");
+  }
+
+  @Test
+  void when_a_spec_has_a_syntax_error_then_only_that_is_shown() throws IOException {
+    assertThat(Preflight.of(counter("n' =" + Character.toString(0xA0) + "n")).text())
+        .startsWith("the model is at fault: Count.tla, line 5, column 13: syntax error: the character U+00A0")
+        .hasLineCount(1);
+  }
+
+  private TlcRun counter(String next) throws IOException {
+    return TlcRun.of(
+        Files.write(classes.resolve("Count.tla"), List.of("---- MODULE Count ----", "EXTENDS Naturals", "VARIABLE n",
+            "Init == n = 0", "Next == " + next, "====")),
+        Files.write(classes.resolve("Count.cfg"), List.of("INIT Init", "NEXT Next")));
   }
 
   @Test

@@ -33,7 +33,7 @@ final class PreflightCommand implements Callable<Integer> {
   private Path cfg;
 
   @Option(names = "--time", paramLabel = "TIME", defaultValue = "5s",
-      description = "How long to explore the model (default: ${DEFAULT-VALUE}).")
+      description = "How long to explore the model, counted from its first step (default: ${DEFAULT-VALUE}).")
   @Range("100ms..24h")
   private Duration time;
 

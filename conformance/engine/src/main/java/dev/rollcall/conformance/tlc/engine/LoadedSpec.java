@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.Value;
@@ -84,6 +85,7 @@ record LoadedSpec(FastTool tool, Path scratch) {
       refuseNewerKeywords(run);
     }
     Path config = plain(run.configFile().toAbsolutePath(), scratch);
+    refuseUnreadableCharacters(run, config);
     if (onlyProperty.isPresent()) {
       config = checkingOnly(onlyProperty.get(), config, scratch);
     } else if (!run.checksProperties()) {
@@ -98,6 +100,18 @@ record LoadedSpec(FastTool tool, Path scratch) {
       int first = file.read();
       return first < FIRST_OF_A_MARK ? config
           : Files.writeString(Files.createTempFile(scratch, "plain", ".cfg"), TextFile.read(config));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + config, e);
+    }
+  }
+
+  private static void refuseUnreadableCharacters(TlcRun run, Path config) {
+    try {
+      // Unlike Files.readString, this accepts comments in another encoding.
+      String text = new String(Files.readAllBytes(config), StandardCharsets.UTF_8);
+      SyntaxErrors.inConfiguration(String.valueOf(run.configFile().getFileName()), text).ifPresent(error -> {
+        throw new SpecErrorException(error);
+      });
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + config, e);
     }

@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
@@ -23,7 +24,8 @@ final class SpecErrors {
   private static final Pattern NO_MODULE = Pattern.compile("Cannot find source file for module (\\w+)");
   private static final Pattern IMPORTER = Pattern.compile("imported in module (\\w+)");
   private static final Pattern NOISE =
-      Pattern.compile("^(Parsing file|Semantic processing of module|Starting|Finished|Computing).*");
+      Pattern.compile("^(Parsing file|Semantic processing of module|Starting|Finished|Computing"
+          + "|tla2sany\\.semantic\\.AbortException|\\*\\*\\* Abort messages).*");
 
   private SpecErrors() {}
 
@@ -42,6 +44,9 @@ final class SpecErrors {
           + error.getMessage() + ". Take another release of the library, or of TLC with -Dtla2tools.jar=PATH.",
           Optional.empty(), 0, 0, List.of());
     }
+    if (error instanceof SpecErrorException described) {
+      return described.error();
+    }
     String said = message(error);
     Matcher inConfig = IN_CONFIG.matcher(said);
     if (inConfig.find()) {
@@ -59,6 +64,11 @@ final class SpecErrors {
     String text = (said + "\n" + essence(output)).strip();
     Optional<String> file =
         last(IMPORTER, text).or(() -> last(UNPARSED, text)).map(module -> module + ".tla");
+    Optional<SpecError> syntax =
+        last(UNPARSED, text).flatMap(module -> SyntaxErrors.inModule(module + ".tla", text));
+    if (syntax.isPresent()) {
+      return syntax.get();
+    }
     String remedy =
         last(NO_MODULE, text).map(module -> "\nPut " + module + ".tla beside the spec, or name the directory or "
             + "jar that has it with TlcRun.withLibrary.").orElse("");

@@ -1,0 +1,61 @@
+package dev.rollcall.conformance.tlc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A syntax error is reported with its place, its cause and its remedy. */
+class SyntaxErrorTest {
+  private static final String NO_BREAK_SPACE = Character.toString(0xA0);
+  private static final String CONFIG = "INIT Init\nNEXT Next\n";
+
+  @TempDir
+  private Path directory;
+
+  private TlcRun run(String init, String config) throws IOException {
+    Files.writeString(directory.resolve("Inner.tla"),
+        "---- MODULE Inner ----\nVARIABLE x\nInit ==" + init + "\nNext == x' = x\nNever == x # x\n====\n");
+    return TlcRun.of(Files.writeString(directory.resolve("Outer.tla"), "---- MODULE Outer ----\nEXTENDS Inner\n====\n"),
+        Files.writeString(directory.resolve("Outer.cfg"), config));
+  }
+
+  private String message(String init, String config) throws IOException {
+    return Specs.error(Tlc.check(run(init, config))).message();
+  }
+
+  @Test
+  void when_a_module_has_a_no_break_space_then_every_way_to_load_it_names_the_character() throws IOException {
+    String expected = "Inner.tla, line 3, column 8: syntax error: the character U+00A0 (NO-BREAK SPACE) is not allowed"
+        + " here. Replace it with an ordinary space";
+    TlcRun run = run(NO_BREAK_SPACE + "x = 0", CONFIG);
+    assertThat(Specs.error(Tlc.check(run)).message()).isEqualTo(expected);
+    assertThatThrownBy(() -> Tlc.read(run)).hasMessage(expected);
+    assertThatThrownBy(() -> Tlc.evaluate(run, Evaluator::spec)).hasMessage(expected);
+  }
+
+  @Test
+  void when_a_module_has_another_syntax_error_then_the_remedy_fits_it() throws IOException {
+    assertThat(message(" x = “a”", CONFIG)).contains("LEFT DOUBLE QUOTATION MARK", "a straight quote");
+    assertThat(message(" x = \"a", CONFIG)).contains("line 3", "the line ends inside a string");
+    assertThat(message(" x = 0 (* open", CONFIG)).contains("Inner.tla", "the file ends");
+    assertThat(message(" x = (0", CONFIG)).startsWith("Inner.tla, line 4, column 1: syntax error: unexpected")
+        .doesNotContain("Exception");
+  }
+
+  @Test
+  void when_a_configuration_has_a_no_break_space_then_the_invariant_behind_it_is_not_dropped() throws IOException {
+    assertThat(message(" x = 0", CONFIG + NO_BREAK_SPACE + "INVARIANT Never\n"))
+        .startsWith("Outer.cfg, line 3, column 1: syntax error: the character U+00A0 (NO-BREAK SPACE)");
+  }
+
+  @Test
+  void when_only_comments_and_strings_of_a_configuration_are_not_ascii_then_it_is_read() throws IOException {
+    String config = "\\* é\n(* é\n (* é *) é *)\nCONSTANT Never = \"\\\"é\"\n" + CONFIG;
+    assertThat(Tlc.check(run(" x = 0", config)).outcome()).isInstanceOf(Outcome.Passed.class);
+  }
+}
