@@ -56,17 +56,17 @@
   <Match><Bug pattern="IS2_INCONSISTENT_SYNC"/><Class name="dev.rollcall.conformance.tlc.engine.TlcStateHandle"/></Match>
   <!-- The set is locked where a change and what is told of it are one. -->
   <Match>
-    <Bug pattern="JLM_JSR166_UTILCONCURRENT_MONITORENTER"/><Class name="~dev\.rollcall\.conformance\.tlc\.engine\.WorkerRegistry.*"/>
+    <Bug pattern="JLM_JSR166_UTILCONCURRENT_MONITORENTER"/><Class name="~dev\.rollcall\.conformance\.tlc\.distributed\.WorkerRegistry.*"/>
   </Match>
   <!-- TLC keeps this for the whole process. -->
   <Match>
-    <Bug pattern="ST_WRITE_TO_STATIC_FROM_INSTANCE_METHOD"/><Class name="dev.rollcall.conformance.tlc.engine.ServeJob"/>
+    <Bug pattern="ST_WRITE_TO_STATIC_FROM_INSTANCE_METHOD"/><Class name="dev.rollcall.conformance.tlc.distributed.ServeJob"/>
   </Match>
 
   <!-- These paths lead to files: they have a name, and an absolute one has a parent. -->
   <Match>
     <Bug pattern="NP_NULL_ON_SOME_PATH_FROM_RETURN_VALUE"/>
-    <Class name="~dev\.rollcall\.conformance\.(mutate\.SpecMutants|report\.Verdict|tlc\.engine\.(CheckJob|ServeJob|SpecErrors))"/>
+    <Class name="~dev\.rollcall\.conformance\.(mutate\.SpecMutants|report\.Verdict|tlc\.engine\.(CheckJob|SpecErrors)|tlc\.distributed\.ServeJob)"/>
   </Match>
   <!-- The default does nothing. A system that implements the method takes the step. -->
   <Match>
@@ -106,7 +106,7 @@
   <!-- docs/guides/distributed-checking.md, "Network and security", explains the risks of these connections. -->
   <Match>
     <Bug pattern="UNENCRYPTED_SOCKET,UNENCRYPTED_SERVER_SOCKET"/>
-    <Class name="~dev\.rollcall\.conformance\.tlc\.engine\.RmiEndpoint(\$Dialer)?"/>
+    <Class name="~dev\.rollcall\.conformance\.tlc\.distributed\.RmiEndpoint(\$Dialer)?"/>
   </Match>
   <!-- A fault of the command line is shown to the person who runs it. -->
   <Match>

@@ -25,7 +25,7 @@ public final class Distributed {
    */
   public static CheckResult check(DistributedRun run) {
     try (LocalWorkers local = new LocalWorkers(run)) {
-      return Tlc.inOwnThread((engine, scratch) -> engine.serve(run, scratch, local));
+      return Tlc.distributed((engine, scratch) -> engine.serve(run, scratch, local));
     }
   }
 
@@ -36,7 +36,7 @@ public final class Distributed {
    * @throws ClusterException if the server cannot be reached, is lost, or gives this worker up
    */
   public static long work(WorkerRun run) {
-    return Tlc.inOwnThread((engine, scratch) -> engine.work(run, scratch));
+    return Tlc.distributed((engine, scratch) -> engine.work(run, scratch));
   }
 
   /**

@@ -1,7 +1,5 @@
 package dev.rollcall.conformance.tlc;
 
-import dev.rollcall.conformance.tlc.Distributed.DistributedRun;
-import dev.rollcall.conformance.tlc.Distributed.WorkerRun;
 import java.nio.file.Path;
 import java.util.function.Function;
 
@@ -23,10 +21,4 @@ public interface Engine {
 
   /** Returns the spec's expressions. */
   Expression.Spec read(TlcRun run, Path scratch);
-
-  /** Explores the model exhaustively with workers elsewhere; starts those that are to be on this machine. */
-  CheckResult serve(DistributedRun run, Path scratch, LocalWorkers local);
-
-  /** Expands states for a server elsewhere, and returns how many. */
-  long work(WorkerRun run, Path scratch);
 }

@@ -33,6 +33,8 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
 
   private static final String ENGINE_PACKAGE = IsolatedLoader.class.getPackageName() + ".engine.";
   private static final String ENGINE = ENGINE_PACKAGE + "TlcEngine";
+  private static final String DISTRIBUTED_PACKAGE = IsolatedLoader.class.getPackageName() + ".distributed.";
+  private static final String DISTRIBUTED_ENGINE = DISTRIBUTED_PACKAGE + "RmiEngine";
   private static final Map<String, Optional<byte[]>> CLASS_FILES = new ConcurrentHashMap<>();
   private static final ClassLoader TLC_SOURCE = tlcSource();
   // TLC asks where it was loaded from.
@@ -62,9 +64,16 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   }
 
   Engine newEngine() {
+    return (Engine) create(ENGINE);
+  }
+
+  DistributedEngine newDistributedEngine() {
+    return (DistributedEngine) create(DISTRIBUTED_ENGINE);
+  }
+
+  private Object create(String name) {
     try {
-      Class<?> type = loadClass(ENGINE);
-      return (Engine) type.getDeclaredConstructor().newInstance();
+      return loadClass(name).getDeclaredConstructor().newInstance();
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException("cannot load TLC; is the TLA+ tools jar on the class path?", e);
     }
@@ -113,7 +122,11 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
 
   /** Returns whether each run has its own copy of the class. */
   static boolean isIsolated(String name) {
-    return name.startsWith(ENGINE_PACKAGE) || isTlc(name);
+    return usesTlc(name) || isTlc(name);
+  }
+
+  private static boolean usesTlc(String name) {
+    return name.startsWith(ENGINE_PACKAGE) || name.startsWith(DISTRIBUTED_PACKAGE);
   }
 
   static boolean isTlc(String name) {
@@ -124,7 +137,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   /** Returns a class as it is to be loaded; empty if there is none. */
   static Optional<byte[]> classFile(String name) {
     return CLASS_FILES.computeIfAbsent(
-        name, n -> read(n, n.startsWith(ENGINE_PACKAGE) ? IsolatedLoader.class.getClassLoader() : TLC_SOURCE));
+        name, n -> read(n, usesTlc(n) ? IsolatedLoader.class.getClassLoader() : TLC_SOURCE));
   }
 
   private static Optional<byte[]> read(String name, ClassLoader source) {
@@ -175,6 +188,6 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   /** Checks another jar once. */
   private static final class Jar {
     static final List<String> MISSING =
-        System.getProperty(JAR_PROPERTY) == null ? List.of() : LinkCheck.missing(ENGINE);
+        System.getProperty(JAR_PROPERTY) == null ? List.of() : LinkCheck.missing(ENGINE, DISTRIBUTED_ENGINE);
   }
 }

@@ -18,8 +18,8 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
 /**
- * Finds the classes, methods and fields that {@code engine} uses and this TLC does not have. Without it a run would fail
- * somewhere on its way, and TLC would take that for an error of the spec.
+ * Finds the classes, methods and fields that {@code engine} and {@code distributed} use and this TLC does not have.
+ * Without it a run would fail somewhere on its way, and TLC would take that for an error of the spec.
  */
 final class LinkCheck extends Remapper {
   private final Set<String> seen = new HashSet<>();
@@ -31,10 +31,12 @@ final class LinkCheck extends Remapper {
     super(Opcodes.ASM9);
   }
 
-  /** Returns what TLC lacks of all that this class of {@code engine} and the classes it uses need. */
-  static List<String> missing(String first) {
+  /** Returns what TLC lacks of all that these classes and the classes that they use need. */
+  static List<String> missing(String... roots) {
     LinkCheck check = new LinkCheck();
-    check.map(first.replace('.', '/'));
+    for (String root : roots) {
+      check.map(root.replace('.', '/'));
+    }
     while (!check.unread.isEmpty()) {
       new ClassReader(IsolatedLoader.classFile(check.unread.remove()).orElseThrow())
           .accept(new ClassRemapper(new ClassWriter(0), check), ClassReader.SKIP_DEBUG);

@@ -102,9 +102,16 @@ public final class Tlc {
   }
 
   /** Runs with an engine and a scratch directory of its own, both of them gone afterwards. */
-  static <T> T inOwnThread(BiFunction<Engine, Path, T> work) {
+  private static <T> T inOwnThread(BiFunction<Engine, Path, T> work) {
     try (TlcCopy tlc = TlcCopy.exclusive(List.of())) {
       return inOwnThread(tlc, work, false);
+    }
+  }
+
+  /** Does the same for the server or a worker of a distributed run. */
+  static <T> T distributed(BiFunction<DistributedEngine, Path, T> work) {
+    try (TlcCopy tlc = TlcCopy.exclusive(List.of())) {
+      return inOwnThread(tlc, (engine, scratch) -> work.apply(tlc.distributedEngine(), scratch), false);
     }
   }
 

@@ -110,6 +110,11 @@ final class TlcCopy implements AutoCloseable {
     return loader.newEngine();
   }
 
+  /** Returns the engine for a distributed run, after {@link #start}. */
+  DistributedEngine distributedEngine() {
+    return loader.newDistributedEngine();
+  }
+
   @Override
   public void close() {
     try {

@@ -39,13 +39,13 @@ import util.UniqueString;
 /**
  * The actions of the next-state relation, with a label for each. Also what else the states of a run share. Thread-safe.
  */
-final class ActionTable {
+public final class ActionTable {
   /**
    * An action with all its parameters.
    *
    * @param row of its name in the counts
    */
-  record Named(Action action, ActionLabel label, int row) {}
+  public record Named(Action action, ActionLabel label, int row) {}
 
   record Successor(Named action, TLCState state) {}
 
@@ -66,7 +66,7 @@ final class ActionTable {
   private final VariableMap.Names names;
   private final ValueConverter values = new ValueConverter();
 
-  ActionTable(FastTool tool) {
+  public ActionTable(FastTool tool) {
     this.tool = tool;
     this.variables = Arrays.stream(TLCState.Empty.getVars())
         .map(OpDeclNode::getName)
@@ -95,18 +95,18 @@ final class ActionTable {
   }
 
   /** How many names the actions have. */
-  int rows() {
+  public int rows() {
     return rows.size();
   }
 
-  SpecInfo describe(LoadedSpec spec, TlcRun run) {
+  public SpecInfo describe(LoadedSpec spec, TlcRun run) {
     List<String> properties = Stream.concat(spec.invariants().stream(), spec.properties().stream()).toList();
     return new SpecInfo(RunSets.values(spec.tool(), run), names.list(), infos.stream().distinct().toList(), properties,
         spec.constraints(), spec.symmetry(), spec.lacksStates());
   }
 
   /** The actions as they stand in a state, in the order of the spec; each may be enabled or not. */
-  List<Named> in(TLCState state) {
+  public List<Named> in(TLCState state) {
     if (fixed.isPresent()) {
       return fixed.get();
     }
@@ -176,7 +176,7 @@ final class ActionTable {
   }
 
   /** One row per action name, in the order of the spec. */
-  List<ActionCount> coverage(long[] taken, long[] fresh) {
+  public List<ActionCount> coverage(long[] taken, long[] fresh) {
     return rows.entrySet().stream()
         .map(row -> new ActionCount(
             row.getKey(), taken[row.getValue()], fresh[row.getValue()], unnamed.contains(row.getKey())))

@@ -23,7 +23,7 @@ import tlc2.tool.fp.FPSetConfiguration;
 import tlc2.util.NoopStateWriter;
 
 /** One exhaustive run in this process: loads the spec, explores it, and reads the verdict. */
-final class CheckJob {
+public final class CheckJob {
   private static final long POLL_MILLIS = 100;
   private static final long GRACE_MILLIS = 3000;
 
@@ -176,7 +176,7 @@ final class CheckJob {
     return new CheckResult(info, verdict, stats, coverage, recorder.rawOutput(), warnings(verdict, stats));
   }
 
-  static RunStats stats(Progress reached, List<ActionCount> coverage, long initialStates) {
+  public static RunStats stats(Progress reached, List<ActionCount> coverage, long initialStates) {
     return new RunStats(reached.generated(), coverage.stream().mapToLong(ActionCount::taken).sum(), reached.distinct(),
         initialStates, reached.depth(), reached.seconds());
   }

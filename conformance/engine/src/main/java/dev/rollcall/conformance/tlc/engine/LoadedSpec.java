@@ -32,7 +32,7 @@ import tlc2.value.RandomEnumerableValues;
 import tlc2.value.impl.MVPerm;
 
 /** A parsed spec with its configuration. */
-record LoadedSpec(FastTool tool, Path scratch) {
+public record LoadedSpec(FastTool tool, Path scratch) {
   private static final Pattern KEYWORD = Pattern.compile(
       "\\\\\\*[^\\n]*|\\(\\*.*?\\*\\)|\"[^\"]*\""
           + "|\\b(CHECK_DEADLOCK|SYMMETRY|VIEW|ALIAS|POSTCONDITIONS?|_PERIODIC|_POSSIBLE|_RL_REWARD)\\b",
@@ -56,14 +56,14 @@ record LoadedSpec(FastTool tool, Path scratch) {
    *
    * @param onlyProperty when present, the configuration's PROPERTIES and INVARIANTS are replaced by it
    */
-  static LoadedSpec load(TlcRun run, Path scratch, Optional<String> onlyProperty) {
+  public static LoadedSpec load(TlcRun run, Path scratch, Optional<String> onlyProperty) {
     SpecFiles files = prepare(run, scratch, onlyProperty);
     String root = run.sets().isEmpty() ? run.rootModule() : RunSets.MODULE;
     return new LoadedSpec(new FastTool("", root, SpecFiles.CONFIGURATION, files), scratch);
   }
 
   /** Does what {@link #load} does before it parses: sets TLC up, and finds the files. */
-  static SpecFiles prepare(TlcRun run, Path scratch, Optional<String> onlyProperty) {
+  public static SpecFiles prepare(TlcRun run, Path scratch, Optional<String> onlyProperty) {
     TLCGlobals.setNumWorkers(run.workers());
     TLCGlobals.chkptDuration = 0;
     FP64.Init(run.fingerprint());
@@ -157,7 +157,7 @@ record LoadedSpec(FastTool tool, Path scratch) {
   }
 
   /** Returns whether a deadlock is an error: where the configuration does not say, the run does. */
-  boolean checksDeadlock(TlcRun run) {
+  public boolean checksDeadlock(TlcRun run) {
     boolean isAsked = run.checksProperties() && keyword(run, "CHECK_DEADLOCK"::equals).isPresent();
     // TLC takes a configuration that says nothing for one that says TRUE.
     return (isAsked || run.checkDeadlock()) && run.route().isEmpty() && tool.getModelConfig().getCheckDeadlock();

@@ -29,7 +29,7 @@ import tlc2.tool.impl.CallStackTool;
 import tlc2.tool.impl.FastTool;
 
 /** Reads from TLC's messages how a run ended. */
-final class OutcomeReader {
+public final class OutcomeReader {
   private static final Set<Integer> VIOLATIONS = Set.of(
       EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_INVARIANT_VIOLATED_BEHAVIOR,
       EC.TLC_PROPERTY_VIOLATED_INITIAL, EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR,
@@ -46,7 +46,7 @@ final class OutcomeReader {
       EC.TLC_DISTRIBUTED_WORKER_DEREGISTERED, EC.TLC_DISTRIBUTED_WORKER_LOST);
 
   /** A property of the configuration and the number of formulas of each sort that it yields. */
-  record Share(String property, int inits, int actions, int temporals, List<String> invariants) {
+  public record Share(String property, int inits, int actions, int temporals, List<String> invariants) {
     Kind kind(Kind single) {
       return inits > 0 && actions + temporals > 0 ? Kind.REFINEMENT : single;
     }
@@ -61,7 +61,7 @@ final class OutcomeReader {
   /**
    * @param errorState the state in which the run ended, if TLC holds one
    */
-  OutcomeReader(
+  public OutcomeReader(
       TlcRun run, LoadedSpec spec, ActionTable actions, Recorder recorder,
       Supplier<Optional<TLCState>> errorState) {
     this.run = run;
@@ -72,7 +72,7 @@ final class OutcomeReader {
   }
 
   /** Returns the outcome; empty if TLC neither finished nor complained, because the run was stopped. */
-  Optional<Outcome> outcome() {
+  public Optional<Outcome> outcome() {
     List<Message> messages = recorder.messages();
     Optional<Message> violation = messages.stream().filter(m -> VIOLATIONS.contains(m.code())).findFirst();
     if (violation.isPresent()) {
@@ -116,7 +116,7 @@ final class OutcomeReader {
    * on steps and on behaviours, and names a formula by its text, if at all. But it keeps their order, so loading each
    * property alone shows which formulas belong to it. TLC's static state is of no use for {@code spec} then.
    */
-  static List<Share> shares(TlcRun run, LoadedSpec spec) {
+  public static List<Share> shares(TlcRun run, LoadedSpec spec) {
     List<String> properties = spec.properties();
     return properties.size() == 1
         ? List.of(share(properties.get(0), spec.tool()))

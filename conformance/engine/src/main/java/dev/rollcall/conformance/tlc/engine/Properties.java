@@ -11,9 +11,9 @@ import tlc2.tool.WorkerException;
  * does not: it leaves out the steps that lead to states it knows, and so most of what an action property is
  * about. Thread-safe.
  */
-record Properties(ITool tool) {
+public record Properties(ITool tool) {
   /** Those of a step, new target or not, also of one that a CONSTRAINT excludes. */
-  void checkStep(TLCState from, TLCState to) throws RunFinding {
+  public void checkStep(TLCState from, TLCState to) throws RunFinding {
     Action[] formulas = tool.getImpliedActions();
     for (int i = 0; i < formulas.length; i++) {
       if (!tool.isValid(formulas[i], from, to)) {
@@ -23,7 +23,7 @@ record Properties(ITool tool) {
   }
 
   /** Those of a state that was not known before. */
-  void checkState(TLCState from, TLCState to) throws RunFinding {
+  public void checkState(TLCState from, TLCState to) throws RunFinding {
     int violated = violatedInvariant(to);
     if (violated >= 0) {
       throw new RunFinding(EC.TLC_INVARIANT_VIOLATED_BEHAVIOR, tool.getInvNames()[violated], from, to);
@@ -31,7 +31,7 @@ record Properties(ITool tool) {
   }
 
   /** Those of an initial state. */
-  void checkInitial(TLCState state) throws RunFinding {
+  public void checkInitial(TLCState state) throws RunFinding {
     int violated = violatedInvariant(state);
     if (violated >= 0) {
       throw new RunFinding(EC.TLC_INVARIANT_VIOLATED_INITIAL, tool.getInvNames()[violated], state, null);
@@ -55,11 +55,11 @@ record Properties(ITool tool) {
   }
 
   /** What ends a distributed run: a violated property, or a state that cannot be evaluated. Travels to the server. */
-  static final class RunFinding extends WorkerException {
+  public static final class RunFinding extends WorkerException {
     /** TLC's code for it, as in {@code EC}. The message is the name of the property, or TLC's text of the error. */
-    final int code;
+    public final int code;
 
-    RunFinding(int code, String text, TLCState from, TLCState to) {
+    public RunFinding(int code, String text, TLCState from, TLCState to) {
       super(text, from, to, false);
       this.code = code;
     }

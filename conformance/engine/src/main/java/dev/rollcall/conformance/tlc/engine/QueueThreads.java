@@ -4,14 +4,14 @@ import java.util.Arrays;
 import tlc2.tool.queue.IStateQueue;
 
 /** The threads with which TLC's state queue reads and writes its files. */
-final class QueueThreads {
+public final class QueueThreads {
   private QueueThreads() {}
 
   /**
    * Ends the queue and waits for its threads, which are in the group of the calling thread. TLC notifies them only
    * once. A thread that is not waiting at that moment, because it has just started or is writing, would wait forever.
    */
-  static void end(IStateQueue queue) {
+  public static void end(IStateQueue queue) {
     queue.finishAll();
     boolean interrupted = false;
     Thread[] all = new Thread[2 * Thread.activeCount() + 1];

@@ -14,7 +14,7 @@ import tlc2.tool.TLCStateInfo;
 import util.ToolIO;
 
 /** Records what TLC reports: its messages as codes with parameters, the states it shows, its text. */
-final class Recorder {
+public final class Recorder {
   /** A message that says how the run ended. */
   record Message(int code, List<String> parameters) {
     String parameter(int index) {
@@ -29,7 +29,7 @@ final class Recorder {
   private boolean stuttering;
 
   /** Takes over all of TLC's output. */
-  static Recorder install() {
+  public static Recorder install() {
     Recorder recorder = new Recorder();
     PrintStream sink = new PrintStream(recorder.text, true, StandardCharsets.UTF_8);
     ToolIO.out = sink;
@@ -38,7 +38,7 @@ final class Recorder {
     return recorder;
   }
 
-  synchronized void record(int code, Object... parameters) {
+  public synchronized void record(int code, Object... parameters) {
     if (code == EC.TLC_STATE_PRINT3) {
       stuttering = true;
     } else if (code == EC.TLC_BACK_TO_STATE) {
@@ -76,7 +76,7 @@ final class Recorder {
     return stuttering;
   }
 
-  String rawOutput() {
+  public String rawOutput() {
     return text.toString(StandardCharsets.UTF_8);
   }
 }

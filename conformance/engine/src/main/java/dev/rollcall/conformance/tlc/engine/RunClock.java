@@ -8,21 +8,21 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Ends a run early where it has to, and reports its progress. For the thread that waits for the run. */
-final class RunClock {
+public final class RunClock {
   private final TlcRun run;
   private final long start = System.nanoTime();
   private double nextReport = 1;
 
-  RunClock(TlcRun run) {
+  public RunClock(TlcRun run) {
     this.run = run;
   }
 
-  double seconds() {
+  public double seconds() {
     return (System.nanoTime() - start) / 1e9;
   }
 
   /** Returns the outcome of a run that was cancelled or has reached its time limit; empty if it may go on. */
-  Optional<Outcome> cut() {
+  public Optional<Outcome> cut() {
     if (run.cancelled().getAsBoolean()) {
       return Optional.of(new Outcome.Cancelled());
     }
@@ -31,7 +31,7 @@ final class RunClock {
   }
 
   /** Reports the progress if a second has passed since the last time. */
-  void report(Supplier<Progress> progress) {
+  public void report(Supplier<Progress> progress) {
     if (seconds() >= nextReport) {
       nextReport++;
       run.progress().onProgress(progress.get());

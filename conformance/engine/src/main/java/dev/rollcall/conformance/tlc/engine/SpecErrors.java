@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds out where a spec is wrong from what TLC says about it. */
-final class SpecErrors {
+public final class SpecErrors {
   private static final Pattern RANGE =
       Pattern.compile(
           "line (\\d+), col(?:umn)? (\\d+) to line \\d+, col(?:umn)? \\d+ (?:of|in) (?:module )?(\\w+)",
@@ -30,7 +30,7 @@ final class SpecErrors {
   private SpecErrors() {}
 
   /** An error found before any state was computed. */
-  static SpecError whileLoading(TlcRun run, Throwable error, String output) {
+  public static SpecError whileLoading(TlcRun run, Throwable error, String output) {
     return RunSets.explain(located(run, error, output), run);
   }
 
@@ -76,7 +76,7 @@ final class SpecErrors {
   }
 
   /** An error at a state, or while computing one; {@code stack} is TLC's list of nested expressions. */
-  static SpecError whileEvaluating(String message, String stack, List<TraceState> trace) {
+  public static SpecError whileEvaluating(String message, String stack, List<TraceState> trace) {
     Matcher range = RANGE.matcher(stack);
     SpecError innermost = null;
     while (range.find()) {
@@ -85,7 +85,7 @@ final class SpecErrors {
     return innermost != null ? innermost : located(message, Optional.empty(), trace);
   }
 
-  static String message(Throwable error) {
+  public static String message(Throwable error) {
     return error.getMessage() == null ? error.toString() : error.getMessage().strip();
   }
 

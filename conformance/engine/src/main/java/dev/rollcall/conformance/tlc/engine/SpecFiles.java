@@ -21,11 +21,11 @@ import util.FilenameToStream;
  * Finds modules: in the overlay, then in the spec's directory, in its libraries, among the standard ones. Never in
  * the working directory, where TLC would look first.
  */
-final class SpecFiles implements FilenameToStream {
+public final class SpecFiles implements FilenameToStream {
   private static final String STANDARD = "/tla2sany/StandardModules/";
 
   /** Under this name the configuration is found; TLC would add {@code .cfg} to any other. */
-  static final String CONFIGURATION = "rollcall-model";
+  public static final String CONFIGURATION = "rollcall-model";
 
   private final List<Path> directories;
   private final Path configuration;
@@ -77,7 +77,7 @@ final class SpecFiles implements FilenameToStream {
   }
 
   /** The modules that were asked for and are not among the standard ones, by file name. */
-  Map<String, Path> found() {
+  public Map<String, Path> found() {
     return Map.copyOf(found);
   }
 

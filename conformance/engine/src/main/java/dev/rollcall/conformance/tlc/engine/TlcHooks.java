@@ -76,7 +76,7 @@ public final class TlcHooks {
   }
 
   /** A thread that ends with the JVM, with the stack that TLC needs: it evaluates recursively. */
-  static Thread deepThread(Runnable work) {
+  public static Thread deepThread(Runnable work) {
     return deepThread(work, "tlc-worker");
   }
 

@@ -11,14 +11,14 @@ import tlc2.tool.TLCStateInfo;
 import tlc2.value.impl.Value;
 
 /** Finds by name what has another place or type in newer versions of TLC than in the one that this is compiled with. */
-final class TlcVersion {
+public final class TlcVersion {
   private static final Method SET_PREDECESSOR =
       method(TLCState.class, "setPredecessor", TLCState.class).orElseThrow();
   private static final Optional<Method> ORIGINAL_STATE = method(TLCStateInfo.class, "getOriginalState");
 
   private TlcVersion() {}
 
-  static String name() {
+  public static String name() {
     Optional<Method> get =
         Arrays.stream(TLCGlobals.class.getClasses()).flatMap(type -> method(type, "get").stream()).findFirst();
     try {
@@ -29,7 +29,7 @@ final class TlcVersion {
   }
 
   /** Gives a state its level, by the state before it. */
-  static void setPredecessor(TLCState state, TLCState predecessor) {
+  public static void setPredecessor(TLCState state, TLCState predecessor) {
     call(SET_PREDECESSOR, state, predecessor);
   }
 

@@ -1,10 +1,15 @@
-package dev.rollcall.conformance.tlc.engine;
+package dev.rollcall.conformance.tlc.distributed;
 
 import dev.rollcall.conformance.tlc.Distributed.ClusterException;
 import dev.rollcall.conformance.tlc.Distributed.WorkerRun;
 import dev.rollcall.conformance.tlc.TlcRun;
-import dev.rollcall.conformance.tlc.engine.RmiEndpoint.Dialer;
-import dev.rollcall.conformance.tlc.engine.ServerApi.Job;
+import dev.rollcall.conformance.tlc.distributed.RmiEndpoint.Dialer;
+import dev.rollcall.conformance.tlc.distributed.ServerApi.Job;
+import dev.rollcall.conformance.tlc.engine.ActionTable;
+import dev.rollcall.conformance.tlc.engine.LoadedSpec;
+import dev.rollcall.conformance.tlc.engine.Recorder;
+import dev.rollcall.conformance.tlc.engine.SpecErrors;
+import dev.rollcall.conformance.tlc.engine.TlcVersion;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.UnknownHostException;

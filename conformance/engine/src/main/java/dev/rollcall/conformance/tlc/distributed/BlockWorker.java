@@ -1,7 +1,13 @@
-package dev.rollcall.conformance.tlc.engine;
+package dev.rollcall.conformance.tlc.distributed;
 
+import dev.rollcall.conformance.tlc.engine.ActionTable;
 import dev.rollcall.conformance.tlc.engine.ActionTable.Named;
+import dev.rollcall.conformance.tlc.engine.LoadedSpec;
+import dev.rollcall.conformance.tlc.engine.Properties;
 import dev.rollcall.conformance.tlc.engine.Properties.RunFinding;
+import dev.rollcall.conformance.tlc.engine.SpecErrors;
+import dev.rollcall.conformance.tlc.engine.TlcHooks;
+import dev.rollcall.conformance.tlc.engine.TlcVersion;
 import java.io.IOException;
 import java.net.URI;
 import java.rmi.RemoteException;

@@ -1,4 +1,4 @@
-package dev.rollcall.conformance.tlc.engine;
+package dev.rollcall.conformance.tlc.distributed;
 
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.CheckResult.ActionCount;
@@ -11,8 +11,16 @@ import dev.rollcall.conformance.tlc.ProgressListener.Progress;
 import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.tlc.distributed.ServerApi.Job;
+import dev.rollcall.conformance.tlc.engine.ActionTable;
+import dev.rollcall.conformance.tlc.engine.CheckJob;
+import dev.rollcall.conformance.tlc.engine.LoadedSpec;
+import dev.rollcall.conformance.tlc.engine.OutcomeReader;
 import dev.rollcall.conformance.tlc.engine.Properties.RunFinding;
-import dev.rollcall.conformance.tlc.engine.ServerApi.Job;
+import dev.rollcall.conformance.tlc.engine.Recorder;
+import dev.rollcall.conformance.tlc.engine.RunClock;
+import dev.rollcall.conformance.tlc.engine.SpecErrors;
+import dev.rollcall.conformance.tlc.engine.SpecFiles;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,8 +1,11 @@
-package dev.rollcall.conformance.tlc.engine;
+package dev.rollcall.conformance.tlc.distributed;
 
 import dev.rollcall.conformance.tlc.ProgressListener.Progress;
-import dev.rollcall.conformance.tlc.engine.BlockWorker.Block;
+import dev.rollcall.conformance.tlc.distributed.BlockWorker.Block;
+import dev.rollcall.conformance.tlc.engine.Properties;
 import dev.rollcall.conformance.tlc.engine.Properties.RunFinding;
+import dev.rollcall.conformance.tlc.engine.QueueThreads;
+import dev.rollcall.conformance.tlc.engine.SpecErrors;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.rmi.NotBoundException;

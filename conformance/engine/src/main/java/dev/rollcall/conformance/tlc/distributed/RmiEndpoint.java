@@ -1,4 +1,4 @@
-package dev.rollcall.conformance.tlc.engine;
+package dev.rollcall.conformance.tlc.distributed;
 
 import dev.rollcall.conformance.tlc.Distributed.ClusterException;
 import java.io.IOException;

@@ -1,9 +1,13 @@
-package dev.rollcall.conformance.tlc.engine;
+package dev.rollcall.conformance.tlc.distributed;
 
 import dev.rollcall.conformance.tlc.Distributed.DistributedRun;
-import dev.rollcall.conformance.tlc.engine.BlockWorker.Block;
+import dev.rollcall.conformance.tlc.distributed.BlockWorker.Block;
+import dev.rollcall.conformance.tlc.distributed.ServerApi.Job;
 import dev.rollcall.conformance.tlc.engine.Properties.RunFinding;
-import dev.rollcall.conformance.tlc.engine.ServerApi.Job;
+import dev.rollcall.conformance.tlc.engine.Recorder;
+import dev.rollcall.conformance.tlc.engine.SpecErrors;
+import dev.rollcall.conformance.tlc.engine.TlcHooks;
+import dev.rollcall.conformance.tlc.engine.TlcVersion;
 import java.io.IOException;
 import java.net.URI;
 import java.rmi.RemoteException;

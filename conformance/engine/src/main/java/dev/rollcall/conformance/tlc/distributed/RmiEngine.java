@@ -1,0 +1,43 @@
+package dev.rollcall.conformance.tlc.distributed;
+
+import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Distributed.ClusterException;
+import dev.rollcall.conformance.tlc.Distributed.DistributedRun;
+import dev.rollcall.conformance.tlc.Distributed.WorkerRun;
+import dev.rollcall.conformance.tlc.DistributedEngine;
+import dev.rollcall.conformance.tlc.LocalWorkers;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.rmi.NotBoundException;
+
+/** The server or a worker of one distributed run. */
+public final class RmiEngine implements DistributedEngine {
+  @Override
+  public CheckResult serve(DistributedRun run, Path scratch, LocalWorkers local) {
+    callBackHere();
+    try {
+      return new ServeJob(run, scratch, local).perform();
+    } catch (IOException | NotBoundException e) {
+      throw new IllegalStateException("cannot serve: " + e.getMessage(), e);
+    }
+  }
+
+  @Override
+  public long work(WorkerRun run, Path scratch) {
+    callBackHere();
+    try {
+      return new WorkJob(run, scratch).perform();
+    } catch (IOException e) {
+      throw new ClusterException("the server at " + run.serverHost() + ":" + run.serverPort()
+          + " cannot be worked for: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new ClusterException("interrupted");
+    }
+  }
+
+  /** RMI reads what arrives with the class loader of the thread that exports: this copy of TLC's classes. */
+  private void callBackHere() {
+    Thread.currentThread().setContextClassLoader(getClass().getClassLoader());
+  }
+}
