@@ -49,7 +49,7 @@ final class AdapterSource {
     }
     String body = String.join("\n", members);
     Set<String> imports = new TreeSet<>(List.of("dev.rollcall.conformance.adopt.SpecAction",
-        "dev.rollcall.conformance.adopt.SpecState", "dev.rollcall.conformance.adopt.SpecVariable"));
+        "dev.rollcall.conformance.adopt.SpecVariable"));
     IMPORTS.forEach((word, imported) -> {
       if (body.matches("(?s).*(?<!\\w)" + word + "\\b.*")) {
         imports.add(imported);
@@ -58,7 +58,7 @@ final class AdapterSource {
     return imports.stream().map(imported -> "import " + imported + ";\n").collect(Collectors.joining())
         + "\n/** A class under the names of " + module
         + ". Each method stands for one of the class with the same name and parameters. */\n"
-        + "@SpecState(copy = \"copy\")\ninterface " + module + "Spec {\n" + body + "}\n";
+        + "interface " + module + "Spec {\n" + body + "}\n";
   }
 
   private String action(String name, Map<String, Samples> params) {

@@ -58,7 +58,8 @@ public final class GitHubActions {
    * definition of the spec that the problem names first, or else the entry of the manifest.
    */
   private static final class SourceLines {
-    private static final Pattern NAMED_BY_TLC = Pattern.compile("^(?:model \\S+: |walk \\S+: )?(\\S+), line (\\d+): ");
+    private static final Pattern NAMED_BY_TLC =
+        Pattern.compile("^(?:model \\S+: |walk \\S+: )?(\\S+), line (\\d+)(?:: |, column )");
     private static final Pattern NAMED_BY_PROVER =
         Pattern.compile("^\\S+ (?:is not|cannot be) proved: .*\\((\\S+), line (\\d+)\\)$", Pattern.MULTILINE);
     /** A divergence says after this word which action it is about. */

@@ -59,6 +59,7 @@ class PreflightTest {
   void every_spec_gets_an_interface_that_compiles(String module) throws IOException {
     Preflight preflight = of(module);
     assertThat(preflight.problem()).isEmpty();
+    assertThat(preflight.adapter()).as("a class needs no copy method").doesNotContain("SpecState");
     assertThat(compile(module, preflight.adapter())).as(preflight.adapter()).isEmpty();
   }
 

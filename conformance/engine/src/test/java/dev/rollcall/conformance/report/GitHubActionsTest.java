@@ -43,6 +43,7 @@ class GitHubActionsTest {
   @ParameterizedTest
   @CsvSource(delimiter = ';', value = {
       "Lock.tla, line 4: Unknown operator; Lock.tla,line=4",
+      "Lock.tla, line 3, column 8: syntax error; Lock.tla,line=3",
       "model Small: Lock.tla, line 2: Unknown operator; Lock.tla,line=2",
       "model Small: Safe is violated after 3 steps; Lock.tla,line=5",
       "Lock is not proved: after Acquire(c = c1), Safe may not hold (Lock.tla, line 5); Lock.tla,line=5",

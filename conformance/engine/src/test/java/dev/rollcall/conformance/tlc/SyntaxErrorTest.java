@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,13 @@ class SyntaxErrorTest {
     assertThat(message(" x = 0 (* open", CONFIG)).contains("Inner.tla", "the file ends");
     assertThat(message(" x = (0", CONFIG)).startsWith("Inner.tla, line 4, column 1: syntax error: unexpected")
         .doesNotContain("Exception");
+  }
+
+  @Test
+  void when_a_set_of_an_adapter_has_a_syntax_error_then_the_set_is_named_and_no_generated_file() throws IOException {
+    TlcRun run = run(" x = 0", CONFIG).withSets(List.of("{1," + NO_BREAK_SPACE + "2}"));
+    assertThat(Specs.error(Tlc.check(run)).message()).startsWith("`{1,").contains("NO-BREAK SPACE")
+        .doesNotContain(".tla");
   }
 
   @Test

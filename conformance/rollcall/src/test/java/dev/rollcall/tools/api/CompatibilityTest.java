@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,6 +44,10 @@ class CompatibilityTest {
   private static final List<String> PAGES = List.of("guides/own-specification.md", "guides/own-proofs.md",
       "guides/own-logs.md", "guides/running-checks.md", "reference/engine.md");
   private static final Pattern CODE = Pattern.compile("(?<!`)`[^`\n]+`(?!`)|import dev\\.rollcall\\.[\\w.]+;");
+  private static final Path ENGINE_JAVADOC =
+      Path.of("../engine/src/main/java/dev/rollcall/conformance/package-info.java");
+  private static final Pattern SUPPORTED = Pattern.compile("<li>\\{@link ([\\w.]+)}:([^<]*)");
+  private static final Pattern NAME = Pattern.compile("[\\w.]+");
   private static final Pattern ENGINE_CLASS = Pattern.compile("dev\\.rollcall\\.conformance\\.[\\w.$]+");
 
   @Test
@@ -65,6 +70,21 @@ class CompatibilityTest {
     List<Class<?>> classes = publicClasses(jar(Conformance.class));
     classes.forEach(type -> ClassListing.add(type, offered));
     holds("rollcall-conformance.txt", offered, documented(classes));
+  }
+
+  @Test
+  void when_a_type_of_the_engine_is_promised_or_documented_then_it_is_listed_as_supported_and_no_other()
+      throws Exception {
+    Listing promised = documented(publicClasses(jar(Conformance.class)));
+    promised.lines().addAll(Files.readAllLines(LISTINGS.resolve("rollcall-conformance.txt")));
+    Set<String> types = promised.lines().stream().map(line -> line.split("[: ]", 2)[0]).collect(Collectors.toSet());
+    Set<String> expected = types.stream()
+        .filter(type -> !type.contains("$") || !types.contains(type.substring(0, type.indexOf('$'))))
+        .map(type -> type.replace('$', '.')).collect(Collectors.toCollection(TreeSet::new));
+    List<String> listed = SUPPORTED.matcher(Files.readString(ENGINE_JAVADOC)).results()
+        .flatMap(item -> NAME.matcher(item.group(2)).results().map(name -> item.group(1) + "." + name.group()))
+        .toList();
+    assertThat(listed).as("the supported API in %s", ENGINE_JAVADOC).containsExactlyInAnyOrderElementsOf(expected);
   }
 
   @Test

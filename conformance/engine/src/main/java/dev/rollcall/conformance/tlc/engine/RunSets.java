@@ -52,8 +52,10 @@ final class RunSets {
     if (!error.file().equals(Optional.of(MODULE + ".tla")) || set < 0 || set >= run.sets().size()) {
       return error;
     }
+    String message = error.message();
+    String cause = message.startsWith(MODULE + ".tla, line ") ? message.substring(message.indexOf(": ") + 2) : message;
     return new SpecError("`%s`, a set that parameters range over, cannot be evaluated in module %s: %s"
-        .formatted(run.sets().get(set), run.rootModule(), error.message()), Optional.empty(), 0, 0, List.of());
+        .formatted(run.sets().get(set), run.rootModule(), cause), Optional.empty(), 0, 0, List.of());
   }
 
   /** Returns {@link SpecInfo#constants}. */
