@@ -8,7 +8,9 @@ import dev.rollcall.conformance.adopt.AnnotatedSystem;
 import dev.rollcall.conformance.adopt.BadAdapterException;
 import dev.rollcall.conformance.adopt.In;
 import dev.rollcall.conformance.adopt.SpecAction;
+import dev.rollcall.conformance.adopt.SpecStore;
 import dev.rollcall.conformance.adopt.SpecVariable;
+import dev.rollcall.conformance.adopt.StoreFailures;
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ReplayedSystem.NotDeterministicException;
@@ -133,6 +135,31 @@ class WithoutCopyTest {
     });
 
     assertThatThrownBy(crashing::check).isInstanceOf(AssertionError.class).hasMessageContaining("two locks");
+  }
+
+  final class StoredLocks extends Locks {
+    @SpecStore
+    private final StoreFailures store =
+        new StoreFailures(IllegalStateException::new, IllegalStateException::new, IllegalStateException::new);
+    private final boolean writesEarly;
+
+    StoredLocks(boolean writesEarly) {
+      this.writesEarly = writesEarly;
+    }
+
+    @Override
+    boolean unlock(int at) {
+      boolean isLocked = writesEarly ? locked.remove(at) : locked.contains(at);
+      store.commit(() -> locked.remove(at));
+      return isLocked;
+    }
+  }
+
+  @Test
+  void when_the_class_has_a_store_then_its_failures_are_injected() {
+    assertThat(of(() -> new StoredLocks(false)).without(Check.UNKNOWN_OUTCOME).check().faults().total()).isPositive();
+    assertThatThrownBy(of(() -> new StoredLocks(true)).without(Check.UNKNOWN_OUTCOME)::check)
+        .isInstanceOf(AssertionError.class).hasMessageContaining("The store:");
   }
 
   @Test
