@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.tlc.engine;
 
 import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.Value;
@@ -31,7 +32,7 @@ import tlc2.value.RandomEnumerableValues;
 import tlc2.value.impl.MVPerm;
 
 /** A parsed spec with its configuration. */
-record LoadedSpec(FastTool tool, Path scratch) {
+public record LoadedSpec(FastTool tool, Path scratch) {
   private static final Pattern KEYWORD = Pattern.compile(
       "\\\\\\*[^\\n]*|\\(\\*.*?\\*\\)|\"[^\"]*\""
           + "|\\b(CHECK_DEADLOCK|SYMMETRY|VIEW|ALIAS|POSTCONDITIONS?|_PERIODIC|_POSSIBLE|_RL_REWARD)\\b",
@@ -55,14 +56,14 @@ record LoadedSpec(FastTool tool, Path scratch) {
    *
    * @param onlyProperty when present, the configuration's PROPERTIES and INVARIANTS are replaced by it
    */
-  static LoadedSpec load(TlcRun run, Path scratch, Optional<String> onlyProperty) {
+  public static LoadedSpec load(TlcRun run, Path scratch, Optional<String> onlyProperty) {
     SpecFiles files = prepare(run, scratch, onlyProperty);
     String root = run.sets().isEmpty() ? run.rootModule() : RunSets.MODULE;
     return new LoadedSpec(new FastTool("", root, SpecFiles.CONFIGURATION, files), scratch);
   }
 
   /** Does what {@link #load} does before it parses: sets TLC up, and finds the files. */
-  static SpecFiles prepare(TlcRun run, Path scratch, Optional<String> onlyProperty) {
+  public static SpecFiles prepare(TlcRun run, Path scratch, Optional<String> onlyProperty) {
     TLCGlobals.setNumWorkers(run.workers());
     TLCGlobals.chkptDuration = 0;
     FP64.Init(run.fingerprint());
@@ -84,6 +85,7 @@ record LoadedSpec(FastTool tool, Path scratch) {
       refuseNewerKeywords(run);
     }
     Path config = plain(run.configFile().toAbsolutePath(), scratch);
+    refuseUnreadableCharacters(run, config);
     if (onlyProperty.isPresent()) {
       config = checkingOnly(onlyProperty.get(), config, scratch);
     } else if (!run.checksProperties()) {
@@ -98,6 +100,18 @@ record LoadedSpec(FastTool tool, Path scratch) {
       int first = file.read();
       return first < FIRST_OF_A_MARK ? config
           : Files.writeString(Files.createTempFile(scratch, "plain", ".cfg"), TextFile.read(config));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + config, e);
+    }
+  }
+
+  private static void refuseUnreadableCharacters(TlcRun run, Path config) {
+    try {
+      // Unlike Files.readString, this accepts comments in another encoding.
+      String text = new String(Files.readAllBytes(config), StandardCharsets.UTF_8);
+      SyntaxErrors.inConfiguration(String.valueOf(run.configFile().getFileName()), text).ifPresent(error -> {
+        throw new SpecErrorException(error);
+      });
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + config, e);
     }
@@ -143,7 +157,7 @@ record LoadedSpec(FastTool tool, Path scratch) {
   }
 
   /** Returns whether a deadlock is an error: where the configuration does not say, the run does. */
-  boolean checksDeadlock(TlcRun run) {
+  public boolean checksDeadlock(TlcRun run) {
     boolean isAsked = run.checksProperties() && keyword(run, "CHECK_DEADLOCK"::equals).isPresent();
     // TLC takes a configuration that says nothing for one that says TRUE.
     return (isAsked || run.checkDeadlock()) && run.route().isEmpty() && tool.getModelConfig().getCheckDeadlock();

@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome.SpecError;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
@@ -10,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Finds out where a spec is wrong from what TLC says about it. */
-final class SpecErrors {
+public final class SpecErrors {
   private static final Pattern RANGE =
       Pattern.compile(
           "line (\\d+), col(?:umn)? (\\d+) to line \\d+, col(?:umn)? \\d+ (?:of|in) (?:module )?(\\w+)",
@@ -23,12 +24,13 @@ final class SpecErrors {
   private static final Pattern NO_MODULE = Pattern.compile("Cannot find source file for module (\\w+)");
   private static final Pattern IMPORTER = Pattern.compile("imported in module (\\w+)");
   private static final Pattern NOISE =
-      Pattern.compile("^(Parsing file|Semantic processing of module|Starting|Finished|Computing).*");
+      Pattern.compile("^(Parsing file|Semantic processing of module|Starting|Finished|Computing"
+          + "|tla2sany\\.semantic\\.AbortException|\\*\\*\\* Abort messages).*");
 
   private SpecErrors() {}
 
   /** An error found before any state was computed. */
-  static SpecError whileLoading(TlcRun run, Throwable error, String output) {
+  public static SpecError whileLoading(TlcRun run, Throwable error, String output) {
     return RunSets.explain(located(run, error, output), run);
   }
 
@@ -41,6 +43,9 @@ final class SpecErrors {
       return new SpecError("the Java classes of a library do not fit this TLC, " + TlcVersion.name() + ", which lacks "
           + error.getMessage() + ". Take another release of the library, or of TLC with -Dtla2tools.jar=PATH.",
           Optional.empty(), 0, 0, List.of());
+    }
+    if (error instanceof SpecErrorException described) {
+      return described.error();
     }
     String said = message(error);
     Matcher inConfig = IN_CONFIG.matcher(said);
@@ -59,6 +64,11 @@ final class SpecErrors {
     String text = (said + "\n" + essence(output)).strip();
     Optional<String> file =
         last(IMPORTER, text).or(() -> last(UNPARSED, text)).map(module -> module + ".tla");
+    Optional<SpecError> syntax =
+        last(UNPARSED, text).flatMap(module -> SyntaxErrors.inModule(module + ".tla", text));
+    if (syntax.isPresent()) {
+      return syntax.get();
+    }
     String remedy =
         last(NO_MODULE, text).map(module -> "\nPut " + module + ".tla beside the spec, or name the directory or "
             + "jar that has it with TlcRun.withLibrary.").orElse("");
@@ -66,7 +76,7 @@ final class SpecErrors {
   }
 
   /** An error at a state, or while computing one; {@code stack} is TLC's list of nested expressions. */
-  static SpecError whileEvaluating(String message, String stack, List<TraceState> trace) {
+  public static SpecError whileEvaluating(String message, String stack, List<TraceState> trace) {
     Matcher range = RANGE.matcher(stack);
     SpecError innermost = null;
     while (range.find()) {
@@ -75,7 +85,7 @@ final class SpecErrors {
     return innermost != null ? innermost : located(message, Optional.empty(), trace);
   }
 
-  static String message(Throwable error) {
+  public static String message(Throwable error) {
     return error.getMessage() == null ? error.toString() : error.getMessage().strip();
   }
 
