@@ -109,7 +109,11 @@ public final class Explorer implements TransitionListener {
   }
 
   Exploration run(TlcRun run) {
-    return run(run, factory.impossibleChecks().containsKey(Check.HIDDEN_STATE));
+    return run(run, replays());
+  }
+
+  private boolean replays() {
+    return factory.impossibleChecks().containsKey(Check.HIDDEN_STATE);
   }
 
   /** @param searches whether other paths are searched for a shorter counterexample even if no walk has found it */
@@ -160,7 +164,7 @@ public final class Explorer implements TransitionListener {
     }
     Supplier<Optional<Outcome>> cut = limits(run, result.stats().seconds());
     AtomicReference<Optional<Outcome>> end = new AtomicReference<>(Optional.empty());
-    UnobservedSteps steps = new UnobservedSteps(tracker(), options, counts);
+    UnobservedSteps steps = new UnobservedSteps(tracker(), options, counts, replays());
     Optional<Divergence> divergence;
     try {
       divergence = result.passed() && !initials.isEmpty()

@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
  * number grows exponentially, so it is bounded. Used once, by one thread.
  */
 final class ShortestPath {
-  private static final long MOST_STEPS = 500_000;
+  private static final long MOST_STEPS = 200_000;
   private static final Duration MOST_TIME = Duration.ofSeconds(20);
 
   private final StateTracker tracker;

@@ -18,6 +18,7 @@ import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Takes the steps of an exploration in which variables are not observed. The explorer then cannot follow TLC state by
@@ -42,6 +44,7 @@ final class UnobservedSteps {
   private final ExploreOptions options;
   private final StepCounts counts;
   private final boolean seesHiddenState;
+  private final boolean replays;
   private final Map<Object, Long> numbers = new HashMap<>();
   private final Queue<Node> queue = new ArrayDeque<>();
   private final Set<Long> reached = new HashSet<>();
@@ -57,7 +60,9 @@ final class UnobservedSteps {
   private long tracked;
   private int length;
 
-  UnobservedSteps(StateTracker tracker, ExploreOptions options, StepCounts counts) {
+  /** @param replays whether a restored system may have made other hidden choices than the one that was saved */
+  UnobservedSteps(StateTracker tracker, ExploreOptions options, StepCounts counts, boolean replays) {
+    this.replays = replays;
     this.tracker = tracker;
     this.options = options;
     this.counts = counts;
@@ -65,7 +70,22 @@ final class UnobservedSteps {
   }
 
   /** @param steered the possible state towards which the system was steered on its way here */
-  private record Node(long number, PossibleStates possible, Possible steered, Object snapshot) {}
+  private record Node(long number, PossibleStates possible, Possible steered, Object snapshot, Way way) {}
+
+  /** The moves since a start, the latest first. At the start, {@code before} and {@code last} are null. */
+  private record Way(StateHandle initial, Way before, Move last) {
+    Way then(Move move) {
+      return new Way(initial, this, move);
+    }
+
+    List<Move> moves() {
+      Deque<Move> moves = new ArrayDeque<>();
+      for (Way at = this; at.before != null; at = at.before) {
+        moves.push(at.last);
+      }
+      return List.copyOf(moves);
+    }
+  }
 
   /** Rejects a declaration under which a variable would go unchecked by mistake, or the tracking would be wrong. */
   static void validate(SystemUnderTest.Factory factory, SpecInfo spec) {
@@ -98,7 +118,7 @@ final class UnobservedSteps {
           system.checkRepeatable();
           return begun.divergence();
         }
-        long number = add(system, begun.next(), initial.values());
+        long number = add(system, begun.next(), initial.values(), new Way(initial, null, null));
         graph.initial(number);
         starts.putIfAbsent(number, initial);
       }
@@ -110,7 +130,7 @@ final class UnobservedSteps {
           if (divergence.isPresent()) {
             length = node.possible.length() + 1;
             system.checkRepeatable();
-            return divergence;
+            return replays ? Optional.of(confirmed(divergence.get(), node.way.then(move))) : divergence;
           }
         }
       }
@@ -149,7 +169,8 @@ final class UnobservedSteps {
         counts.excluded += next.isInModel() ? 0 : 1;
       }
       if (next.length() > node.possible.length() && next.isInModel()) {
-        long number = add(system, next, seen.refusal().isPresent() ? node.steered.state.values() : move.wanted());
+        long number = add(system, next, seen.refusal().isPresent() ? node.steered.state.values() : move.wanted(),
+            node.way.then(move));
         graph.edge(node.number, number, Integer.toString(moves.size()));
         moves.add(move);
       }
@@ -161,6 +182,30 @@ final class UnobservedSteps {
       List<String> way = node.steered.behaviour().stream().skip(1).map(TraceState::step).toList();
       e.locate("trying " + step + (way.isEmpty() ? " at the start" : " after " + String.join(", ", way)), way.size());
       throw e;
+    }
+  }
+
+  /** Repeats a divergence on one system, as each observation on the way may have come from another. */
+  private Divergence confirmed(Divergence found, Way way) {
+    return follow(way.initial, way.moves())
+        .orElseThrow(() -> new UnreplayableTraceException("a divergence at step " + ShortestPath.length(found)
+            + " does not recur on a new instance, so the implementation is not deterministic in what is not observed."
+            + " Let the engine steer its choices with @Wanted, or copy its state with @SpecState"));
+  }
+
+  /** Has a new system take steps without going back. */
+  private Optional<Divergence> follow(StateHandle initial, List<Move> way) {
+    try (ExplorableSystem system = tracker.start(initial)) {
+      Observation seen = tracker.begin(system, initial);
+      for (int i = 0; i < way.size() && seen.divergence().isEmpty() && seen.next().isInModel(); i++) {
+        // The system may have chosen another way than when it was explored.
+        if (tracker.canTake(system, seen.next(), way.get(i).step())) {
+          length = seen.next().length() + 1;
+          seen = tracker.take(system, seen.next(), way.get(i));
+          walked += walks > 0 ? 1 : 0;
+        }
+      }
+      return seen.divergence();
     }
   }
 
@@ -178,7 +223,7 @@ final class UnobservedSteps {
   }
 
   /** Systems that have made different hidden choices share a set. That is no divergence: each is explored. */
-  private long add(ExplorableSystem system, PossibleStates possible, Map<String, Value> wanted) {
+  private long add(ExplorableSystem system, PossibleStates possible, Map<String, Value> wanted, Way way) {
     Possible steered = possible.states().getOrDefault(wanted, possible.states().values().iterator().next());
     Object key = List.of(possible.key(), seesHiddenState ? system.hiddenState() : steered.state.values());
     long next = numbers.size();
@@ -196,7 +241,7 @@ final class UnobservedSteps {
     }
     possible.states().values().stream().filter(each -> each.isInModel)
         .forEach(each -> reached.add(each.state.fingerprint()));
-    queue.add(new Node(next, possible, steered, system.snapshot()));
+    queue.add(new Node(next, possible, steered, system.snapshot(), way));
     return next;
   }
 
@@ -205,21 +250,10 @@ final class UnobservedSteps {
     TransitionGraph all = graph.build();
     for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
       walks++;
-      StateHandle initial = starts.get(all.key(walk.start()));
-      try (ExplorableSystem system = tracker.start(initial)) {
-        Observation seen = tracker.begin(system, initial);
-        for (int i = 0; i < walk.length() && seen.divergence().isEmpty() && seen.next().isInModel(); i++) {
-          Move move = moves.get(Integer.parseInt(all.label(walk.edge(i))));
-          // The system may have chosen another way than when it was explored.
-          if (tracker.canTake(system, seen.next(), move.step())) {
-            length = seen.next().length() + 1;
-            seen = tracker.take(system, seen.next(), move);
-            walked++;
-          }
-        }
-        if (seen.divergence().isPresent()) {
-          return seen.divergence().map(found -> new Divergence(Check.LIVE_WALK, found.trace(), found.diverged()));
-        }
+      Optional<Divergence> divergence = follow(starts.get(all.key(walk.start())), IntStream.range(0, walk.length())
+          .mapToObj(i -> moves.get(Integer.parseInt(all.label(walk.edge(i))))).toList());
+      if (divergence.isPresent()) {
+        return divergence.map(found -> new Divergence(Check.LIVE_WALK, found.trace(), found.diverged()));
       }
     }
     return Optional.empty();

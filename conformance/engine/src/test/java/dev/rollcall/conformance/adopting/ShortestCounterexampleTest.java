@@ -116,6 +116,14 @@ class ShortestCounterexampleTest {
   }
 
   @Test
+  void when_there_are_too_many_shorter_paths_to_try_then_the_report_says_so() throws IOException {
+    Exploration found =
+        Explorer.run(model(), AnnotatedSystem.of(Copied.class, () -> new Dial(22, -1)), ExploreOptions.ALL);
+
+    assertThat(found.divergence().orElseThrow().text("")).contains("not known to be a shortest one: the search");
+  }
+
+  @Test
   void when_several_workers_find_the_fault_then_a_shortest_path_is_reported() throws IOException {
     assertShortest(Explorer.run(model().withWorkers(2), AnnotatedSystem.of(Copied.class, () -> new Dial(1000, 14)),
         ExploreOptions.ALL), Check.TRANSITION, 8);

@@ -26,6 +26,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -106,6 +108,24 @@ class UnobservedTest {
   @SpecState(copy = "copy")
   interface Copied extends Replayed {}
 
+  /** Learns nothing by peeking. */
+  @Unobserved("prize")
+  interface Blind {
+    @SpecAction
+    boolean hide(@Wanted("prize") String side);
+
+    @SpecAction
+    boolean open(@In("Doors") String d);
+
+    @SpecAction("Peek")
+    default boolean glance() {
+      return !phase().equals("start");
+    }
+
+    @SpecVariable
+    String phase();
+  }
+
   @Unobserved("price")
   interface Misspelt extends Undeclared {}
 
@@ -126,6 +146,10 @@ class UnobservedTest {
   }
 
   private Conformance game(Class<?> adapter, Fault fault, String... config) throws IOException {
+    return game(adapter, () -> new Game(fault), config);
+  }
+
+  private Conformance game(Class<?> adapter, Supplier<Game> games, String... config) throws IOException {
     Path spec = Files.write(temp.resolve("Game.tla"), List.of("---- MODULE Game ----", "VARIABLES phase, prize",
         "Doors == {\"left\", \"right\"}", "Init == phase = \"start\" /\\ prize = \"none\"",
         "Hide == phase = \"start\" /\\ phase' = \"hidden\" /\\ prize' \\in Doors",
@@ -134,7 +158,7 @@ class UnobservedTest {
         "Next == Hide \\/ Peek \\/ \\E d \\in Doors : Open(d)", "Phase == phase", "NotRight == prize # \"right\"",
         "===="));
     Path cfg = Files.write(temp.resolve("Game.cfg"), List.of("INIT Init NEXT Next", String.join("\n", config)));
-    return Conformance.of(spec, cfg, adapter, () -> new Game(fault));
+    return Conformance.of(spec, cfg, adapter, games);
   }
 
   private void assertDiverges(Fault fault, String... texts) {
@@ -162,7 +186,14 @@ class UnobservedTest {
 
   @Test
   void when_each_refusal_is_possible_but_not_both_then_the_class_diverges() {
-    assertDiverges(Fault.OPENS_NEITHER, "at step 2, Open(", "the implementation refuses it", "1 state was possible");
+    assertThatThrownBy(() -> game(Blind.class, Fault.OPENS_NEITHER).check()).isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("at step 2, Open(d = right)", "the implementation refuses it",
+            "In state 1 the implementation refused Open(d = left), which ruled out 1 of 2 possible states");
+  }
+
+  @Test
+  void when_only_refusals_tell_the_states_apart_then_a_correct_class_conforms() throws IOException {
+    assertThat(game(Blind.class, Fault.NONE).check().passed()).isTrue();
   }
 
   @Test
@@ -182,14 +213,43 @@ class UnobservedTest {
   }
 
   @Test
-  void when_a_returned_value_contradicts_a_refusal_then_the_class_diverges() {
-    assertDiverges(Fault.PEEK_LIES, "DIVERGED", "Not observed: prize");
+  void when_a_returned_value_contradicts_another_observation_then_the_class_diverges() {
+    assertDiverges(Fault.PEEK_LIES, "DIVERGED", "Not observed: prize", "1 state was possible");
   }
 
   @Test
   void when_a_refusal_changes_what_is_not_observed_then_the_class_diverges() {
     assertThatThrownBy(() -> game(Copied.class, Fault.REFUSAL_MOVES_PRIZE).check()).isInstanceOf(AssertionError.class)
         .hasMessageContaining("but changes its");
+  }
+
+  /** Correct, but ignores where it is asked to hide the prize, and chooses differently each time. */
+  static class Unsteerable extends Game {
+    private static final AtomicInteger LOTS = new AtomicInteger();
+
+    Unsteerable() {
+      super(Fault.NONE);
+    }
+
+    @Override
+    boolean hide(String side) {
+      return super.hide(phase.equals("start") && LOTS.getAndIncrement() % 3 == 0 ? "left" : "right");
+    }
+
+    @Override
+    Unsteerable copy() {
+      Unsteerable copy = new Unsteerable();
+      copy.phase = phase;
+      copy.prize = prize;
+      return copy;
+    }
+  }
+
+  @Test
+  void when_a_correct_class_chooses_unseen_and_at_random_then_it_is_never_reported_as_divergent() throws IOException {
+    assertThat(game(Copied.class, Unsteerable::new).check().passed()).isTrue();
+    assertThatThrownBy(() -> game(Replayed.class, Unsteerable::new).check())
+        .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining("not deterministic");
   }
 
   private void assertRejected(Class<?> adapter, String text, String... config) {
