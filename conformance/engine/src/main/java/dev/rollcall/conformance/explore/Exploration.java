@@ -35,8 +35,8 @@ import java.util.SortedMap;
  * @param digest of the system's state graph, if the system was explored without TLC: whether it conforms is not known
  *     until this is compared with the digest of the spec's graph
  * @param effects what the steps showed of the effects of actions; only where variants are tried
- * @param unobserved the spec's variables that the system does not show, sorted. With any, {@code reached} counts the states
- *     that were possible at some time, and {@code choices} is empty
+ * @param unobserved the spec's variables that the system does not show, sorted. With any, {@code reached} counts the
+ *     states that were possible at some time, and {@code choices} is empty
  */
 public record Exploration(
     CheckResult tlc, Optional<Divergence> divergence, ActionCoverage coverage, FaultCounts faults,

@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The states of the specification that agree with everything that an implementation has shown since its start, each with
- * one behaviour that leads there. If all variables are observed, there is exactly one. Immutable.
+ * The states of the specification that agree with everything that an implementation has shown since its start, each
+ * with one behaviour that leads there. If all variables are observed, there is exactly one. Immutable.
  *
  * @param states by their variables; not empty
  * @param length the number of steps that were performed or refused since the start
@@ -130,7 +130,8 @@ record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List
         + " implementation until its last row. Before that row, "
         + (states.size() == 1 ? "1 state was" : states.size() + " states were") + " possible:");
     states.keySet().stream().limit(MOST_SHOWN).forEach(state -> lines
-        .add(variables.stream().map(name -> name + " = " + state.get(name)).collect(Collectors.joining(", ", "  ", ""))));
+        .add(variables.stream().map(name -> name + " = " + state.get(name))
+            .collect(Collectors.joining(", ", "  ", ""))));
     if (states.size() > MOST_SHOWN) {
       lines.add("  and " + (states.size() - MOST_SHOWN) + " more");
     }

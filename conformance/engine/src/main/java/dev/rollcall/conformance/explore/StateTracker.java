@@ -35,9 +35,9 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * Narrows the {@link PossibleStates} by what an implementation does. A performed step keeps the successors that have the
- * observed variables and the returned value; a refusal keeps the states that disable the step. If nothing is left, the
- * implementation diverges. Not thread-safe.
+ * Narrows the {@link PossibleStates} by what an implementation does. A performed step keeps the successors that have
+ * the observed variables and the returned value; a refusal keeps the states that disable the step. If nothing is left,
+ * the implementation diverges. Not thread-safe.
  */
 final class StateTracker {
   private final TraceHeader header;
@@ -181,7 +181,8 @@ final class StateTracker {
    *
    * @param tried the step that was tried in its last state; null if the last step diverges
    */
-  private Observation diverged(PossibleStates from, Check check, Possible end, ActionInstance tried, Mismatch mismatch) {
+  private Observation diverged(PossibleStates from, Check check, Possible end, ActionInstance tried,
+      Mismatch mismatch) {
     List<TraceState> states = end.behaviour();
     TraceState last = states.get(states.size() - 1);
     Mismatch noted = unobserved.isEmpty() ? mismatch

@@ -33,8 +33,8 @@ import java.util.stream.IntStream;
 
 /**
  * Takes the steps of an exploration in which variables are not observed. The explorer then cannot follow TLC state by
- * state, as it does not know which state the implementation is in. So, after TLC has checked the model, this goes breadth
- * first through the sets of {@link PossibleStates}. Used once, by one thread.
+ * state, as it does not know which state the implementation is in. So, after TLC has checked the model, this goes
+ * breadth first through the sets of {@link PossibleStates}. Used once, by one thread.
  */
 final class UnobservedSteps {
   private static final int MOST_TRACKED = 1_000_000;
@@ -100,8 +100,9 @@ final class UnobservedSteps {
     }
     StepCheck.checkVariables(shown, factory.variables());
     if (spec.lacksStates()) {
-      throw new UnreplayableTraceException("variables cannot be left unobserved with SYMMETRY or a VIEW, under which TLC"
-          + " leaves out states that may be possible. Remove it from the configuration");
+      throw new UnreplayableTraceException(
+          "variables cannot be left unobserved with SYMMETRY or a VIEW, under which TLC"
+              + " leaves out states that may be possible. Remove it from the configuration");
     }
   }
 
@@ -235,8 +236,8 @@ final class UnobservedSteps {
     if (tracked > MOST_TRACKED || numbers.size() > MOST_SETS) {
       throw new UnreplayableTraceException(String.format(Locale.ROOT,
           "the limit for unobserved variables is %,d sets of possible states, with %,d states in all. Observe more"
-              + " variables or use smaller constants. If the implementation has a field that no step depends on, such as"
-              + " a counter, annotate it with @MayDiffer",
+              + " variables or use smaller constants. If the implementation has a field that no step depends on,"
+              + " such as a counter, annotate it with @MayDiffer",
           MOST_SETS, MOST_TRACKED));
     }
     possible.states().values().stream().filter(each -> each.isInModel)
