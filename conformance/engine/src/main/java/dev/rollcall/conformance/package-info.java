@@ -8,6 +8,26 @@
  * disappear in any release.
  *
  * <ul>
+ *   <li>{@link dev.rollcall.conformance}: Conformance, ConformanceTests, Proofs
+ *   <li>{@link dev.rollcall.conformance.adopt}: AnnotatedSystem, In, MayDiffer, SpecAction, SpecDomain, SpecInit,
+ *       SpecInvariant, SpecParam, SpecState, SpecStore, SpecVariable, StoreFailures, Wanted
+ *   <li>{@link dev.rollcall.conformance.explore}: Check, ChoiceCounts, ClosedExplorer.Options, ClosedModel,
+ *       EffectCoverage, ExplorableSystem, Exploration, ExploreOptions, Explorer, GraphDigest, ReplayedSystem,
+ *       StoreFault, Variant
+ *   <li>{@link dev.rollcall.conformance.model}: Manifest.Configured, Manifest.OfSystem, Manifest.Proof, ModelSet
+ *   <li>{@link dev.rollcall.conformance.preflight}: Preflight
+ *   <li>{@link dev.rollcall.conformance.prove}: CrossCheck, Proof
+ *   <li>{@link dev.rollcall.conformance.replay}: ActionCoverage, ActionInstance, Difference, DivergenceReport,
+ *       PrefixShrinker.Failure, ReplayResult, Replayer, StepCheck.Mismatch, StepResult, SystemUnderTest
+ *   <li>{@link dev.rollcall.conformance.report}: Progress, ReportPage.Style, ReportPage.Track, Verdict
+ *   <li>{@link dev.rollcall.conformance.tlc}: ActionLabel, CheckResult, ConfigFile, Evaluator.FalseConjunct,
+ *       Expression.Place, Outcome, ProgressListener, RunStats, SpecInfo, StateHandle, TlcRun, Transition,
+ *       TransitionListener
+ *   <li>{@link dev.rollcall.conformance.trace}: ItfOptions, ItfWriter, Trace, TraceHeader, TraceSource, TraceState,
+ *       TraceStream, Value, VariableMap
+ *   <li>{@link dev.rollcall.conformance.validate}: Rejection, TraceValidator, Validation
+ *   <li>{@link dev.rollcall.conformance.verify}: Implementation, OtherStore, RunPage, Systems, Verification,
+ *       VerifyOptions
  * </ul>
  */
 package dev.rollcall.conformance;

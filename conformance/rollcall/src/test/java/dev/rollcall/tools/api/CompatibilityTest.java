@@ -84,7 +84,10 @@ class CompatibilityTest {
     List<String> listed = SUPPORTED.matcher(Files.readString(ENGINE_JAVADOC)).results()
         .flatMap(item -> NAME.matcher(item.group(2)).results().map(name -> item.group(1) + "." + name.group()))
         .toList();
-    assertThat(listed).as("the supported API in %s", ENGINE_JAVADOC).containsExactlyInAnyOrderElementsOf(expected);
+    assertThat(expected.stream().filter(type -> !listed.contains(type))).as("missing from %s", ENGINE_JAVADOC)
+        .isEmpty();
+    assertThat(listed.stream().filter(type -> !expected.contains(type))).as("internal, but in %s", ENGINE_JAVADOC)
+        .isEmpty();
   }
 
   @Test
