@@ -46,8 +46,8 @@ public final class ConformanceTests {
   private ConformanceTests() {}
 
   /**
-   * Returns a test for each action, sorted by name, and a last one for failures that belong to no action. The first test
-   * that runs explores the model for all. Exploration ends at the first failure, so that the other tests are aborted.
+   * Returns a test for each action, sorted by name, and a last one for failures that belong to no action. The first
+   * test that runs explores the model for all. Exploration ends at the first failure; the other tests are then aborted.
    *
    * @throws AssertionError if the specification cannot be loaded
    */

@@ -4,8 +4,8 @@
  * <h2>Supported API</h2>
  *
  * <p>Programs may rely on the types below: those that the manual names, and those in their signatures. A nested type is
- * listed only if its enclosing type is not. <b>Every other type is internal</b>, even if it is public, and may change or
- * disappear in any release.
+ * listed only if its enclosing type is not. <b>Every other type is internal</b>, even if it is public, and may change
+ * or disappear in any release.
  *
  * <ul>
  *   <li>{@link dev.rollcall.conformance}: Conformance, ConformanceTests, Proofs

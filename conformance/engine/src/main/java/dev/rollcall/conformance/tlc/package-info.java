@@ -4,8 +4,8 @@
  *
  * <p>TLC keeps its state in static fields and never resets them all. Each run therefore loads a copy of TLC and of the
  * sub-packages {@code engine} and {@code distributed} through a class loader of its own; everything else here is loaded
- * once and is the border between the two. The bytes of TLC's classes come from the class path, or from {@code -Dtla2tools.jar=PATH}. {@code LinkCheck}
- * refuses a jar that lacks what they use.
+ * once and is the border between the two. The bytes of TLC's classes come from the class path, or from
+ * {@code -Dtla2tools.jar=PATH}. {@code LinkCheck} refuses a jar that lacks what they use.
  *
  * <p>{@code TlcHooks} has all that TLC calls here in place of something else. What differs between versions of TLC is known
  * to it and to {@code TlcVersion} only.

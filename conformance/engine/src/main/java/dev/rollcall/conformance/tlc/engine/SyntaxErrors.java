@@ -107,7 +107,8 @@ final class SyntaxErrors {
   }
 
   private static SpecError at(String file, int line, int column, String problem) {
-    return new SpecError(file + ", line " + line + (column > 0 ? ", column " + column : "") + ": syntax error: " + problem,
+    return new SpecError(
+        file + ", line " + line + (column > 0 ? ", column " + column : "") + ": syntax error: " + problem,
         Optional.of(file), line, column, List.of());
   }
 }
