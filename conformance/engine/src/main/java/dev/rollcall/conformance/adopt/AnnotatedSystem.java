@@ -22,9 +22,9 @@ import java.util.function.Supplier;
  * <p>Each action is tried with all values of its parameters ({@link In}), and the class must refuse those that the
  * specification disables. With {@link SpecStore}, each step is also tried with injected store failures.
  *
- * <p>Each state is reached by replaying its steps on a new object ({@link ReplayedSystem}), which is closed afterwards if
- * it is {@link AutoCloseable}. With {@link SpecState}, states are copied instead: that is faster, and also checks hidden
- * state.
+ * <p>Each state is reached by replaying its steps on a new object ({@link ReplayedSystem}), which is closed afterwards
+ * if it is {@link AutoCloseable}. With {@link SpecState}, states are copied instead: that is faster, and also checks
+ * hidden state.
  */
 public final class AnnotatedSystem {
   private AnnotatedSystem() {}

@@ -21,7 +21,7 @@ final class Owned implements AutoCloseable {
     return object;
   }
 
-  /** Closes objects whose {@link SpecInit} method was never called. They may fail, as they have nothing to close yet. */
+  /** Closes objects whose {@link SpecInit} method was never called. They may fail, having nothing to close. */
   void closeUninitialized() {
     closeAll();
   }

@@ -16,7 +16,7 @@ import java.util.function.BinaryOperator;
  * @param set puts a value into it
  * @param copy makes a copy of a value, given the driven object and it; null where values never change
  * @param mayDiffer whether the field is declared to make no difference
- * @param hasPartsThatMayDiffer whether its type names fields that make no difference, which {@code equals} would compare
+ * @param hasPartsThatMayDiffer whether its type names fields to ignore, which {@code equals} would compare
  */
 record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, boolean mayDiffer,
     boolean hasPartsThatMayDiffer) {

@@ -21,12 +21,12 @@ import java.util.function.Function;
 
 /**
  * Makes a system explorable that cannot be copied. A snapshot is the list of steps that led to a state. Restoring it
- * costs nothing until the next step, which first replays the list on a new system and closes the old one. Every replayed
- * step must give the result and the variables that it gave the first time.
+ * costs nothing until the next step, which first replays the list on a new system and closes the old one. Every
+ * replayed step must give the result and the variables that it gave the first time.
  *
  * <p>Only the variables are visible, so a refused step may have changed something else. Once snapshots are in use, a
- * system that has refused a step therefore takes no other. Without snapshots, as in a walk or the replay of a trace, one
- * system takes all steps. Not thread-safe.
+ * system that has refused a step therefore takes no other. Without snapshots, as in a walk or the replay of a trace,
+ * one system takes all steps. Not thread-safe.
  */
 public final class ReplayedSystem implements ExplorableSystem {
   private static final int EARLY_STEPS = 64;
@@ -388,11 +388,12 @@ public final class ReplayedSystem implements ExplorableSystem {
     private static final long serialVersionUID = 1L;
 
     private NotDeterministicException(History history, Outcome again) {
-      super("the implementation is not deterministic, so its states cannot be reached by replay. A new instance differs "
-          + history + ":\n  the first time: " + history.outcome + "\n  this time:      " + again
-          + "\nLook for the system clock, random numbers without a seed, threads, and state that outlives an instance,"
-          + " such as static fields and files. Or let the engine copy the state, in an annotated adapter with"
-          + " @SpecState");
+      super(
+          "the implementation is not deterministic, so its states cannot be reached by replay. A new instance differs "
+              + history + ":\n  the first time: " + history.outcome + "\n  this time:      " + again
+              + "\nLook for the system clock, random numbers without a seed, threads, and state that outlives an instance,"
+              + " such as static fields and files. Or let the engine copy the state, in an annotated adapter with"
+              + " @SpecState");
       if (again.crash() != null) {
         addSuppressed(again.crash());
       }
