@@ -388,12 +388,12 @@ public final class ReplayedSystem implements ExplorableSystem {
     private static final long serialVersionUID = 1L;
 
     private NotDeterministicException(History history, Outcome again) {
-      super(
-          "the implementation is not deterministic, so its states cannot be reached by replay. A new instance differs "
-              + history + ":\n  the first time: " + history.outcome + "\n  this time:      " + again
-              + "\nLook for the system clock, random numbers without a seed, threads, and state that outlives an instance,"
-              + " such as static fields and files. Or let the engine copy the state, in an annotated adapter with"
-              + " @SpecState");
+      super("the implementation is not deterministic, so its states cannot be reached by replay."
+          + " A new instance differs " + history
+          + ":\n  the first time: " + history.outcome + "\n  this time:      " + again
+          + "\nLook for the system clock, random numbers without a seed, threads, and state that outlives an"
+          + " instance, such as static fields and files. Or let the engine copy the state, in an annotated adapter"
+          + " with @SpecState");
       if (again.crash() != null) {
         addSuppressed(again.crash());
       }
