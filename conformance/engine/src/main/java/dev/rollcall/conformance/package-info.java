@@ -10,7 +10,7 @@
  * <ul>
  *   <li>{@link dev.rollcall.conformance}: Conformance, ConformanceTests, Proofs
  *   <li>{@link dev.rollcall.conformance.adopt}: AnnotatedSystem, In, MayDiffer, SpecAction, SpecDomain, SpecInit,
- *       SpecInvariant, SpecParam, SpecState, SpecStore, SpecVariable, StoreFailures, Wanted
+ *       SpecInvariant, SpecParam, SpecState, SpecStore, SpecVariable, StoreFailures, Unobserved, Wanted
  *   <li>{@link dev.rollcall.conformance.explore}: Check, ChoiceCounts, ClosedExplorer.Options, ClosedModel,
  *       EffectCoverage, ExplorableSystem, Exploration, ExploreOptions, Explorer, GraphDigest, ReplayedSystem,
  *       StoreFault, Variant
