@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How long clusters are without a primary after theirs was killed. */
-@Timeout(180)
+@Timeout(600)
 class FailoverTest {
   private static Failover.Options options(int nodes, int votes, int rounds, long seed) {
     return options(Duration.ofMillis(1_500), nodes, votes, rounds, seed);

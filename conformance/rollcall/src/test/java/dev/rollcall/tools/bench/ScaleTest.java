@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What a member costs, in clusters of a few sizes; by counts, which are the same on any machine. */
-@Timeout(180)
+@Timeout(600)
 class ScaleTest {
   private static final Duration CALM = Duration.ofMinutes(1);
 

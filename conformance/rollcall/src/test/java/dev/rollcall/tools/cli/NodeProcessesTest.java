@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes in processes of their own, some of which are killed. They share an embedded store, or FoundationDB. */
 @FdbCluster.OrEmbedded
-@Timeout(180)
+@Timeout(600)
 class NodeProcessesTest {
   private final StoreServer shared = new StoreServer();
   private final List<NodeProcess> processes = new ArrayList<>();

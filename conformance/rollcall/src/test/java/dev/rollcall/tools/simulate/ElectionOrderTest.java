@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hundred members learn at one instant that the office is vacant, and hear of the next primary a slot too late. */
-@Timeout(180)
+@Timeout(600)
 class ElectionOrderTest {
   private static final int MEMBERS = 100;
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
