@@ -35,6 +35,8 @@ final class ItfInput implements AutoCloseable {
   private String part = "";
   private int tokens;
   private long chars;
+  private int line;
+  private String lineFormat = "";
 
   ItfInput(String name, Reader reader, ItfLimits limits) throws IOException {
     this.name = name;
@@ -59,7 +61,9 @@ final class ItfInput implements AutoCloseable {
     } catch (StreamConstraintsException e) {
       throw fail("too large: " + e.getOriginalMessage(), RAISE, json.currentLocation(), e);
     } catch (JsonProcessingException e) {
-      if (e.getOriginalMessage().startsWith("Unexpected end-of-input")) {
+      if (e.getOriginalMessage().startsWith("Unexpected end-of-input") && line > 0) {
+        throw fail("the line ends before its JSON does", lineFormat, json.currentLocation(), e);
+      } else if (e.getOriginalMessage().startsWith("Unexpected end-of-input")) {
         throw fail("truncated: the file ends before the trace does",
             "Copy the file again, or let the tool that writes it finish", json.currentLocation(), e);
       }
@@ -79,6 +83,12 @@ final class ItfInput implements AutoCloseable {
     part = "";
     tokens = 0;
     chars = 0;
+  }
+
+  /** Says that the input is only this line of its file; errors then advise the format of such lines. */
+  void onLine(int number, String format) {
+    line = number;
+    lineFormat = format;
   }
 
   /** Names the part that is read from now on, such as "variable v". */
@@ -251,10 +261,11 @@ final class ItfInput implements AutoCloseable {
   }
 
   private TraceFormatException fail(String problem, String advice, JsonLocation at, Throwable cause) {
-    String place = name + ":" + Math.max(1, at.getLineNr()) + ":" + Math.max(1, at.getColumnNr())
+    String place = name + ":" + (line > 0 ? line : Math.max(1, at.getLineNr())) + ":" + Math.max(1, at.getColumnNr())
         + (stateIndex < 0 ? "" : ": state " + stateIndex)
         + (part.isEmpty() ? "" : (stateIndex < 0 ? ": " : ", ") + part);
-    return new TraceFormatException(place + ": " + problem + ". " + advice, cause);
+    return new TraceFormatException(
+        place + ": " + problem + ". " + (line > 0 && advice.equals(WRITE_AGAIN) ? lineFormat : advice), cause);
   }
 
   private String found() throws IOException {

@@ -143,17 +143,22 @@ public final class TraceValidator {
     if (initial.isEmpty()) {
       throw new IllegalArgumentException("the spec has no initial state");
     }
+    checkVariables(start);
     state = initial.get(0);
     return take(start, initial.stream().filter(each -> WayFinder.shows(start, each)).map(Way::at).toList());
   }
 
-  private boolean explain(TraceState event) {
+  private void checkVariables(TraceState event) {
     for (String name : event.vars().keySet()) {
       if (!spec.spec().variables().contains(name)) {
         throw new IllegalArgumentException("event " + event.index() + " shows " + name
             + ", but the variables of the spec are " + String.join(", ", spec.spec().variables()));
       }
     }
+  }
+
+  private boolean explain(TraceState event) {
+    checkVariables(event);
     return take(event, ways.find(event, state)) || !isHopeless(event) && goBack(event);
   }
 

@@ -8,32 +8,45 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.ProgressListener;
+import dev.rollcall.conformance.tlc.SpecInfo;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.verify.WitnessFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 @Command(
     name = "export",
     description = {
-        "Exports traces as ITF JSON or as diagrams."},
+        "Exports traces as ITF JSON or as diagrams.",
+        "",
+        "With --spec FILE.tla alone, it writes traces that together cover every transition of your own "
+            + "specification. Otherwise give one of --witnesses, --covering and --format."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",
         "  scripts/rollcall export --covering Quick",
+        "  scripts/rollcall export --spec Lock.tla",
         "  scripts/rollcall export --format plantuml conformance/traces"})
 final class ExportCommand implements Callable<Integer> {
   static final class Kind {
@@ -78,16 +91,29 @@ final class ExportCommand implements Callable<Integer> {
       Set.of("registry", "viewNumber", "primary", "term", "suspicions", "host", "epoch", "floor", "due"),
       Set.of("LeaseEnds", "NodeCrash", "CutStore", "HealStore", "PrimaryStepDown"));
 
-  @ArgGroup(multiplicity = "1")
+  @ArgGroup
   private Kind kind;
 
   @Mixin
   private Workspace workspace;
 
+  @Mixin
+  private OwnSpec own;
+
+  @Spec
+  private CommandSpec command;
+
   @Override
   public Integer call() throws IOException {
-    if (kind.diagrams != null) {
+    Optional<TlcRun> model = own.model(workspace.spec());
+    if (kind == null) {
+      return covering(model.orElseThrow(() -> new ParameterException(command.commandLine(),
+          "give one of --witnesses, --covering MODEL, --format FORMAT and --spec FILE.tla")));
+    } else if (kind.diagrams != null) {
       return diagrams(kind.diagrams);
+    } else if (model.isPresent()) {
+      throw new BadInputException("--witnesses and --covering need a directory with a " + Manifest.FILE
+          + "; --spec FILE.tla writes covering traces without them");
     }
     Manifest manifest = Manifest.read(workspace.specDir());
     return kind.witnesses ? witnesses(manifest) : covering(manifest);
@@ -116,17 +142,35 @@ final class ExportCommand implements Callable<Integer> {
 
   private int covering(Manifest manifest) throws IOException {
     Manifest.Model model = Workspace.model(manifest, kind.covering);
+    return covering(model.name(), shown -> ModelCheck.runOf(workspace.specDir(), model, shown), model::header);
+  }
+
+  private int covering(TlcRun model) throws IOException {
+    return covering(model.model(), model::withProgress, spec -> TraceHeader
+        .of(model.rootModule(), model.model(), "TLC", spec.variables()).withConstants(spec.constants()));
+  }
+
+  private int covering(String name, Function<ProgressListener, TlcRun> run, Function<SpecInfo, TraceHeader> header)
+      throws IOException {
     CoveringTraces traces = new CoveringTraces();
-    CheckResult result = BadInputException.parsed(reason -> reason, () -> Workspace.show("export", model,
-        shown -> traces.explore(ModelCheck.runOf(workspace.specDir(), model, shown))));
-    if (!result.passed()) {
-      System.out.println("FAIL " + model.name() + ": " + ModelCheck.describe(result.outcome()));
+    CheckResult result = BadInputException.parsed(reason -> reason,
+        () -> Workspace.show("export", name, shown -> traces.explore(run.apply(shown))));
+    if (kind == null && result.outcome() instanceof Outcome.SpecError) {
+      throw new BadInputException(ModelCheck.describe(result.outcome()));
+    } else if (!result.passed()) {
+      System.out.println("FAIL " + name + ": " + ModelCheck.describe(result.outcome()));
       return Rollcall.VIOLATION;
+    } else if (result.coverage().stream().allMatch(action -> action.taken() == 0)) {
+      throw new BadInputException(name + " has no step, so there is nothing to cover; check its CONSTANTS and "
+          + "CONSTRAINT");
     }
     CoveringSuite suite = traces.suite();
-    Path directory = workspace.outDir().resolve("traces").resolve("covering-" + model.name());
-    traces.write(suite, suite.walks(), model.header(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
+    Path directory = workspace.outDir().resolve("traces").resolve("covering-" + name);
+    traces.write(suite, suite.walks(), header.apply(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
     System.out.println(directory + ": " + suite);
+    if (kind == null && !result.neverTaken().isEmpty()) {
+      System.out.println("warning: the model never takes " + String.join(", ", result.neverTaken()));
+    }
     return Rollcall.VERIFIED;
   }
 

@@ -2,6 +2,7 @@ package dev.rollcall.tools.cli;
 
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Store;
 import dev.rollcall.tools.journal.JournalFiles;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -39,13 +41,18 @@ import picocli.CommandLine.ParentCommand;
             + "--cluster to follow a live cluster from now on. If an event is impossible, the command shows which "
             + "condition of the specification was not met.",
         "",
-        "All nodes must have the journal enabled. docs/guides/journal-validation.md explains what a result means."},
+        "All nodes must have the journal enabled. docs/guides/journal-validation.md explains what a result means.",
+        "",
+        "With --spec FILE.tla, it checks logs of any system against your own specification. Each file is one run, "
+            + "with one event per line: {\"action\": \"Write\", \"params\": {\"c\": \"a\"}, \"state\": {\"written\": 2}}. "
+            + "See docs/guides/own-logs.md."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Examples:",
         "  scripts/rollcall journal --cluster orders > orders.jsonl",
         "  scripts/rollcall validate orders.jsonl",
-        "  scripts/rollcall validate --cluster orders --time 10m"})
+        "  scripts/rollcall validate --cluster orders --time 10m",
+        "  scripts/rollcall validate --spec Lock.tla --unlogged Expire lock.jsonl"})
 final class ValidateCommand implements Callable<Integer> {
   private static final Duration POLL = Duration.ofMillis(500);
 
@@ -53,7 +60,8 @@ final class ValidateCommand implements Callable<Integer> {
   private Rollcall rollcall;
 
   @Parameters(arity = "0..*", paramLabel = "FILE",
-      description = "Output of 'journal'. Several files, which may overlap, are read as one journal.")
+      description = "Output of 'journal'. Several files, which may overlap, are read as one journal. With "
+          + "--spec FILE.tla, your own logs.")
   private List<Path> files = List.of();
 
   @Option(names = "--cluster", paramLabel = "NAME", description = "Follow the journal of this live cluster instead.")
@@ -70,13 +78,28 @@ final class ValidateCommand implements Callable<Integer> {
   @Mixin
   private Options.Votes votes;
 
-  @Option(names = "--spec", paramLabel = "DIR", defaultValue = Workspace.HOME + "tla",
-      description = "Directory of the specification (default: ${DEFAULT-VALUE}).")
+  @Option(names = "--spec", paramLabel = "DIR|FILE.tla", defaultValue = Workspace.HOME + "tla",
+      description = "Directory of the specification (default: ${DEFAULT-VALUE}), or your own module.")
   private Path specDir;
+
+  @Mixin
+  private OwnSpec own;
+
+  @Option(names = "--unlogged", paramLabel = "ACTION", split = ",",
+      description = "Actions of your own specification that may happen without a log line.")
+  private List<String> unlogged = List.of();
 
   @Override
   public Integer call() throws IOException {
-    if (files.isEmpty() == (cluster == null)) {
+    Optional<TlcRun> model = own.model(specDir);
+    if (model.isPresent()) {
+      if (files.isEmpty() || cluster != null) {
+        throw new BadInputException("with --spec FILE.tla, give a log FILE and no --cluster");
+      }
+      return OwnLogs.validate(model.get(), Set.copyOf(unlogged), files);
+    } else if (!unlogged.isEmpty()) {
+      throw new BadInputException("--unlogged is for your own specification: add --spec FILE.tla");
+    } else if (files.isEmpty() == (cluster == null)) {
       throw new BadInputException("give either a FILE or --cluster NAME");
     }
     return files.isEmpty() ? follow() : read();

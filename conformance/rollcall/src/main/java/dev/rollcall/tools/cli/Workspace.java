@@ -49,15 +49,24 @@ final class Workspace {
   @Mixin
   private Options.Threads threads;
 
-  Path specDir() {
+  /** Returns what {@code --spec} names: a directory, or for commands with {@link OwnSpec} also a module. */
+  Path spec() {
     return specDir.normalize();
+  }
+
+  Path specDir() {
+    if (OwnSpec.isModule(spec())) {
+      throw new BadInputException(SPEC + " " + spec() + ": a directory with a " + Manifest.FILE + " is needed here. "
+          + "A single module works with explore --exec, replay --exec, report, validate and export");
+    }
+    return spec();
   }
 
   /** Returns the option for messages that name a command; empty if the user did not give it. */
   String specOption() {
-    String directory = specDir().toString();
+    String directory = spec().toString();
     return !command.commandLine().getParseResult().hasMatchedOption(SPEC) ? ""
-        : " " + SPEC + " " + (directory.isEmpty() ? "." : directory);
+        : Shell.option(SPEC, directory.isEmpty() ? "." : directory);
   }
 
   Path tracesDir() {
@@ -68,6 +77,11 @@ final class Workspace {
   Path witnessesDir() {
     boolean elsewhere = results.isGiven() && !command.commandLine().getParseResult().hasMatchedOption(TRACES);
     return elsewhere ? outDir().resolve("traces").resolve("witnesses") : tracesDir();
+  }
+
+  /** Returns the option as given; empty if it was not. */
+  String outOption() {
+    return results.isGiven() ? Shell.option("--out", outDir().toString().isEmpty() ? "." : outDir()) : "";
   }
 
   Path outDir() {
@@ -167,9 +181,13 @@ final class Workspace {
 
   /** Runs a stage of a single job on a model, and shows how far it is. */
   static <T> T show(String stage, Manifest.Model model, Function<ProgressListener, T> job) {
+    return show(stage, model.name(), job);
+  }
+
+  static <T> T show(String stage, String model, Function<ProgressListener, T> job) {
     try (Progress progress = progress(stage, 1)) {
-      T result = job.apply(progress.tlc(model.name()));
-      progress.done(model.name());
+      T result = job.apply(progress.tlc(model));
+      progress.done(model);
       return result;
     }
   }
