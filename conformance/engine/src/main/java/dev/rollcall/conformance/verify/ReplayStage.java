@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /** Drives an implementation with suites of traces, and describes the shortest divergence in full. */
 public final class ReplayStage {
@@ -28,7 +29,7 @@ public final class ReplayStage {
   private final SystemUnderTest.Factory factory;
   private final int threads;
   private final Path failuresDir;
-  private final String command;
+  private final UnaryOperator<String> command;
   private final ActionCoverage coverage = new ActionCoverage();
   private final List<Verdict.SuiteRow> rows = new ArrayList<>();
   private boolean hasDiverged;
@@ -38,6 +39,11 @@ public final class ReplayStage {
    * @param command what replays a trace alone, given the trace
    */
   public ReplayStage(SystemUnderTest.Factory factory, int threads, Path failuresDir, String command) {
+    this(factory, threads, failuresDir, trace -> command + " " + trace);
+  }
+
+  /** @param command returns what replays a trace alone, given its name */
+  public ReplayStage(SystemUnderTest.Factory factory, int threads, Path failuresDir, UnaryOperator<String> command) {
     this.factory = factory;
     this.threads = threads;
     this.failuresDir = failuresDir;
@@ -93,7 +99,7 @@ public final class ReplayStage {
       Trace trace = Trace.read(stream, failure.diverged().step());
       var shortest = new PrefixShrinker(new Replayer(factory), SHRINKING_REPLAYS).shrink(trace, failure.diverged());
       return new DivergenceReport(failure.trace().name(), failure.diverged().step(), shortest,
-          command + " " + failure.trace().name());
+          command.apply(failure.trace().name()));
     }
   }
 }

@@ -54,6 +54,7 @@ public final class RunPage {
 
   private final Path specDir;
   private final Manifest manifest;
+  private final Optional<TlcRun> own;
   private final SpecText text;
   private final ReportPage page;
   private String brokenGuard = "";
@@ -65,8 +66,20 @@ public final class RunPage {
   public RunPage(Path specDir, List<Track> tracks) throws IOException {
     this.specDir = specDir;
     this.manifest = Manifest.read(specDir);
-    this.text = new SpecText(specDir);
+    this.own = Optional.empty();
+    try (Stream<Path> files = Files.list(specDir)) {
+      this.text = new SpecText(files.filter(file -> file.toString().endsWith(".tla")).sorted().toList());
+    }
     this.page = new ReportPage(tracks);
+  }
+
+  /** A page for traces of a single model, which needs no manifest. It draws all variables. */
+  public RunPage(TlcRun model) {
+    this.specDir = model.specDir();
+    this.manifest = new Manifest(List.of(), List.of(), List.of(), List.of(), List.of());
+    this.own = Optional.of(model);
+    this.text = new SpecText(ModuleFiles.of(specDir, model.rootModule()));
+    this.page = new ReportPage(List.of());
   }
 
   /**
@@ -184,12 +197,12 @@ public final class RunPage {
     Optional<Manifest.Configured> model = Stream
         .of(manifest.models(), manifest.walks(), manifest.witnesses()).<Manifest.Configured>flatMap(Collection::stream)
         .filter(m -> m.name().equals(trace.header().model())).findFirst();
-    if (model.isEmpty()) {
+    Optional<TlcRun> run = own.or(() -> model.map(listed -> listed.runIn(specDir)));
+    if (run.isEmpty()) {
       return List.of();
     }
-    TlcRun run = model.get().runIn(specDir);
     try {
-      return Tlc.evaluate(run, spec -> falseConjuncts(spec, trace.states().get(trace.steps()), tried));
+      return Tlc.evaluate(run.get(), spec -> falseConjuncts(spec, trace.states().get(trace.steps()), tried));
     } catch (SpecErrorException | IllegalArgumentException e) {
       return List.of();
     }
@@ -262,7 +275,7 @@ public final class RunPage {
     return file;
   }
 
-  /** The definitions in the modules of a directory, as they are written. Immutable. */
+  /** The definitions in modules, as they are written. Immutable. */
   private static final class SpecText {
     private final List<Definition> definitions = new ArrayList<>();
 
@@ -273,14 +286,11 @@ public final class RunPage {
       }
     }
 
-    SpecText(Path directory) throws IOException {
-      try (Stream<Path> files = Files.list(directory)) {
-        files.filter(file -> file.toString().endsWith(".tla")).sorted()
-            .flatMap(file -> ModuleFiles.definitions(file).stream())
-            .forEach(each -> definitions.add(new Definition(each.name(),
-                new Excerpt(each.module().toFile().getName().replace(".tla", ""), each.start() + 1, each.text()),
-                new HashSet<>(List.of(each.text().split("\\W+"))))));
-      }
+    SpecText(List<Path> modules) {
+      modules.stream().flatMap(file -> ModuleFiles.definitions(file).stream())
+          .forEach(each -> definitions.add(new Definition(each.name(),
+              new Excerpt(each.module().toFile().getName().replace(".tla", ""), each.start() + 1, each.text()),
+              new HashSet<>(List.of(each.text().split("\\W+"))))));
     }
 
     /** The definition that this line belongs to. */

@@ -5,16 +5,20 @@ import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.conformance.model.ModelExploration.KnownSpec;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Table;
 import dev.rollcall.conformance.tlc.RunStats;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.conformance.verify.Systems;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,12 +35,17 @@ import picocli.CommandLine.Parameters;
             + "failure injected into each of its store calls. --skip omits such checks and is much faster.",
         "",
         "TLC is not needed if the implementation conforms and the digest of the state graph is pinned. Otherwise "
-            + "TLC explores alongside the implementation and finds the first difference."},
+            + "TLC explores alongside the implementation and finds the first difference.",
+        "",
+        "With --exec, it checks another program: against the given models, or against your own specification with "
+            + "--spec FILE.tla. The check also fails if an action is never taken."},
     footer = {
-        "", Rollcall.EXIT_CODES,
+        "", Rollcall.EXIT_CODES + " " + ExecOptions.EXIT_CODES,
         "", "Examples:",
         "  scripts/rollcall explore Quick Votes",
-        "  scripts/rollcall explore --skip unknown_outcome,torn_step,late_settlement,live_walk Crashes"})
+        "  scripts/rollcall explore --skip unknown_outcome,torn_step,late_settlement,live_walk Crashes",
+        "  scripts/rollcall explore --exec \"python3 membership.py\" Quick",
+        "  scripts/rollcall explore --spec Lock.tla --exec ./lock"})
 final class ExploreCommand implements Callable<Integer> {
   @Parameters(paramLabel = "MODEL", arity = "0..*",
       description = "Names of models in models.json (default: the standard set).")
@@ -62,12 +71,57 @@ final class ExploreCommand implements Callable<Integer> {
   @Mixin
   private Workspace workspace;
 
+  @Mixin
+  private OwnSpec own;
+
+  @Mixin
+  private ExecOptions exec;
+
+  @Option(names = "--rare", paramLabel = "ACTION", split = ",",
+      description = "With --exec: pass even if these actions are never taken.")
+  private List<String> rare = List.of();
+
   @Override
   public Integer call() throws IOException {
+    exec.refuse("--mutant", true);
+    exec.refuse("--rare", false);
+    Optional<TlcRun> ownModel = own.model(workspace.spec());
+    if (ownModel.isPresent()) {
+      if (!exec.isGiven() || !names.isEmpty() || list.isWanted()) {
+        throw new BadInputException("with --spec FILE.tla, give --exec COMMAND, and neither a MODEL nor --list; "
+            + "--cfg selects the configuration");
+      }
+      return exploreProgram(ownModel.get(), Optional.empty());
+    }
     Manifest manifest = Manifest.read(workspace.specDir());
     if (list.isWanted()) {
       return ListOption.print(manifest);
     }
+    return exec.isGiven() ? exploreProgram(manifest) : explore(manifest);
+  }
+
+  private int exploreProgram(Manifest manifest) throws IOException {
+    if (names.isEmpty()) {
+      throw new BadInputException("with --exec, give a MODEL such as Quick, or your own --spec FILE.tla");
+    }
+    int exit = Rollcall.VERIFIED;
+    for (Manifest.Model model : Workspace.models(manifest, names, ModelSet.STANDARD)) {
+      if (model.liveness()) {
+        throw Workspace.notExplorable(model);
+      }
+      exit = Math.max(exit,
+          exploreProgram(ModelCheck.runOf(workspace.specDir(), model, shown -> {}), Optional.of(model.name())));
+    }
+    return exit;
+  }
+
+  /** One worker is the default, as only then is the trace to a divergence a shortest one. */
+  private int exploreProgram(TlcRun run, Optional<String> listed) throws IOException {
+    return new ProgramCheck(exec, workspace, own).explore(run.withWorkers(workers == null ? 1 : workers), listed,
+        skipped, Set.copyOf(rare));
+  }
+
+  private int explore(Manifest manifest) throws IOException {
     Systems systems = Production.systems();
     ExploreOptions options = ExploreOptions.ALL.without(skipped.toArray(Check[]::new));
     List<String> all = systems.mutants().stream().map(Implementation.Mutant::name).toList();

@@ -29,11 +29,15 @@ import picocli.CommandLine.Parameters;
         "Replays traces of the specification on the implementation.",
         "",
         "Replays ITF traces step by step. After each step, the implementation must be in the state that the trace "
-            + "has, satisfy the invariants, and refuse every step that the trace marks as disabled."},
+            + "has, satisfy the invariants, and refuse every step that the trace marks as disabled.",
+        "",
+        "With --exec, it replays them on another program. The traces may then be of your own specification; give it "
+            + "with --spec FILE.tla to have a broken guard named."},
     footer = {
-        "", Rollcall.EXIT_CODES,
-        "", "Example:",
-        "  scripts/rollcall replay conformance/traces"})
+        "", Rollcall.EXIT_CODES + " " + ExecOptions.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall replay conformance/traces",
+        "  scripts/rollcall replay --spec Lock.tla --exec ./lock target/rollcall/traces"})
 final class ReplayCommand implements Callable<Integer> {
   @Parameters(paramLabel = "FILE", arity = "1..*",
       description = "Trace files (*" + ItfWriter.SUFFIX + "), or directories of them.")
@@ -53,10 +57,27 @@ final class ReplayCommand implements Callable<Integer> {
   @Mixin
   private Workspace workspace;
 
+  @Mixin
+  private OwnSpec own;
+
+  @Mixin
+  private ExecOptions exec;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     ItfOptions options = ItfOptions.DEFAULT.actionFrom(actionFrom).ignoring(ignored.toArray(String[]::new));
     List<TraceSource> traces = Workspace.traces(paths).stream().map(file -> TraceSource.file(file, options)).toList();
+    exec.refuse("--store", true);
+    if (own.model(workspace.spec()).isPresent() && !exec.isGiven()) {
+      throw new BadInputException("with --spec FILE.tla, give the implementation with --exec COMMAND");
+    } else if (exec.isGiven()) {
+      ProgramCheck check = new ProgramCheck(exec, workspace, own);
+      Optional<Path> divergence = check.replay(traces, traceOptions());
+      if (divergence.isPresent()) {
+        check.explain(divergence.get());
+      }
+      return Rollcall.exitCode(divergence.isEmpty());
+    }
     Optional<FdbStores> stores = store.connect();
     try {
       int exit = Rollcall.VERIFIED;

@@ -4,9 +4,11 @@ import dev.rollcall.conformance.report.ReportPage.Guarantee;
 import dev.rollcall.conformance.report.ReportPage.Style;
 import dev.rollcall.conformance.report.ReportPage.Track;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.verify.RunPage;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.TakeDueActor;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -38,13 +41,18 @@ import picocli.CommandLine.Parameters;
         "Without files, it writes report.html again, next to the verdict of the last verification.",
         "",
         "With files, it writes a page that steps through them. It accepts traces (*" + ItfWriter.SUFFIX + "), "
-            + "simulator schedules (*.json), which it runs, and journals (*.jsonl), which it validates."},
+            + "simulator schedules (*.json), which it runs, and journals (*.jsonl), which it validates.",
+        "",
+        "For traces of your own specification, add --spec FILE.tla. With --exec, it first replays the traces on that "
+            + "program. If one diverges, the page shows the program's state next to the specification's."},
     footer = {
-        "", Rollcall.EXIT_CODES + " Here 0 means only that the page was written.",
+        "", Rollcall.EXIT_CODES + " Without --exec, 0 means only that the page was written. "
+            + ExecOptions.EXIT_CODES,
         "", "Examples:",
         "  scripts/rollcall report",
         "  scripts/rollcall report conformance/traces/ZombieReturns.itf.json",
-        "  scripts/rollcall report target/rollcall/schedule-4.json --without SendHeartbeat.alive"})
+        "  scripts/rollcall report target/rollcall/schedule-4.json --without SendHeartbeat.alive",
+        "  scripts/rollcall report --spec Lock.tla --exec ./lock late-write.itf.json"})
 final class ReportCommand implements Callable<Integer> {
   /** The properties that the page shows first. */
   static final List<Guarantee> GUARANTEES = List.of(
@@ -81,8 +89,19 @@ final class ReportCommand implements Callable<Integer> {
   @Mixin
   private Workspace workspace;
 
+  @Mixin
+  private OwnSpec own;
+
+  @Mixin
+  private ExecOptions exec;
+
   @Override
-  public Integer call() throws IOException {
+  public Integer call() throws IOException, InterruptedException {
+    exec.refuse("--without", true);
+    boolean isOwn = own.model(workspace.spec()).isPresent();
+    if (isOwn || exec.isGiven()) {
+      return showTraces();
+    }
     if (files.isEmpty() && !Files.isRegularFile(workspace.outDir().resolve("verdict.json"))) {
       throw new BadInputException("there is no verdict in " + workspace.outDir() + "; run scripts/verify first");
     }
@@ -92,6 +111,30 @@ final class ReportCommand implements Callable<Integer> {
       System.out.println("Report: " + play());
     }
     return Rollcall.VERIFIED;
+  }
+
+  private int showTraces() throws IOException, InterruptedException {
+    List<Path> traces = Workspace.traces(files);
+    if (traces.isEmpty() || !traces.stream().allMatch(file -> file.toString().endsWith(ItfWriter.SUFFIX))) {
+      throw new BadInputException("with --exec or --spec FILE.tla, give traces (*" + ItfWriter.SUFFIX + ")");
+    }
+    RunPage page = newPage(workspace, own);
+    Optional<Path> divergence = !exec.isGiven() ? Optional.empty()
+        : new ProgramCheck(exec, workspace, own).replay(traces.stream().map(TraceSource::file).toList(), "");
+    for (Path file : divergence.map(List::of).orElse(traces)) {
+      page.add(file.toFile().getName().replace(ItfWriter.SUFFIX, ""), RunPage.read(file), "Traces");
+    }
+    if (!page.brokenGuard().isEmpty()) {
+      System.out.println("Broken guard: " + page.brokenGuard());
+    }
+    System.out.println("Report: " + page.write(workspace.outDir().resolve("traces.html")));
+    return Rollcall.exitCode(divergence.isEmpty());
+  }
+
+  /** Returns an empty page for traces of the user's own specification, if the options name one. */
+  static RunPage newPage(Workspace workspace, OwnSpec own) throws IOException {
+    Optional<TlcRun> model = own.model(workspace.spec());
+    return model.isPresent() ? new RunPage(model.get()) : newPage(workspace);
   }
 
   /** Returns an empty page for traces of the spec. */

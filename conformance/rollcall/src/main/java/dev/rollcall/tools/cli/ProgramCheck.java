@@ -1,0 +1,188 @@
+package dev.rollcall.tools.cli;
+
+import dev.rollcall.conformance.exec.ChildProcess;
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.model.Counterexamples;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.replay.DivergenceReport;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.verify.ReplayStage;
+import dev.rollcall.conformance.verify.RunPage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Checks the program of {@code --exec} against a specification, and prints the result. */
+final class ProgramCheck {
+  private static final List<Check> WITH_STORE_FAILURES =
+      List.of(Check.UNKNOWN_OUTCOME, Check.LATE_SETTLEMENT, Check.TORN_STEP);
+
+  private final ExecOptions exec;
+  private final Workspace workspace;
+  private final OwnSpec own;
+
+  ProgramCheck(ExecOptions exec, Workspace workspace, OwnSpec own) {
+    this.exec = exec;
+    this.workspace = workspace;
+    this.own = own;
+  }
+
+  /**
+   * Tries every transition of a model, and returns the exit code.
+   *
+   * @param listed its name, if it is in the manifest
+   * @param rare actions that need not be taken
+   */
+  int explore(TlcRun run, Optional<String> listed, List<Check> skipped, Set<String> rare) throws IOException {
+    String name = listed.orElse(run.model());
+    Map<Check, String> omitted = new EnumMap<>(Check.class);
+    WITH_STORE_FAILURES.forEach(check -> omitted.put(check, "store failures cannot be injected"));
+    skipped.stream().filter(check -> check != Check.TRANSITION).forEach(check -> omitted.put(check, "skipped"));
+    Exploration found;
+    long start = System.nanoTime();
+    try (ChildProcess program = exec.open()) {
+      ExploreOptions options = ExploreOptions.ALL.without(omitted.keySet().toArray(Check[]::new));
+      found = Workspace.show("explore", name,
+          shown -> Explorer.run(run.withProgress(shown), name, program, options, List.of()));
+      program.impossibleChecks().forEach(omitted::putIfAbsent);
+    }
+    double seconds = (System.nanoTime() - start) / 1e9;
+    if (found.divergence().isEmpty() && found.tlc().outcome() instanceof Outcome.SpecError) {
+      throw new BadInputException(name + ": " + ModelCheck.describe(found.tlc().outcome()));
+    } else if (!found.walked().notTaken().isEmpty()) {
+      omitted.putIfAbsent(Check.LIVE_WALK, found.walked().notTaken());
+    }
+    Set<String> never = new TreeSet<>(found.neverTaken());
+    // The models of a manifest cover the actions together, so each may disable some.
+    List<String> allowed = never.stream()
+        .filter(action -> rare.contains(action) || (listed.isPresent() && found.tlc().neverTaken().contains(action)))
+        .toList();
+    allowed.forEach(never::remove);
+    boolean passed = found.passed() && found.performed() > 0 && never.isEmpty();
+    long refused = found.coverage().refusals().total();
+    System.out.printf(Locale.ROOT, "%s %s: %,d of %,d states, %,d steps performed, %,d refused, %,d in walks, %s%n",
+        passed ? "ok  " : "FAIL", name, found.reached(), found.tlc().stats().distinct(), found.performed(), refused,
+        found.walked().steps(), speed(found.performed() + refused + found.walked().steps(), seconds));
+    System.out.println("     not checked: " + describe(omitted));
+    if (found.divergence().isPresent()) {
+      Path file = Files.createDirectories(failures()).resolve("explored-" + name + ItfWriter.SUFFIX);
+      DivergenceReport report = found.divergence().get().report(file.toString(), command("explore") + exec.repeated()
+          + skipped.stream().map(check -> Shell.option("--skip", check)).collect(Collectors.joining())
+          + listed.map(model -> " " + Shell.quote(model)).orElse(""));
+      report.writePrefix(file);
+      System.out.print("\n" + report.text());
+      explain(file);
+    } else if (!found.passed()) {
+      printFaultOfModel(run, found);
+    } else {
+      printCoverage(found, never, allowed);
+    }
+    return Rollcall.exitCode(passed);
+  }
+
+  private static void printFaultOfModel(TlcRun run, Exploration found) {
+    System.out.println("     the model itself is at fault: " + ModelCheck.describe(found.tlc().outcome()));
+    if (found.tlc().outcome() instanceof Outcome.Violated violated && !violated.counterexample().steps().isEmpty()) {
+      TraceHeader header = TraceHeader.of(run.rootModule(), run.model(), "TLC", found.tlc().spec().variables());
+      System.out.println(Counterexamples.text(new Trace(header, violated.counterexample().steps())));
+    }
+  }
+
+  private static void printCoverage(Exploration found, Set<String> never, List<String> allowed) {
+    if (found.performed() == 0) {
+      System.out.println("     the model has no step, so it shows nothing; check its CONSTANTS and CONSTRAINT");
+    } else if (!never.isEmpty()) {
+      System.out.println("     the program never takes " + String.join(", ", never)
+          + ". Give the model larger bounds, or allow it with --rare " + String.join(",", never));
+    }
+    if (!allowed.isEmpty()) {
+      System.out.println("     never taken in this model: " + String.join(", ", allowed));
+    }
+    found.choices().counts().forEach((action, choice) -> System.out.printf(Locale.ROOT,
+        "     %s ended in %,d of %,d allowed ways%n", action, choice.produced(), choice.allowed()));
+    found.tlc().warnings().forEach(warning -> System.out.println("     warning: " + warning));
+  }
+
+  /** Names the checks, grouped by their reason. */
+  private static String describe(Map<Check, String> omitted) {
+    List<String> groups = new ArrayList<>();
+    for (String reason : omitted.values().stream().distinct().toList()) {
+      groups.add(omitted.entrySet().stream().filter(entry -> entry.getValue().equals(reason))
+          .map(entry -> entry.getKey().title()).collect(Collectors.joining(", ", "", " (" + reason + ")")));
+    }
+    return String.join("; ", groups);
+  }
+
+  /**
+   * Replays traces, and returns the file with the shortest divergence; empty if the program conforms.
+   *
+   * @param traceOptions the options without which these traces cannot be read
+   */
+  Optional<Path> replay(List<TraceSource> traces, String traceOptions) throws IOException, InterruptedException {
+    List<String> diverged;
+    Verdict.SuiteRow row;
+    try (ChildProcess program = exec.open(); Progress progress = Workspace.progress("replay", 1)) {
+      ReplayStage stage = new ReplayStage(program, 1, failures(),
+          trace -> command("replay") + exec.repeated() + traceOptions + " " + Shell.quote(trace));
+      diverged = stage.replay("replay", "", traces, progress);
+      row = stage.rows().get(0);
+    }
+    if (row.passed() && row.steps() == 0 && row.refused() == 0) {
+      throw new BadInputException("the traces have no steps, so they show nothing");
+    }
+    System.out.printf(Locale.ROOT, "%s %,d traces, %,d steps, %,d refused tries, %s%n", row.passed() ? "ok  " : "FAIL",
+        row.traces(), row.steps(), row.refused(), speed(row.steps() + row.refused(), row.seconds()));
+    System.out.println("     not checked: transitions outside these traces, hidden state, store failures"
+        + (row.passed() && row.refused() == 0 ? ", refusals (no disabled step was tried)" : ""));
+    diverged.forEach(text -> System.out.print("\n" + text));
+    return row.passed() ? Optional.empty() : Optional.of(failures().resolve("replay" + ItfWriter.SUFFIX));
+  }
+
+  /** Prints the guard that forbids the last step of this divergence, if there is one, and how to show it on a page. */
+  void explain(Path divergence) throws IOException {
+    Trace trace = RunPage.read(divergence);
+    if (trace.header().notes().containsKey("tried")
+        && (OwnSpec.isModule(workspace.spec()) || Files.exists(workspace.spec().resolve(Manifest.FILE)))) {
+      RunPage page = ReportCommand.newPage(workspace, own);
+      page.add("", trace, "");
+      if (!page.brokenGuard().isEmpty()) {
+        System.out.println("\nBroken guard: " + page.brokenGuard());
+      } else if (!OwnSpec.isModule(workspace.spec())) {
+        System.out.println("\nTo have the broken guard named, give the specification with --spec FILE.tla.");
+      }
+    }
+    System.out.println("\nTo see both states side by side:\n\n  " + command("report") + " " + Shell.quote(divergence));
+  }
+
+  private String command(String name) {
+    return Shell.rollcall() + " " + name + workspace.specOption() + own.repeated() + workspace.outOption();
+  }
+
+  private Path failures() {
+    return workspace.outDir().resolve("failures");
+  }
+
+  private static String speed(long steps, double seconds) {
+    return String.format(Locale.ROOT, "%.1f s, %,.0f steps/s", seconds, steps / Math.max(seconds, 0.001));
+  }
+}
