@@ -254,7 +254,7 @@ final class ItfInput implements AutoCloseable {
     String place = name + ":" + Math.max(1, at.getLineNr()) + ":" + Math.max(1, at.getColumnNr())
         + (stateIndex < 0 ? "" : ": state " + stateIndex)
         + (part.isEmpty() ? "" : (stateIndex < 0 ? ": " : ", ") + part);
-    return new TraceFormatException(place + ": " + problem + ". " + advice, cause);
+    return new TraceFormatException(place, problem, advice, cause);
   }
 
   private String found() throws IOException {

@@ -30,6 +30,8 @@ public final class ItfWriter implements AutoCloseable {
       Set.of("format", "format-description", "module", "model", "source", "seed");
 
   private static final String FORMAT_PAGE = "https://apalache-mc.org/docs/adr/015adr-trace.html";
+  private static final JsonFactory JSON = new JsonFactory();
+  private static final TraceHeader NO_TRACE = TraceHeader.of("", "", "", List.of());
 
   /** White space between tokens. */
   public enum Layout {
@@ -73,7 +75,7 @@ public final class ItfWriter implements AutoCloseable {
    */
   public ItfWriter(Writer out, TraceHeader header, Layout layout) throws IOException {
     this.header = header;
-    this.json = new JsonFactory().createGenerator(out);
+    this.json = JSON.createGenerator(out);
     if (layout == Layout.READABLE) {
       json.setPrettyPrinter(lines);
     }
@@ -85,6 +87,23 @@ public final class ItfWriter implements AutoCloseable {
     }
     writeLine("vars", header.vars());
     json.writeArrayFieldStart("states");
+  }
+
+  /** Writes values alone, outside any trace. */
+  private ItfWriter(JsonGenerator json) {
+    this.header = NO_TRACE;
+    this.json = json;
+  }
+
+  /** Returns the fields as one compact JSON object. */
+  static String line(Map<String, ?> fields) {
+    StringWriter text = new StringWriter();
+    try (JsonGenerator json = JSON.createGenerator(text)) {
+      new ItfWriter(json).write(fields);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
   }
 
   private Map<String, String> meta() {

@@ -1,0 +1,268 @@
+package dev.rollcall.conformance.exec;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.ReplayedSystem;
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.TraceStream;
+import dev.rollcall.conformance.trace.Value;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
+
+/**
+ * An implementation that runs as a child process, and exchanges one JSON object per line with the engine. The protocol is
+ * in {@code docs/guides/other-languages.md}.
+ *
+ * <pre>{@code
+ * try (ChildProcess child = ChildProcess.factory(List.of("./lock"), Options.forModel(TlcRun.of(spec, cfg)))) {
+ *   Conformance.of(spec, cfg, child).check();
+ * }
+ * }</pre>
+ *
+ * <p>One process runs for each system that is open at the same time; a closed system's process is reset and used again.
+ * Closing this ends them all, with their descendants. Thread-safe.
+ */
+public final class ChildProcess implements ExplorableSystem.Factory, AutoCloseable {
+  private final List<String> command;
+  private final Options options;
+  private final Queue<Connection> all = new ConcurrentLinkedQueue<>();
+  private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
+  private final Thread onExit = new Thread(() -> all.forEach(Connection::kill), "child-process-exit");
+  /** By the constants; guarded by itself. */
+  private final Map<Map<String, Value>, List<ActionInstance>> instances = new HashMap<>();
+  private final Set<String> notChecked = new ConcurrentSkipListSet<>();
+  private volatile Set<String> variables = Set.of();
+  private volatile Optional<ExplorableSystem.Factory> replayed = Optional.empty();
+  private volatile boolean isClosed;
+
+  /** What the child is checked against, and its limits. Immutable. */
+  public static final class Options {
+    /** How long the child may take for one answer; the first includes its start. */
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+    /** How long an answer may be, without its line feed. */
+    public static final int DEFAULT_MAX_LINE_BYTES = 1 << 20;
+
+    private final Optional<TlcRun> model;
+    private final Optional<TraceSource> sample;
+    private final Function<TraceHeader, Optional<TlcRun>> models;
+    private final Duration timeout;
+    private final int maxLineBytes;
+
+    private Options(Optional<TlcRun> model, Optional<TraceSource> sample,
+        Function<TraceHeader, Optional<TlcRun>> models, Duration timeout, int maxLineBytes) {
+      this.model = model;
+      this.sample = sample;
+      this.models = models;
+      this.timeout = timeout;
+      this.maxLineBytes = maxLineBytes;
+    }
+
+    /** For exploring a model, or replaying its traces. The steps that the child must refuse are derived from it. */
+    public static Options forModel(TlcRun model) {
+      return new Options(
+          Optional.of(model), Optional.empty(), header -> Optional.of(model), DEFAULT_TIMEOUT, DEFAULT_MAX_LINE_BYTES);
+    }
+
+    /**
+     * For replaying traces of several models, or of none that is known.
+     *
+     * @param sample one of the traces, with whose constants the child is first reset
+     * @param models the model of a trace; without one no disabled step is tried, and {@link #notChecked} says so
+     */
+    public static Options forTraces(TraceSource sample, Function<TraceHeader, Optional<TlcRun>> models) {
+      return new Options(Optional.empty(), Optional.of(sample), models, DEFAULT_TIMEOUT, DEFAULT_MAX_LINE_BYTES);
+    }
+
+    public Options withTimeout(Duration limit) {
+      if (limit.compareTo(Duration.ofMillis(1)) < 0 || limit.toDays() > 365) {
+        throw new IllegalArgumentException("the timeout must be between 1 ms and 365 days, but is " + limit);
+      }
+      return new Options(model, sample, models, limit, maxLineBytes);
+    }
+
+    public Options withMaxLineBytes(int limit) {
+      if (limit < 1 || limit > (1 << 30)) {
+        throw new IllegalArgumentException("the limit of a line must be between 1 byte and 1 GiB, but is " + limit);
+      }
+      return new Options(model, sample, models, timeout, limit);
+    }
+
+    public Duration timeout() {
+      return timeout;
+    }
+
+    public int maxLineBytes() {
+      return maxLineBytes;
+    }
+  }
+
+  private ChildProcess(List<String> command, Options options) {
+    this.command = List.copyOf(command);
+    this.options = options;
+  }
+
+  /**
+   * Starts the child and resets it once, to learn what it shows and supports.
+   *
+   * @param command the program and its arguments; no shell reads them
+   * @throws ChildProcessException if the child fails
+   * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if the model cannot be loaded
+   */
+  public static ChildProcess factory(List<String> command, Options options) {
+    if (command.isEmpty()) {
+      throw new ChildProcessException("the command of the child process is empty");
+    }
+    ChildProcess child = new ChildProcess(command, options);
+    Runtime.getRuntime().addShutdownHook(child.onExit);
+    try {
+      child.begin();
+    } catch (RuntimeException | Error e) {
+      child.close();
+      throw e;
+    }
+    return child;
+  }
+
+  private void begin() {
+    if (options.model.isPresent()) {
+      ModelSteps model = ModelSteps.of(options.model.get());
+      synchronized (instances) {
+        instances.put(model.header().constants(), model.instances());
+      }
+      begin(model.header(), model.first());
+      return;
+    }
+    try (TraceStream trace = options.sample.orElseThrow().open()) {
+      begin(trace.header(), trace.next());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void begin(TraceHeader header, TraceState first) {
+    try (ChildSystem system = reset(header, first)) {
+      variables = Set.copyOf(system.project().keySet());
+      if (!system.hasSnapshots()) {
+        replayed = Optional.of(ReplayedSystem.factory(new WithoutSnapshots()));
+      }
+    }
+  }
+
+  private final class WithoutSnapshots implements SystemUnderTest.Factory {
+    @Override
+    public Set<String> variables() {
+      return variables;
+    }
+
+    @Override
+    public SystemUnderTest start(TraceHeader header, TraceState first) {
+      return reset(header, first);
+    }
+  }
+
+  @Override
+  public Set<String> variables() {
+    return variables;
+  }
+
+  @Override
+  public ExplorableSystem start(TraceHeader header, TraceState first) {
+    return replayed.map(factory -> factory.start(header, first)).orElseGet(() -> reset(header, first));
+  }
+
+  @Override
+  public Map<Check, String> impossibleChecks() {
+    return replayed.map(ExplorableSystem.Factory::impossibleChecks).orElse(Map.of());
+  }
+
+  /** Returns what was not checked so far, besides {@link #impossibleChecks}: a clause each, for the result of a run. */
+  public List<String> notChecked() {
+    return List.copyOf(notChecked);
+  }
+
+  private ChildSystem reset(TraceHeader header, TraceState first) {
+    List<ActionInstance> steps = instances(header);
+    Connection child = connection();
+    Answer answer =
+        child.ask(ChildSystem.request("reset", Map.of("constants", header.constants(), "initial", first.vars())));
+    Set<String> exempt = answer.environment();
+    if (!exempt.isEmpty()) {
+      notChecked.add("the environment's actions were not tried where the spec disables them: "
+          + String.join(", ", new TreeSet<>(exempt)));
+    }
+    return new ChildSystem(
+        child, answer, steps.stream().filter(step -> !exempt.contains(step.action())).toList(), this::release);
+  }
+
+  private List<ActionInstance> instances(TraceHeader header) {
+    synchronized (instances) {
+      List<ActionInstance> known = instances.get(header.constants());
+      if (known != null) {
+        return known;
+      }
+      Optional<ModelSteps> model = options.models.apply(header).map(ModelSteps::of)
+          .filter(found -> agree(found.header().constants(), header.constants()));
+      if (model.isEmpty()) {
+        notChecked.add("no disabled step was tried in traces whose model is not known, or has other constants");
+      }
+      List<ActionInstance> steps = model.map(ModelSteps::instances).orElse(List.of());
+      instances.put(header.constants(), steps);
+      return steps;
+    }
+  }
+
+  /** A trace may record fewer constants than its model has. */
+  private static boolean agree(Map<String, Value> model, Map<String, Value> trace) {
+    return trace.entrySet().stream()
+        .allMatch(constant -> constant.getValue().equals(model.getOrDefault(constant.getKey(), constant.getValue())));
+  }
+
+  private Connection connection() {
+    if (isClosed) {
+      throw new IllegalStateException("the child process has been closed");
+    }
+    Connection child = idle.pollFirst();
+    if (child == null) {
+      child = Connection.start(command, options);
+      all.add(child);
+    }
+    return child;
+  }
+
+  private void release(Connection child) {
+    if (child.isUsable()) {
+      idle.addFirst(child);
+    }
+  }
+
+  /** Closes the input of each process, and ends those that have not exited two seconds later. */
+  @Override
+  public void close() {
+    isClosed = true;
+    all.forEach(Connection::close);
+    all.clear();
+    try {
+      Runtime.getRuntime().removeShutdownHook(onExit);
+    } catch (IllegalStateException e) {
+      // The JVM is shutting down, and the hook has run or is running.
+    }
+  }
+}

@@ -1,0 +1,291 @@
+package dev.rollcall.conformance.exec;
+
+import dev.rollcall.conformance.exec.Answer.MalformedException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.Reader;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * One running child and its three pipes. Other threads read them, because a read from a pipe can neither time out nor be
+ * interrupted. Any failure ends the child. One thread at a time asks; any may {@link #kill}.
+ */
+final class Connection {
+  /** A request up to this size fits into an empty pipe on every platform, so writing it cannot block. */
+  private static final int FITS_PIPE = 4096;
+  private static final int STDERR_CHARS = 4096;
+  private static final int SHOWN_CHARS = 400;
+  private static final long POLL_NANOS = 100_000_000L;
+  /** How long a child gets to exit by itself, and its standard error to arrive. */
+  private static final long GRACE_MILLIS = 2_000;
+
+  private enum Kind {
+    LINE, TOO_LONG, END
+  }
+
+  private record Output(Kind kind, ByteArrayOutputStream bytes) {
+    String shown() {
+      return shorten(bytes.toString(StandardCharsets.UTF_8));
+    }
+  }
+
+  private final String name;
+  private final ChildProcess.Options options;
+  private final Process process;
+  private final BlockingQueue<Output> output = new ArrayBlockingQueue<>(4);
+  private final ExecutorService threads = Executors.newCachedThreadPool(Connection::daemon);
+  private final Thread errorReader = daemon(this::readErrors);
+  private final StringBuilder errors = new StringBuilder();
+  /** Once the child has exited, its descendants can no longer be found through it. */
+  private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
+  private volatile boolean hasAnswered;
+  private volatile String failure = "";
+  private volatile String request = "";
+
+  private Connection(String name, ChildProcess.Options options, Process process) {
+    this.name = name;
+    this.options = options;
+    this.process = process;
+  }
+
+  static Connection start(List<String> command, ChildProcess.Options options) {
+    String name = "the child process `" + shorten(String.join(" ", command)) + "`";
+    try {
+      Connection child = new Connection(name, options, new ProcessBuilder(command).start());
+      child.errorReader.start();
+      child.threads.execute(child::readLines);
+      return child;
+    } catch (IOException e) {
+      throw new ChildProcessException(name + " cannot be started: " + e.getMessage());
+    }
+  }
+
+  private static Thread daemon(Runnable task) {
+    Thread thread = new Thread(task, "child-process");
+    thread.setDaemon(true);
+    return thread;
+  }
+
+  /** Sends the requests in one write, and returns the answer to the last. */
+  Answer ask(String... requests) {
+    if (!isUsable()) {
+      throw new ChildProcessException(failure);
+    }
+    Output unasked = output.peek();
+    if (hasAnswered && unasked != null && unasked.kind != Kind.END) {
+      throw fail("printed more than one line for a request. Print anything else to standard error\n  line: "
+          + unasked.shown());
+    }
+    byte[] bytes = (String.join("\n", requests) + "\n").getBytes(StandardCharsets.UTF_8);
+    if (bytes.length <= FITS_PIPE) {
+      write(bytes);
+    } else {
+      threads.execute(() -> write(bytes));
+    }
+    Answer answer = answerTo(requests[0]);
+    for (int i = 1; i < requests.length; i++) {
+      answer = answerTo(requests[i]);
+    }
+    if (!hasAnswered) {
+      hasAnswered = true;
+      findDescendants();
+    }
+    return answer;
+  }
+
+  private void write(byte[] bytes) {
+    try {
+      OutputStream in = process.getOutputStream();
+      in.write(bytes);
+      in.flush();
+    } catch (IOException e) {
+      // The child reads no more. The wait for its answer reports that, with its exit code and last words.
+    }
+  }
+
+  private Answer answerTo(String asked) {
+    request = asked;
+    try {
+      Output line = await();
+      return switch (line.kind) {
+        case LINE -> parse(line);
+        case TOO_LONG -> throw fail(String.format(Locale.ROOT, "printed a line of more than %,d bytes, the limit",
+            options.maxLineBytes()) + "\n  line: " + line.shown());
+        case END -> throw fail((process.waitFor(GRACE_MILLIS, TimeUnit.MILLISECONDS)
+            ? "exited with code " + process.exitValue() : "closed its standard output") + " before it answered"
+            + (line.bytes.size() == 0 ? "" : "\n  unfinished line: " + line.shown()));
+      };
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw fail("was ended, because the check was interrupted");
+    }
+  }
+
+  private Output await() throws InterruptedException {
+    long start = System.nanoTime();
+    Output line = output.poll(POLL_NANOS, TimeUnit.NANOSECONDS);
+    while (line == null) {
+      findDescendants();
+      if (!process.isAlive()) {
+        // A descendant may hold the pipe open, so that its end never comes.
+        Output last = output.poll(GRACE_MILLIS, TimeUnit.MILLISECONDS);
+        return last != null ? last : new Output(Kind.END, new ByteArrayOutputStream());
+      } else if (System.nanoTime() - start > options.timeout().toNanos()) {
+        throw fail("did not answer within "
+            + BigDecimal.valueOf(options.timeout().toMillis(), 3).stripTrailingZeros().toPlainString()
+            + " s, the timeout. It must end each answer with a line feed and flush its standard output");
+      }
+      line = output.poll(POLL_NANOS, TimeUnit.NANOSECONDS);
+    }
+    return line;
+  }
+
+  private Answer parse(Output line) {
+    try {
+      return Answer.parse(line.bytes.toByteArray());
+    } catch (MalformedException e) {
+      throw fail("printed a line that is no answer: " + shorten(e.getMessage())
+          + ". Standard output is for answers only; print anything else to standard error\n  line: " + line.shown());
+    }
+  }
+
+  private void readLines() {
+    try {
+      output.put(readUntilEnd());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Hands over each line, and returns what ends them. */
+  private Output readUntilEnd() throws InterruptedException {
+    ByteArrayOutputStream line = new ByteArrayOutputStream();
+    byte[] buffer = new byte[1 << 16];
+    try (InputStream out = process.getInputStream()) {
+      for (int read = out.read(buffer); read >= 0; read = out.read(buffer)) {
+        int from = 0;
+        while (from < read) {
+          int to = from;
+          while (to < read && buffer[to] != '\n') {
+            to++;
+          }
+          line.write(buffer, from, to - from);
+          if (line.size() > options.maxLineBytes()) {
+            return new Output(Kind.TOO_LONG, line);
+          } else if (to < read) {
+            output.put(new Output(Kind.LINE, line));
+            line = new ByteArrayOutputStream();
+          }
+          from = to + 1;
+        }
+      }
+    } catch (IOException e) {
+      // Ending the child closes the pipe.
+    }
+    return new Output(Kind.END, line);
+  }
+
+  private void readErrors() {
+    char[] buffer = new char[STDERR_CHARS];
+    try (Reader err = new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8)) {
+      for (int read = err.read(buffer); read >= 0; read = err.read(buffer)) {
+        synchronized (errors) {
+          errors.append(buffer, 0, read).delete(0, Math.max(0, errors.length() - STDERR_CHARS));
+        }
+      }
+    } catch (IOException e) {
+      // Ending the child closes the pipe.
+    }
+  }
+
+  boolean isUsable() {
+    return failure.isEmpty();
+  }
+
+  /** Ends the child, and returns the error to throw about the latest request. */
+  ChildProcessException fail(String problem) {
+    kill();
+    String last;
+    synchronized (errors) {
+      last = errors.toString().strip();
+    }
+    failure = name + " " + problem + "\n  request: " + shorten(request) + (last.isEmpty()
+        ? "\n  Its standard error is empty."
+        : "\n  The last of its standard error:\n" + printable(last).indent(4).stripTrailing());
+    return new ChildProcessException(failure);
+  }
+
+  /** Closes the child's input, which asks it to exit, and then ends what is left of it. */
+  void close() {
+    if (isUsable()) {
+      findDescendants();
+      threads.execute(this::closeInput);
+      try {
+        if (process.waitFor(GRACE_MILLIS, TimeUnit.MILLISECONDS)) {
+          failure = name + " has exited";
+        }
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    kill();
+  }
+
+  private void closeInput() {
+    try {
+      process.getOutputStream().close();
+    } catch (IOException e) {
+      // It has exited already.
+    }
+  }
+
+  private void findDescendants() {
+    if (process.isAlive()) {
+      process.descendants().forEach(descendants::add);
+    }
+  }
+
+  /** Ends the child and its descendants at once. */
+  void kill() {
+    if (isUsable()) {
+      failure = name + " has been ended";
+    }
+    findDescendants();
+    // Through its handle: Process.destroy also closes the pipes, and would lose the last of standard error.
+    process.toHandle().destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
+    try {
+      if (process.waitFor(GRACE_MILLIS, TimeUnit.MILLISECONDS)) {
+        errorReader.join(GRACE_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    threads.shutdownNow();
+  }
+
+  private static String shorten(String text) {
+    return printable(text.length() <= SHOWN_CHARS ? text : text.substring(0, SHOWN_CHARS) + "...");
+  }
+
+  /** The child's text goes to a terminal, which must not take it for commands. */
+  private static String printable(String text) {
+    StringBuilder shown = new StringBuilder();
+    text.chars().filter(c -> c != '\r')
+        .forEach(c -> shown.append(Character.isISOControl(c) && c != '\n' && c != '\t' ? '?' : (char) c));
+    return shown.toString();
+  }
+}

@@ -1,0 +1,75 @@
+package dev.rollcall.conformance.exec;
+
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.tlc.ActionLabel;
+import dev.rollcall.conformance.tlc.Evaluator;
+import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.tlc.Transition;
+import dev.rollcall.conformance.tlc.TransitionListener;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * What a child is told of a model, and the steps that it is asked for, so that it need not list them. Immutable.
+ *
+ * @param first an initial state
+ * @param instances every named action with every choice of its parameters
+ */
+record ModelSteps(TraceHeader header, TraceState first, List<ActionInstance> instances) {
+
+  /** What the spec shows without a search; {@code isComplete} unless a parameter's set depends on the state. */
+  private record Loaded(ModelSteps steps, boolean isComplete) {}
+
+  static ModelSteps of(TlcRun run) {
+    Loaded loaded = Tlc.evaluate(run, spec -> load(run, spec));
+    ModelSteps steps = loaded.steps;
+    if (loaded.isComplete) {
+      return steps;
+    }
+    Set<ActionInstance> all = new LinkedHashSet<>(steps.instances);
+    all.addAll(taken(run));
+    return new ModelSteps(steps.header, steps.first, List.copyOf(all));
+  }
+
+  @SuppressWarnings("ReferenceEquality") // The evaluator returns the same list only if the actions are fixed.
+  private static Loaded load(TlcRun run, Evaluator spec) {
+    StateHandle first = spec.initialStates().stream().findFirst().orElseThrow(() -> new ChildProcessException(
+        "the model " + run.model() + " has no initial state, so there is nothing to ask the child process"));
+    List<ActionLabel> labels = spec.actions(first);
+    TraceHeader header = TraceHeader.of(run.rootModule(), run.model(), "TLC", spec.spec().variables())
+        .withConstants(spec.spec().constants());
+    TraceState state = new TraceState(0, TraceState.INIT, Map.of(), Map.copyOf(first.values()));
+    return new Loaded(new ModelSteps(header, state, instances(labels.stream())), labels == spec.actions(first));
+  }
+
+  /** Searches the model for the steps that it takes anywhere, as with {@code \E m \in messages : Receive(m)}. */
+  private static List<ActionInstance> taken(TlcRun run) {
+    Map<Integer, ActionLabel> labels = new ConcurrentHashMap<>();
+    TransitionListener collector = new TransitionListener() {
+      @Override
+      public void onInitial(StateHandle state) {}
+
+      @Override
+      public void onExpanded(StateHandle state, List<Transition> steps) {
+        steps.forEach(step -> labels.putIfAbsent(step.label().id(), step.label()));
+      }
+    };
+    // Whatever ends this search early ends the exploration too, which reports it.
+    return Tlc.check(run.withTransitions(collector),
+        result -> instances(labels.values().stream().sorted(Comparator.comparing(ActionLabel::step))));
+  }
+
+  private static List<ActionInstance> instances(Stream<ActionLabel> labels) {
+    return labels.filter(label -> !label.anonymous()).map(label -> new ActionInstance(label.action(), label.params()))
+        .toList();
+  }
+}
