@@ -11,6 +11,7 @@ import dev.rollcall.conformance.trace.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -72,6 +73,12 @@ public record Exploration(
   /** Steps performed as in the spec. */
   public long performed() {
     return coverage.counts().values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  /** Returns the named actions of the spec that the system never took, sorted. */
+  public List<String> neverTaken() {
+    return tlc.coverage().stream().filter(row -> !row.anonymous()).map(CheckResult.ActionCount::action)
+        .filter(action -> !coverage.counts().containsKey(action)).distinct().sorted().toList();
   }
 
   /**

@@ -37,9 +37,9 @@ final class ExecOptions {
   }
 
   /** Returns the program; closing it ends its processes. */
-  ChildProcess open() {
+  ChildProcess open(ChildProcess.Options subject) {
     return ChildProcess.factory(BadInputException.parsed("--exec", () -> Shell.split(command)),
-        ChildProcess.Options.DEFAULT.withTimeout(timeout));
+        subject.withTimeout(timeout));
   }
 
   /** Returns the options as given. */

@@ -11,6 +11,7 @@ import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.replay.DivergenceReport;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.ItfWriter;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Checks the program of {@code --exec} against a specification, and prints the result. */
@@ -59,16 +61,21 @@ final class ProgramCheck {
     WITH_STORE_FAILURES.forEach(check -> omitted.put(check, "store failures cannot be injected"));
     skipped.stream().filter(check -> check != Check.TRANSITION).forEach(check -> omitted.put(check, "skipped"));
     Exploration found;
-    long start = System.nanoTime();
-    try (ChildProcess program = exec.open()) {
+    List<String> notChecked = new ArrayList<>();
+    double seconds;
+    try (ChildProcess program = exec.open(ChildProcess.Options.forModel(run))) {
+      long start = System.nanoTime();
       ExploreOptions options = ExploreOptions.ALL.without(omitted.keySet().toArray(Check[]::new));
       found = Workspace.show("explore", name,
           shown -> Explorer.run(run.withProgress(shown), name, program, options, List.of()));
+      seconds = (System.nanoTime() - start) / 1e9;
       program.impossibleChecks().forEach(omitted::putIfAbsent);
+      notChecked.addAll(program.notChecked());
+    } catch (SpecErrorException e) {
+      throw new BadInputException(ModelCheck.describe(e.error()));
     }
-    double seconds = (System.nanoTime() - start) / 1e9;
     if (found.divergence().isEmpty() && found.tlc().outcome() instanceof Outcome.SpecError) {
-      throw new BadInputException(name + ": " + ModelCheck.describe(found.tlc().outcome()));
+      throw new BadInputException(ModelCheck.describe(found.tlc().outcome()));
     } else if (!found.walked().notTaken().isEmpty()) {
       omitted.putIfAbsent(Check.LIVE_WALK, found.walked().notTaken());
     }
@@ -83,7 +90,8 @@ final class ProgramCheck {
     System.out.printf(Locale.ROOT, "%s %s: %,d of %,d states, %,d steps performed, %,d refused, %,d in walks, %s%n",
         passed ? "ok  " : "FAIL", name, found.reached(), found.tlc().stats().distinct(), found.performed(), refused,
         found.walked().steps(), speed(found.performed() + refused + found.walked().steps(), seconds));
-    System.out.println("     not checked: " + describe(omitted));
+    notChecked.addAll(0, describe(omitted));
+    printNotChecked(notChecked);
     if (found.divergence().isPresent()) {
       Path file = Files.createDirectories(failures()).resolve("explored-" + name + ItfWriter.SUFFIX);
       DivergenceReport report = found.divergence().get().report(file.toString(), command("explore") + exec.repeated()
@@ -124,13 +132,17 @@ final class ProgramCheck {
   }
 
   /** Names the checks, grouped by their reason. */
-  private static String describe(Map<Check, String> omitted) {
+  private static List<String> describe(Map<Check, String> omitted) {
     List<String> groups = new ArrayList<>();
     for (String reason : omitted.values().stream().distinct().toList()) {
       groups.add(omitted.entrySet().stream().filter(entry -> entry.getValue().equals(reason))
           .map(entry -> entry.getKey().title()).collect(Collectors.joining(", ", "", " (" + reason + ")")));
     }
-    return String.join("; ", groups);
+    return groups;
+  }
+
+  private static void printNotChecked(List<String> clauses) {
+    clauses.forEach(clause -> System.out.println("     not checked: " + clause));
   }
 
   /**
@@ -139,36 +151,54 @@ final class ProgramCheck {
    * @param traceOptions the options without which these traces cannot be read
    */
   Optional<Path> replay(List<TraceSource> traces, String traceOptions) throws IOException, InterruptedException {
+    if (traces.isEmpty()) {
+      throw new BadInputException("there are no traces (*" + ItfWriter.SUFFIX + ") to replay");
+    }
+    List<String> notChecked = new ArrayList<>(List.of("transitions outside these traces, hidden state, store failures"));
     List<String> diverged;
     Verdict.SuiteRow row;
-    try (ChildProcess program = exec.open(); Progress progress = Workspace.progress("replay", 1)) {
+    try (ChildProcess program = exec.open(ChildProcess.Options.forTraces(traces.get(0), models()));
+        Progress progress = Workspace.progress("replay", 1)) {
       ReplayStage stage = new ReplayStage(program, 1, failures(),
           trace -> command("replay") + exec.repeated() + traceOptions + " " + Shell.quote(trace));
       diverged = stage.replay("replay", "", traces, progress);
       row = stage.rows().get(0);
+      notChecked.addAll(program.notChecked());
+    } catch (SpecErrorException e) {
+      throw new BadInputException(ModelCheck.describe(e.error()));
     }
     if (row.passed() && row.steps() == 0 && row.refused() == 0) {
       throw new BadInputException("the traces have no steps, so they show nothing");
     }
     System.out.printf(Locale.ROOT, "%s %,d traces, %,d steps, %,d refused tries, %s%n", row.passed() ? "ok  " : "FAIL",
         row.traces(), row.steps(), row.refused(), speed(row.steps() + row.refused(), row.seconds()));
-    System.out.println("     not checked: transitions outside these traces, hidden state, store failures"
-        + (row.passed() && row.refused() == 0 ? ", refusals (no disabled step was tried)" : ""));
+    if (row.passed() && row.refused() == 0) {
+      notChecked.add("refusals. They need traces that list the enabled steps, and the model: --spec FILE.tla");
+    }
+    printNotChecked(notChecked);
     diverged.forEach(text -> System.out.print("\n" + text));
     return row.passed() ? Optional.empty() : Optional.of(failures().resolve("replay" + ItfWriter.SUFFIX));
+  }
+
+  /** Returns what finds the model of a trace: the user's own, or the one of its name in the manifest. */
+  private Function<TraceHeader, Optional<TlcRun>> models() {
+    Optional<TlcRun> given = own.model(workspace.spec());
+    if (given.isPresent() || !Files.exists(workspace.spec().resolve(Manifest.FILE))) {
+      return header -> given;
+    }
+    Manifest manifest = Manifest.read(workspace.specDir());
+    return header -> manifest.entry(header.model()).filter(entry -> entry.module().equals(header.module()))
+        .map(entry -> entry.runIn(workspace.specDir()));
   }
 
   /** Prints the guard that forbids the last step of this divergence, if there is one, and how to show it on a page. */
   void explain(Path divergence) throws IOException {
     Trace trace = RunPage.read(divergence);
-    if (trace.header().notes().containsKey("tried")
-        && (OwnSpec.isModule(workspace.spec()) || Files.exists(workspace.spec().resolve(Manifest.FILE)))) {
+    if (trace.header().notes().containsKey("tried")) {
       RunPage page = ReportCommand.newPage(workspace, own);
       page.add("", trace, "");
       if (!page.brokenGuard().isEmpty()) {
         System.out.println("\nBroken guard: " + page.brokenGuard());
-      } else if (!OwnSpec.isModule(workspace.spec())) {
-        System.out.println("\nTo have the broken guard named, give the specification with --spec FILE.tla.");
       }
     }
     System.out.println("\nTo see both states side by side:\n\n  " + command("report") + " " + Shell.quote(divergence));

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
             + "has, satisfy the invariants, and refuse every step that the trace marks as disabled.",
         "",
         "With --exec, it replays them on another program. The traces may then be of your own specification; give it "
-            + "with --spec FILE.tla to have a broken guard named."},
+            + "with --spec FILE.tla so that the steps that it disables are tried too."},
     footer = {
         "", Rollcall.EXIT_CODES + " " + ExecOptions.EXIT_CODES,
         "", "Examples:",
