@@ -10,7 +10,6 @@ import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.model.Counterexamples;
 import dev.rollcall.conformance.model.ModelCheck;
-import dev.rollcall.conformance.tlc.CheckResult.ActionCount;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Trace;
@@ -173,9 +172,7 @@ public final class Conformance {
       gaps.add(NO_STEP);
       return gaps;
     }
-    Set<String> never = found.tlc().coverage().stream().filter(action -> !action.anonymous()).map(ActionCount::action)
-        .filter(actions).collect(Collectors.toCollection(TreeSet::new));
-    never.removeAll(found.coverage().counts().keySet());
+    Set<String> never = found.neverTaken().stream().filter(actions).collect(Collectors.toCollection(TreeSet::new));
     never.removeAll(rare);
     if (!never.isEmpty()) {
       gaps.add("the class never takes " + String.join(", ", never)
