@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -190,7 +191,12 @@ public final class ChildProcess implements ExplorableSystem.Factory, AutoCloseab
 
   @Override
   public Map<Check, String> impossibleChecks() {
-    return replayed.map(ExplorableSystem.Factory::impossibleChecks).orElse(Map.of());
+    Map<Check, String> checks = new EnumMap<>(Check.class);
+    replayed.ifPresent(factory -> checks.putAll(factory.impossibleChecks()));
+    for (Check check : List.of(Check.UNKNOWN_OUTCOME, Check.LATE_SETTLEMENT, Check.TORN_STEP)) {
+      checks.put(check, "no store failure is injected into a child process");
+    }
+    return checks;
   }
 
   /** Returns what was not checked so far, besides {@link #impossibleChecks}: a clause each, for the result of a run. */
