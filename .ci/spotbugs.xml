@@ -43,6 +43,11 @@
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE"/>
     <Class name="~dev\.rollcall\.(conformance\.adopt\.ObjectInspector|tools\.(membership\.ProcessDriver|history\.Sampler))"/>
   </Match>
+  <!-- One thread at a time asks a child process. -->
+  <Match>
+    <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
+    <Class name="dev.rollcall.conformance.exec.Connection"/>
+  </Match>
   <!-- The one worker of TLC counts. -->
   <Match>
     <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>

@@ -9,8 +9,10 @@ import java.io.OutputStream;
 import java.io.Reader;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -28,6 +30,7 @@ final class Connection {
   private static final int FITS_PIPE = 4096;
   private static final int STDERR_CHARS = 4096;
   private static final int SHOWN_CHARS = 400;
+  private static final int MOST_RECENT_BYTES = 1 << 18;
   private static final long POLL_NANOS = 100_000_000L;
   /** How long a child gets to exit by itself, and its standard error to arrive. */
   private static final long GRACE_MILLIS = 2_000;
@@ -51,6 +54,9 @@ final class Connection {
   private final StringBuilder errors = new StringBuilder();
   /** Once the child has exited, its descendants can no longer be found through it. */
   private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
+  /** Refusals in one state, and replays, repeat the same lines; most of a step's time would go into parsing them. */
+  private final Map<String, Answer> recent = new HashMap<>();
+  private int recentBytes;
   private volatile boolean hasAnswered;
   private volatile String failure = "";
   private volatile String request = "";
@@ -154,8 +160,20 @@ final class Connection {
   }
 
   private Answer parse(Output line) {
+    // Each byte is one character here, so that only equal lines have equal keys.
+    String key = line.bytes.toString(StandardCharsets.ISO_8859_1);
     try {
-      return Answer.parse(line.bytes.toByteArray());
+      Answer answer = recent.get(key);
+      if (answer == null) {
+        answer = Answer.parse(line.bytes.toByteArray());
+        if (recentBytes > MOST_RECENT_BYTES) {
+          recent.clear();
+          recentBytes = 0;
+        }
+        recent.put(key, answer);
+        recentBytes += key.length();
+      }
+      return answer;
     } catch (MalformedException e) {
       throw fail("printed a line that is no answer: " + shorten(e.getMessage())
           + ". Standard output is for answers only; print anything else to standard error\n  line: " + line.shown());

@@ -1,0 +1,86 @@
+package dev.rollcall.conformance.exec;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.exec.Answer.MalformedException;
+import dev.rollcall.conformance.trace.ItfLine;
+import dev.rollcall.conformance.trace.Value;
+import java.io.ByteArrayOutputStream;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whatever a child prints is read as an answer, or rejected with a reason. */
+class AnswerTest {
+  private static final String LINE = """
+      {"refused":"é","environment":["Tick"],"snapshots":true,"snapshot":[1,{"#tup":[]}],\
+      "state":{"n":{"#bigint":"-7"},"s":{"#set":["a",false]},"f":{"#map":[[1,{"x":2}]]}}}""";
+  private static final String[] PIECES = {"{", "}", "[", "]", ",", ":", "\"", "\\", "null", "1.5", "1e999", "-", "\r",
+      "\"#set\"", "\"#map\"", "\"#bigint\"", "\"state\"", "\\ud800", "\uFEFF", "[".repeat(400), "9".repeat(2_000)};
+
+  private static Answer parse(String line) throws MalformedException {
+    return Answer.parse(line.getBytes(UTF_8));
+  }
+
+  @Test
+  void when_a_line_has_a_byte_order_mark_or_a_carriage_return_then_it_reads_the_same() throws MalformedException {
+    assertThat(parse("\uFEFF" + LINE + "\r")).isEqualTo(parse(LINE));
+    assertThat(parse(LINE).state().orElseThrow()).containsEntry("n", Value.of(-7));
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      ''                    | the line is empty
+      listening on 8080     | not JSON
+      [1]                   | expected a JSON object
+      {} {}                 | something follows the object
+      {"state":{"n":1}      | the line ends before the object does
+      {"refuse":"no"}       | the field "refuse" is none of
+      {"refused":true}      | "refused" must be a string
+      {"state":[1]}         | "state" must be an object
+      {"state":{"n":null}}  | expected a value, found null
+      {"environment":[1]}   | "environment" must be an array of action names
+      """)
+  void when_a_line_is_no_answer_then_the_reason_is_given(String line, String reason) {
+    assertThatThrownBy(() -> parse(line)).isInstanceOf(MalformedException.class).hasMessageContaining(reason);
+  }
+
+  @Test
+  void when_an_answer_is_damaged_at_random_then_it_is_rejected_or_its_state_can_be_written_again() {
+    int rejected = 0;
+    int runs = 5_000;
+    for (int seed = 0; seed < runs; seed++) {
+      try {
+        Value state = Value.recOf(Answer.parse(damaged(new Random(seed))).state().orElse(Map.of()));
+        assertThat(ItfLine.read(ItfLine.write(Map.of("state", state)))).containsEntry("state", state);
+      } catch (MalformedException e) {
+        rejected++;
+      } catch (RuntimeException | AssertionError e) {
+        throw new AssertionError("seed " + seed, e);
+      }
+    }
+    assertThat(rejected).isBetween(runs / 2, runs - 100);
+  }
+
+  private static byte[] damaged(Random random) {
+    byte[] line = LINE.getBytes(UTF_8);
+    for (int edits = 1 + random.nextInt(3); edits > 0; edits--) {
+      int from = random.nextInt(line.length + 1);
+      int to = Math.min(line.length, from + random.nextInt(random.nextInt(10) == 0 ? 200 : 4));
+      ByteArrayOutputStream edited = new ByteArrayOutputStream();
+      edited.write(line, 0, from);
+      switch (random.nextInt(3)) {
+        case 0 -> edited.write(random.nextInt(256));
+        case 1 -> edited.writeBytes(PIECES[random.nextInt(PIECES.length)].getBytes(UTF_8));
+        default -> {}
+      }
+      edited.write(line, to, line.length - to);
+      line = edited.toByteArray();
+    }
+    return line;
+  }
+}

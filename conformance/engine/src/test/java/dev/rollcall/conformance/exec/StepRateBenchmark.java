@@ -1,0 +1,45 @@
+package dev.rollcall.conformance.exec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.exec.ChildProcess.Options;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.Value;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Prints how many steps a second the Rust example takes. It measures time, so it runs only if it is named. */
+class StepRateBenchmark {
+  private static final int ROUNDS = 8;
+  private static final int STEPS = 40_000;
+
+  @Test
+  void steps_a_second(@TempDir Path directory) throws Exception {
+    String lock = directory.resolve("fenced_lock").toString();
+    assertThat(new ProcessBuilder("rustc", "--edition", "2021", "-O", "-o", lock, "../examples/fenced_lock.rs")
+        .inheritIO().start().waitFor()).isZero();
+    Path specs = Path.of("src/test/resources/adopting");
+    TlcRun run = TlcRun.of(specs.resolve("FencedLock.tla"), specs.resolve("FencedLock.cfg"));
+    ModelSteps model = ModelSteps.of(run);
+    Map<String, Value> client = Map.of("c", Value.of("a"));
+    try (ChildProcess child = ChildProcess.factory(List.of(lock), Options.forModel(run))) {
+      for (int round = 1; round <= ROUNDS; round++) {
+        try (SystemUnderTest system = child.start(model.header(), model.first())) {
+          long start = System.nanoTime();
+          // The token rises, so no two answers are equal, and each is parsed.
+          for (int step = 0; step < STEPS; step++) {
+            system.perform(step % 2 == 0 ? "Acquire" : "Release", client);
+          }
+          double rate = STEPS * 1e9 / (double) (System.nanoTime() - start);
+          assertThat(system.project()).containsEntry("token", Value.of(STEPS / 2));
+          System.out.printf(Locale.ROOT, "round %d: %,.0f steps a second%n", round, rate);
+        }
+      }
+    }
+  }
+}
