@@ -95,6 +95,12 @@ public record Exploration(
     return coverage.counts().values().stream().mapToLong(Long::longValue).sum();
   }
 
+  /** Returns the named actions of the spec that the system never took, sorted. */
+  public List<String> neverTaken() {
+    return tlc.coverage().stream().filter(row -> !row.anonymous()).map(CheckResult.ActionCount::action)
+        .filter(action -> !coverage.counts().containsKey(action)).distinct().sorted().toList();
+  }
+
   /**
    * A place where system and spec part, with the way there.
    *
