@@ -18,7 +18,6 @@ import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceSource;
-import dev.rollcall.conformance.trace.TraceStream;
 import dev.rollcall.conformance.verify.ReplayStage;
 import dev.rollcall.conformance.verify.RunPage;
 import java.io.IOException;
@@ -92,7 +91,9 @@ final class ProgramCheck {
         passed ? "ok  " : "FAIL", name, found.reached(), found.tlc().stats().distinct(), found.performed(), refused,
         found.walked().steps(), speed(found.performed() + refused + found.walked().steps(), seconds));
     notChecked.addAll(0, describe(omitted));
-    noteUnobserved(found.unobserved(), notChecked);
+    if (!found.unobserved().isEmpty()) {
+      notChecked.add("variables that the program does not show: " + String.join(", ", found.unobserved()));
+    }
     printNotChecked(notChecked);
     if (found.divergence().isPresent()) {
       Files.createDirectories(failures());
@@ -144,12 +145,6 @@ final class ProgramCheck {
     return groups;
   }
 
-  private static void noteUnobserved(List<String> variables, List<String> notChecked) {
-    if (!variables.isEmpty()) {
-      notChecked.add("variables that the program does not show: " + String.join(", ", variables));
-    }
-  }
-
   private static void printNotChecked(List<String> clauses) {
     clauses.forEach(clause -> System.out.println("     not checked: " + clause));
   }
@@ -173,10 +168,6 @@ final class ProgramCheck {
       diverged = stage.replay("replay", "", traces, progress);
       row = stage.rows().get(0);
       notChecked.addAll(program.notChecked());
-      try (TraceStream first = traces.get(0).open()) {
-        noteUnobserved(first.header().vars().stream().filter(name -> !program.variables().contains(name)).toList(),
-            notChecked);
-      }
     } catch (SpecErrorException e) {
       throw new BadInputException(ModelCheck.describe(e.error()));
     }
