@@ -33,6 +33,10 @@ public record Difference(String path, String left, String right) {
       collectEntries(path + ".", "", a.fields(), b.fields(), found);
     } else if (left instanceof Value.Fun a && right instanceof Value.Fun b) {
       collectEntries(path + "[", "]", a.entries(), b.entries(), found);
+    } else if ((left instanceof Value.Fun && right instanceof Value.Rec)
+        || (left instanceof Value.Rec && right instanceof Value.Fun)) {
+      // JSON shows a function of names as an object, which is read as a record.
+      collectEntries(path + "[", "]", left.asFunction(), right.asFunction(), found);
     } else if (left instanceof Value.Seq a && right instanceof Value.Seq b
     // One element more or less shifts the rest: positions would all differ and say little.
         && a.elements().size() == b.elements().size()) {

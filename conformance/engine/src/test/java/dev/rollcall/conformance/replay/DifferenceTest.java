@@ -29,6 +29,13 @@ class DifferenceTest {
   }
 
   @Test
+  void a_function_and_a_record_differ_at_their_keys() {
+    Value function = Value.funOf(Map.of(Value.of("n1"), ONE, Value.of("n2"), ONE));
+    assertThat(Difference.between("v", function, Value.recOf(Map.of("n1", ONE, "n2", TWO))))
+        .containsExactly(new Difference("v[n2]", "1", "2"));
+  }
+
+  @Test
   void a_key_that_one_side_lacks_is_absent_there() {
     Value left = Value.funOf(Map.of(Value.of("n1"), ONE));
     Value right = Value.funOf(Map.of(Value.of("n2"), ONE));
