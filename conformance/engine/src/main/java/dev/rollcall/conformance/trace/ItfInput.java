@@ -264,7 +264,8 @@ final class ItfInput implements AutoCloseable {
     String place = name + ":" + (line > 0 ? line : Math.max(1, at.getLineNr())) + ":" + Math.max(1, at.getColumnNr())
         + (stateIndex < 0 ? "" : ": state " + stateIndex)
         + (part.isEmpty() ? "" : (stateIndex < 0 ? ": " : ", ") + part);
-    return new TraceFormatException(place, problem, line > 0 && advice.equals(WRITE_AGAIN) ? lineFormat : advice, cause);
+    return new TraceFormatException(place, problem, line > 0 && advice.equals(WRITE_AGAIN) ? lineFormat : advice,
+        cause);
   }
 
   private String found() throws IOException {

@@ -158,7 +158,8 @@ final class ProgramCheck {
     if (traces.isEmpty()) {
       throw new BadInputException("there are no traces (*" + ItfWriter.SUFFIX + ") to replay");
     }
-    List<String> notChecked = new ArrayList<>(List.of("transitions outside these traces, hidden state, store failures"));
+    List<String> notChecked =
+        new ArrayList<>(List.of("transitions outside these traces, hidden state, store failures"));
     List<String> diverged;
     Verdict.SuiteRow row;
     try (ChildProcess program = exec.open(ChildProcess.Options.forTraces(traces.get(0), models()));
