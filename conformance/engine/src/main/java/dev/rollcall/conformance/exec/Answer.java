@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.exec;
 
+import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.trace.ItfLine;
 import dev.rollcall.conformance.trace.TraceFormatException;
 import dev.rollcall.conformance.trace.Value;
@@ -17,15 +18,17 @@ import java.util.stream.Collectors;
  *
  * @param state the spec's variables as the child shows them now
  * @param snapshot all that can change in the child
- * @param refused why the child declined the step
+ * @param result what became of a step
  * @param environment the actions that nothing can refuse
+ * @param unobserved the spec's variables that the child does not show
  * @param snapshots whether the child understands {@code snapshot} and {@code restore}
  */
 record Answer(
-    Optional<Map<String, Value>> state, Optional<Value> snapshot, Optional<String> refused, Set<String> environment,
-    boolean snapshots) {
+    Optional<Map<String, Value>> state, Optional<Value> snapshot, StepResult result, Set<String> environment,
+    Set<String> unobserved, boolean snapshots) {
 
-  private static final List<String> FIELDS = List.of("state", "snapshot", "refused", "environment", "snapshots");
+  private static final List<String> FIELDS =
+      List.of("state", "snapshot", "refused", "returned", "environment", "unobserved", "snapshots");
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
   /** The line is no answer; the message says why. */
@@ -48,7 +51,7 @@ record Answer(
     }
     return new Answer(field(fields, "state", Value.Rec.class, "an object of variables").map(Value.Rec::fields),
         Optional.ofNullable(fields.get("snapshot")),
-        field(fields, "refused", Value.Str.class, "a string").map(Value.Str::value), environment(fields),
+        result(fields), names(fields, "environment"), names(fields, "unobserved"),
         field(fields, "snapshots", Value.Bool.class, "true or false").map(Value.Bool::value).orElse(false));
   }
 
@@ -64,11 +67,23 @@ record Answer(
     }
   }
 
-  private static Set<String> environment(Map<String, Value> fields) throws MalformedException {
-    String expected = "an array of action names";
-    List<Value> names = field(fields, "environment", Value.Seq.class, expected).map(Value.Seq::elements).orElse(List.of());
+  private static StepResult result(Map<String, Value> fields) throws MalformedException {
+    Optional<Value.Str> refused = field(fields, "refused", Value.Str.class, "a string");
+    Optional<Value.Rec> returned = field(fields, "returned", Value.Rec.class, "an object");
+    if (returned.isEmpty()) {
+      return refused.map(reason -> StepResult.refused(reason.value())).orElseGet(StepResult::performed);
+    } else if (refused.isPresent() || returned.get().fields().size() != 1) {
+      throw new MalformedException("\"returned\" must have exactly one field, and excludes \"refused\"");
+    }
+    Map.Entry<String, Value> only = returned.get().fields().entrySet().iterator().next();
+    return StepResult.returned(only.getKey(), only.getValue());
+  }
+
+  private static Set<String> names(Map<String, Value> fields, String field) throws MalformedException {
+    String expected = "an array of names";
+    List<Value> names = field(fields, field, Value.Seq.class, expected).map(Value.Seq::elements).orElse(List.of());
     if (!names.stream().allMatch(Value.Str.class::isInstance)) {
-      throw new MalformedException("\"environment\" must be " + expected);
+      throw new MalformedException('"' + field + "\" must be " + expected);
     }
     return names.stream().map(name -> ((Value.Str) name).value()).collect(Collectors.toUnmodifiableSet());
   }

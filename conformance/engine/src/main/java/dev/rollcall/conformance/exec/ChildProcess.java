@@ -51,6 +51,7 @@ public final class ChildProcess implements ExplorableSystem.Factory, AutoCloseab
   private final Map<Map<String, Value>, List<ActionInstance>> instances = new HashMap<>();
   private final Set<String> notChecked = new ConcurrentSkipListSet<>();
   private volatile Set<String> variables = Set.of();
+  private volatile Set<String> unobserved = Set.of();
   private volatile Optional<ExplorableSystem.Factory> replayed = Optional.empty();
   private volatile boolean isClosed;
 
@@ -161,7 +162,8 @@ public final class ChildProcess implements ExplorableSystem.Factory, AutoCloseab
   private void begin(TraceHeader header, TraceState first) {
     try (ChildSystem system = reset(header, first)) {
       variables = Set.copyOf(system.project().keySet());
-      if (!system.hasSnapshots()) {
+      unobserved = system.description().unobserved();
+      if (!system.description().snapshots()) {
         replayed = Optional.of(ReplayedSystem.factory(new WithoutSnapshots()));
       }
     }
@@ -185,6 +187,11 @@ public final class ChildProcess implements ExplorableSystem.Factory, AutoCloseab
   }
 
   @Override
+  public Set<String> unobserved() {
+    return unobserved;
+  }
+
+  @Override
   public ExplorableSystem start(TraceHeader header, TraceState first) {
     return replayed.map(factory -> factory.start(header, first)).orElseGet(() -> reset(header, first));
   }
@@ -194,7 +201,7 @@ public final class ChildProcess implements ExplorableSystem.Factory, AutoCloseab
     Map<Check, String> checks = new EnumMap<>(Check.class);
     replayed.ifPresent(factory -> checks.putAll(factory.impossibleChecks()));
     for (Check check : List.of(Check.UNKNOWN_OUTCOME, Check.LATE_SETTLEMENT, Check.TORN_STEP)) {
-      checks.put(check, "no store failure is injected into a child process");
+      checks.put(check, "store failures cannot be injected");
     }
     return checks;
   }

@@ -21,7 +21,7 @@ final class ChildSystem implements ExplorableSystem {
 
   private final Connection child;
   private final List<ActionInstance> instances;
-  private final boolean hasSnapshots;
+  private final Answer reset;
   private Consumer<Connection> release;
   private Optional<Map<String, Value>> state;
   private Optional<Value> snapshot;
@@ -35,7 +35,7 @@ final class ChildSystem implements ExplorableSystem {
   ChildSystem(Connection child, Answer reset, List<ActionInstance> instances, Consumer<Connection> release) {
     this.child = child;
     this.instances = instances;
-    this.hasSnapshots = reset.snapshots();
+    this.reset = reset;
     this.release = release;
     this.state = reset.state();
     this.snapshot = reset.snapshot();
@@ -49,8 +49,9 @@ final class ChildSystem implements ExplorableSystem {
     return ItfLine.write(fields);
   }
 
-  boolean hasSnapshots() {
-    return hasSnapshots;
+  /** Returns the child's answer to {@code reset}. */
+  Answer description() {
+    return reset;
   }
 
   private Answer ask(String request) {
@@ -65,7 +66,7 @@ final class ChildSystem implements ExplorableSystem {
     Answer answer = ask(request("perform", Map.of("action", action, "params", params)));
     state = answer.state();
     snapshot = answer.snapshot();
-    return answer.refused().map(StepResult::refused).orElseGet(StepResult::performed);
+    return answer.result();
   }
 
   @Override
@@ -96,7 +97,7 @@ final class ChildSystem implements ExplorableSystem {
 
   @Override
   public Object fingerprint() {
-    return hasSnapshots ? snapshot() : project();
+    return reset.snapshots() ? snapshot() : project();
   }
 
   @Override

@@ -41,9 +41,10 @@ class AnswerTest {
       {"state":{"n":1}      | the line ends before the object does
       {"refuse":"no"}       | the field "refuse" is none of
       {"refused":true}      | "refused" must be a string
+      {"returned":{}}       | "returned" must have exactly one field
       {"state":[1]}         | "state" must be an object
       {"state":{"n":null}}  | expected a value, found null
-      {"environment":[1]}   | "environment" must be an array of action names
+      {"environment":[1]}   | "environment" must be an array of names
       """)
   void when_a_line_is_no_answer_then_the_reason_is_given(String line, String reason) {
     assertThatThrownBy(() -> parse(line)).isInstanceOf(MalformedException.class).hasMessageContaining(reason);

@@ -51,11 +51,15 @@ class ChildProcessTest {
   }
 
   private Exploration explore(String next, String reset, String guard) throws IOException {
+    return explore("VARIABLE n\nInit == n = 0\n" + next, COUNTER.formatted(reset, guard));
+  }
+
+  private Exploration explore(String definitions, String script) throws IOException {
     TlcRun run = TlcRun.of(
         Files.writeString(directory.resolve("Count.tla"),
-            "---- MODULE Count ----\nEXTENDS Naturals\nVARIABLE n\nInit == n = 0\n" + next + "\n====\n"),
+            "---- MODULE Count ----\nEXTENDS Naturals\n" + definitions + "\n====\n"),
         Files.writeString(directory.resolve("Count.cfg"), "INIT Init NEXT Next CHECK_DEADLOCK FALSE")).withWorkers(1);
-    try (ChildProcess child = ChildProcess.factory(sh(COUNTER.formatted(reset, guard)), Options.forModel(run))) {
+    try (ChildProcess child = ChildProcess.factory(sh(script), Options.forModel(run))) {
       return Explorer.run(run, child, ExploreOptions.ALL);
     }
   }
@@ -107,6 +111,15 @@ class ChildProcessTest {
   void when_a_parameter_ranges_over_the_state_then_its_other_values_are_tried_too() throws IOException {
     String next = "Up(k) == k < 2 /\\ n' = k + 1\nNext == \\E k \\in {n} : Up(k)";
     assertThat(explore(next, "", GUARD).divergence().orElseThrow().text("")).contains("Up(k = 1)");
+  }
+
+  @Test
+  void when_a_step_returns_a_variable_that_is_not_shown_then_the_value_is_compared() throws IOException {
+    String spec = "VARIABLES n, r\nInit == n = 0 /\\ r = 0\nUp == n < 2 /\\ n' = n + 1 /\\ r' = n'\nNext == Up";
+    String child = COUNTER.formatted("\"unobserved\":[\"r\"]", GUARD)
+        .replace("echo '{}'; else", "echo '{\"returned\":{\"r\":'RESULT'}}'; else");
+    assertThat(explore(spec, child.replace("RESULT", "$n")).passed()).isTrue();
+    assertThat(explore(spec, child.replace("RESULT", "1")).divergence()).isPresent();
   }
 
   @Test
