@@ -43,6 +43,11 @@
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_64BIT_PRIMITIVE"/>
     <Class name="~dev\.rollcall\.(conformance\.adopt\.ObjectInspector|tools\.(membership\.ProcessDriver|history\.Sampler))"/>
   </Match>
+  <!-- One thread at a time asks a child process. -->
+  <Match>
+    <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
+    <Class name="dev.rollcall.conformance.exec.Connection"/>
+  </Match>
   <!-- The one worker of TLC counts. -->
   <Match>
     <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
@@ -103,6 +108,8 @@
   </Match>
   <!-- It runs git with fixed arguments, and no shell reads them. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.report.Checkout"/></Match>
+  <!-- The user names the implementation to check, and no shell reads the command. -->
+  <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.exec.Connection"/></Match>
   <!-- The user names a revision for git, and no shell reads it. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.tools\.cli\.DiffCommand.*"/></Match>
   <!-- docs/guides/distributed-checking.md, "Network and security", explains the risks of these connections. -->

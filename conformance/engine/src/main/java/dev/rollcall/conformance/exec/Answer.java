@@ -1,0 +1,99 @@
+package dev.rollcall.conformance.exec;
+
+import dev.rollcall.conformance.replay.StepResult;
+import dev.rollcall.conformance.trace.ItfLine;
+import dev.rollcall.conformance.trace.TraceFormatException;
+import dev.rollcall.conformance.trace.Value;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * One line from the child. Immutable.
+ *
+ * @param state the spec's variables as the child shows them now
+ * @param snapshot all that can change in the child
+ * @param result what became of a step
+ * @param environment the actions that nothing can refuse
+ * @param unobserved the spec's variables that the child does not show
+ * @param snapshots whether the child understands {@code snapshot} and {@code restore}
+ */
+record Answer(
+    Optional<Map<String, Value>> state, Optional<Value> snapshot, StepResult result, Set<String> environment,
+    Set<String> unobserved, boolean snapshots) {
+
+  private static final List<String> FIELDS =
+      List.of("state", "snapshot", "refused", "returned", "environment", "unobserved", "snapshots");
+  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  /** The line is no answer; the message says why. */
+  static final class MalformedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    MalformedException(String problem) {
+      super(problem);
+    }
+  }
+
+  /** Reads a line without its line feed. A carriage return is white space to JSON. */
+  static Answer parse(byte[] line) throws MalformedException {
+    Map<String, Value> fields = fields(line);
+    for (String name : fields.keySet()) {
+      // A misspelt "refused" must not read as a step that was taken.
+      if (!FIELDS.contains(name)) {
+        throw new MalformedException("the field \"" + name + "\" is none of " + String.join(", ", FIELDS));
+      }
+    }
+    return new Answer(field(fields, "state", Value.Rec.class, "an object of variables").map(Value.Rec::fields),
+        Optional.ofNullable(fields.get("snapshot")),
+        result(fields), names(fields, "environment"), names(fields, "unobserved"),
+        field(fields, "snapshots", Value.Bool.class, "true or false").map(Value.Bool::value).orElse(false));
+  }
+
+  private static Map<String, Value> fields(byte[] line) throws MalformedException {
+    try {
+      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(line)).toString();
+      return ItfLine.read(text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text);
+    } catch (CharacterCodingException e) {
+      throw new MalformedException("not UTF-8 text");
+    } catch (TraceFormatException e) {
+      throw new MalformedException(
+          e.problem().startsWith("truncated") ? "the line ends before the object does" : e.problem());
+    }
+  }
+
+  private static StepResult result(Map<String, Value> fields) throws MalformedException {
+    Optional<Value.Str> refused = field(fields, "refused", Value.Str.class, "a string");
+    Optional<Value.Rec> returned = field(fields, "returned", Value.Rec.class, "an object");
+    if (returned.isEmpty()) {
+      return refused.map(reason -> StepResult.refused(reason.value())).orElseGet(StepResult::performed);
+    } else if (refused.isPresent() || returned.get().fields().size() != 1) {
+      throw new MalformedException("\"returned\" must have exactly one field, and excludes \"refused\"");
+    }
+    Map.Entry<String, Value> only = returned.get().fields().entrySet().iterator().next();
+    return StepResult.returned(only.getKey(), only.getValue());
+  }
+
+  private static Set<String> names(Map<String, Value> fields, String field) throws MalformedException {
+    String expected = "an array of names";
+    List<Value> names = field(fields, field, Value.Seq.class, expected).map(Value.Seq::elements).orElse(List.of());
+    if (!names.stream().allMatch(Value.Str.class::isInstance)) {
+      throw new MalformedException('"' + field + "\" must be " + expected);
+    }
+    return names.stream().map(name -> ((Value.Str) name).value()).collect(Collectors.toUnmodifiableSet());
+  }
+
+  private static <T> Optional<T> field(Map<String, Value> fields, String name, Class<T> type, String expected)
+      throws MalformedException {
+    Value value = fields.get(name);
+    if (value != null && !type.isInstance(value)) {
+      throw new MalformedException('"' + name + "\" must be " + expected);
+    }
+    return Optional.ofNullable(type.cast(value));
+  }
+}
