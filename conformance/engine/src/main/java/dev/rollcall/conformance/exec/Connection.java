@@ -32,8 +32,10 @@ final class Connection {
   private static final int SHOWN_CHARS = 400;
   private static final int MOST_RECENT_BYTES = 1 << 18;
   private static final long POLL_NANOS = 100_000_000L;
-  /** How long a child gets to exit by itself, and its standard error to arrive. */
+  /** How long a child gets to exit by itself, and its last line to arrive. */
   private static final long GRACE_MILLIS = 2_000;
+  /** How long the exit code and standard error of a child that is ending may take on an overloaded machine. */
+  private static final long ENDING_MILLIS = 10_000;
 
   private enum Kind {
     LINE, TOO_LONG, END
@@ -130,7 +132,7 @@ final class Connection {
         case LINE -> parse(line);
         case TOO_LONG -> throw fail(String.format(Locale.ROOT, "printed a line of more than %,d bytes, the limit",
             options.maxLineBytes()) + "\n  line: " + line.shown());
-        case END -> throw fail((process.waitFor(GRACE_MILLIS, TimeUnit.MILLISECONDS)
+        case END -> throw fail((process.waitFor(ENDING_MILLIS, TimeUnit.MILLISECONDS)
             ? "exited with code " + process.exitValue() : "closed its standard output") + " before it answered"
             + (line.bytes.size() == 0 ? "" : "\n  unfinished line: " + line.shown()));
       };
@@ -286,8 +288,8 @@ final class Connection {
     process.toHandle().destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
     try {
-      if (process.waitFor(GRACE_MILLIS, TimeUnit.MILLISECONDS)) {
-        errorReader.join(GRACE_MILLIS);
+      if (process.waitFor(ENDING_MILLIS, TimeUnit.MILLISECONDS)) {
+        errorReader.join(ENDING_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
