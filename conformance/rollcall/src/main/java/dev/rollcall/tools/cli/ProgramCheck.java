@@ -91,9 +91,13 @@ final class ProgramCheck {
         passed ? "ok  " : "FAIL", name, found.reached(), found.tlc().stats().distinct(), found.performed(), refused,
         found.walked().steps(), speed(found.performed() + refused + found.walked().steps(), seconds));
     notChecked.addAll(0, describe(omitted));
+    if (!found.unobserved().isEmpty()) {
+      notChecked.add("variables that the program does not show: " + String.join(", ", found.unobserved()));
+    }
     printNotChecked(notChecked);
     if (found.divergence().isPresent()) {
-      Path file = Files.createDirectories(failures()).resolve("explored-" + name + ItfWriter.SUFFIX);
+      Files.createDirectories(failures());
+      Path file = failures().resolve("explored-" + name + ItfWriter.SUFFIX);
       DivergenceReport report = found.divergence().get().report(file.toString(), command("explore") + exec.repeated()
           + skipped.stream().map(check -> Shell.option("--skip", check)).collect(Collectors.joining())
           + listed.map(model -> " " + Shell.quote(model)).orElse(""));
@@ -154,7 +158,8 @@ final class ProgramCheck {
     if (traces.isEmpty()) {
       throw new BadInputException("there are no traces (*" + ItfWriter.SUFFIX + ") to replay");
     }
-    List<String> notChecked = new ArrayList<>(List.of("transitions outside these traces, hidden state, store failures"));
+    List<String> notChecked =
+        new ArrayList<>(List.of("transitions outside these traces, hidden state, store failures"));
     List<String> diverged;
     Verdict.SuiteRow row;
     try (ChildProcess program = exec.open(ChildProcess.Options.forTraces(traces.get(0), models()));
