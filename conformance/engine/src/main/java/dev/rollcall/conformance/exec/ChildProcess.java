@@ -29,8 +29,8 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 
 /**
- * An implementation that runs as a child process, and exchanges one JSON object per line with the engine. The protocol is
- * in {@code docs/guides/other-languages.md}.
+ * An implementation that runs as a child process, and exchanges one JSON object per line with the engine. The protocol
+ * is in {@code docs/guides/other-languages.md}.
  *
  * <pre>{@code
  * try (ChildProcess child = ChildProcess.factory(List.of("./lock"), Options.forModel(TlcRun.of(spec, cfg)))) {

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * A child from one {@code reset} to the next. It is asked only for what its latest answer has not told. Used by one thread
- * at a time.
+ * A child from one {@code reset} to the next. It is asked only for what its latest answer has not told. Used by one
+ * thread at a time.
  */
 final class ChildSystem implements ExplorableSystem {
   private static final String PROJECT = request("project", Map.of());

@@ -22,8 +22,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One running child and its three pipes. Other threads read them, because a read from a pipe can neither time out nor be
- * interrupted. Any failure ends the child. One thread at a time asks; any may {@link #kill}.
+ * One running child and its three pipes. Other threads read them, because a read from a pipe can neither time out nor
+ * be interrupted. Any failure ends the child. One thread at a time asks; any may {@link #kill}.
  */
 final class Connection {
   /** A request up to this size fits into an empty pipe on every platform, so writing it cannot block. */

@@ -10,7 +10,8 @@ import java.util.Map;
 public final class ItfLine {
   /** The caller bounds the length of a line, and with it that of any text. */
   private static final ItfLimits LIMITS = new ItfLimits(
-      ItfLimits.DEFAULT.depth(), Integer.MAX_VALUE, ItfLimits.DEFAULT.integerDigits(), Integer.MAX_VALUE, Long.MAX_VALUE);
+      ItfLimits.DEFAULT.depth(), Integer.MAX_VALUE, ItfLimits.DEFAULT.integerDigits(), Integer.MAX_VALUE,
+      Long.MAX_VALUE);
 
   private ItfLine() {}
 

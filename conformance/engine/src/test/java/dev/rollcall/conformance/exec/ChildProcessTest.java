@@ -137,7 +137,8 @@ class ChildProcessTest {
   @Test
   void when_a_child_floods_standard_error_and_exits_then_the_request_and_its_last_words_are_shown() throws IOException {
     failure(sh(RESET + RESET + "read r; yes noise | head -n 200000 >&2; echo last $((6 * 7)) >&2; exit 3"), options())
-        .hasMessageContainingAll("exited with code 3", "{\"op\":\"perform\",\"action\":\"Up\",\"params\":{}}", "last 42")
+        .hasMessageContainingAll("exited with code 3", "{\"op\":\"perform\",\"action\":\"Up\",\"params\":{}}",
+            "last 42")
         .message().hasSizeLessThan(10_000);
   }
 

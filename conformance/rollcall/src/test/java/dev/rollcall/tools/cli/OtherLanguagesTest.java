@@ -76,7 +76,8 @@ class OtherLanguagesTest {
 
   @Test
   void when_the_python_example_lacks_a_guard_then_the_guard_is_named() throws IOException, InterruptedException {
-    assertRun(python("explore", without(PYTHON, "require(self.balance(p) > 0, \"no quorum admits the node\")"), "Quick"),
+    assertRun(
+        python("explore", without(PYTHON, "require(self.balance(p) > 0, \"no quorum admits the node\")"), "Quick"),
         1, "NodeJoinComplete", "Broken guard: HasQuorum(p)");
   }
 
