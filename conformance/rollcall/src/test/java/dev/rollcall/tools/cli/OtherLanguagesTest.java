@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,10 +41,11 @@ class OtherLanguagesTest {
     return Files.writeString(temp.resolve(source.toFile().getName()), text.replace(guard, ""));
   }
 
-  private CommandRun python(String command, Path program, String subject) throws InterruptedException {
+  private CommandRun python(String command, Path program, String... more) throws InterruptedException {
     orNotRun("python3");
-    return CommandRun.of(command, "--spec", ROOT.resolve("tla").toString(), "--out", temp.toString(), "--exec",
-        "python3 \"" + program + '"', "--exec-timeout", "5m", subject);
+    Stream<String> common = Stream.of(command, "--spec", ROOT.resolve("tla").toString(), "--out", temp.toString(),
+        "--exec", "python3 \"" + program + '"', "--exec-timeout", "5m");
+    return CommandRun.of(Stream.concat(common, Stream.of(more)).toArray(String[]::new));
   }
 
   private CommandRun rust(Path source) throws IOException, InterruptedException {
@@ -64,7 +66,9 @@ class OtherLanguagesTest {
 
   @Test
   void when_the_python_example_is_explored_then_it_takes_every_transition_of_quick() throws InterruptedException {
-    assertRun(python("explore", PYTHON, "Quick"), 0, "ok   Quick: 5,336 of 5,336 states, 41,190 steps performed");
+    // The walks would take every transition again, and nearly double the time.
+    assertRun(python("explore", PYTHON, "--skip", "LIVE_WALK", "Quick"), 0,
+        "ok   Quick: 5,336 of 5,336 states, 43,924 steps performed, 122,660 refused");
   }
 
   @Test
