@@ -291,7 +291,7 @@ public final class Explorer implements TransitionListener {
       }
     }
     if (options.has(Check.LIVE_WALK) && !lacksStates) {
-      walks = Optional.of(new LiveWalks(header, factory));
+      walks = Optional.of(new LiveWalks(header, factory, replays() && options.has(Check.REFUSAL)));
     }
   }
 

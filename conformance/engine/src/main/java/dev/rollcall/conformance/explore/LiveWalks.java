@@ -4,6 +4,7 @@ import dev.rollcall.conformance.explore.CoveringSuite.Walk;
 import dev.rollcall.conformance.explore.Exploration.Divergence;
 import dev.rollcall.conformance.explore.Exploration.Walked;
 import dev.rollcall.conformance.explore.TransitionGraph.TransitionGraphBuilder;
+import dev.rollcall.conformance.replay.ActionCoverage.RefusalCounts;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.PrefixShrinker;
 import dev.rollcall.conformance.replay.PrefixShrinker.Failure;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,11 +35,15 @@ import java.util.stream.Stream;
  * fault that one looks for: a copy parts what its original shared by mistake. Thread-safe.
  */
 final class LiveWalks {
+  private static final String AFTER_REFUSALS = "In each state on the way, the same object was also asked for the steps that"
+      + " the spec disables. One of these refusals may have changed it.";
   private static final int MOST_STATES = 100_000;
   private static final int MOST_REPLAYS = 200;
 
   private final TraceHeader header;
   private final SystemUnderTest.Factory factory;
+  private final boolean triesRefusals;
+  private final Map<Long, List<ActionInstance>> disabled = new HashMap<>();
   private final Map<Long, StateHandle> states = new HashMap<>();
   private final Map<String, ActionInstance> steps = new HashMap<>();
   private TransitionGraphBuilder graph = new TransitionGraphBuilder();
@@ -44,7 +51,9 @@ final class LiveWalks {
   private int walks;
   private long taken;
 
-  LiveWalks(TraceHeader header, SystemUnderTest.Factory factory) {
+  /** @param triesRefusals whether only later steps can show that a refusal has changed the system */
+  LiveWalks(TraceHeader header, SystemUnderTest.Factory factory, boolean triesRefusals) {
+    this.triesRefusals = triesRefusals;
     this.header = header;
     this.factory = factory;
   }
@@ -91,10 +100,14 @@ final class LiveWalks {
     walks++;
     StateHandle at = states.get(all.key(walk.start()));
     List<TraceState> way = new ArrayList<>();
-    way.add(new TraceState(0, TraceState.INIT, Map.of(), at.values()));
+    way.add(state(0, TraceState.INIT, Map.of(), at));
     try (SystemUnderTest system = factory.start(header, way.get(0))) {
       StepCheck check = new StepCheck(system, new KnownEquals());
       for (int i = 0; i < walk.length(); i++) {
+        Optional<Divergence> notRefused = refuseAll(system, check, at, way);
+        if (notRefused.isPresent()) {
+          return notRefused;
+        }
         int edge = walk.edge(i);
         ActionInstance step = steps.get(all.label(edge));
         Optional<StateHandle> wanted = at.fingerprint() == all.key(all.source(edge))
@@ -118,9 +131,9 @@ final class LiveWalks {
           mismatch = Successors.compare(check.returned().get(), allowed, to);
           params = params(allowed, to, check.returned().get());
         }
-        way.add(new TraceState(way.size(), step.action(), params, to.values()));
+        way.add(state(way.size(), step.action(), params, to));
         if (mismatch.isPresent()) {
-          return Optional.of(diverged(way, mismatch.get()));
+          return Optional.of(diverged(way, Diverged.at(way.get(way.size() - 1), noted(mismatch.get()))));
         }
         taken++;
         if (choice.isPresent() && choice.get().isExcluded()) {
@@ -130,6 +143,37 @@ final class LiveWalks {
       }
     }
     return Optional.empty();
+  }
+
+  /** With the enabled steps, a replay of the trace tries the same refusals. */
+  private TraceState state(int index, String action, Map<String, Value> params, StateHandle at) {
+    TraceState state = new TraceState(index, action, params, at.values());
+    return triesRefusals ? state.withEnabled(at.enabled()) : state;
+  }
+
+  /** Tries each step that the spec disables, on the system that then takes the next step. */
+  private Optional<Divergence> refuseAll(
+      SystemUnderTest system, StepCheck check, StateHandle at, List<TraceState> way) {
+    if (!triesRefusals) {
+      return Optional.empty();
+    }
+    for (ActionInstance step : disabled.computeIfAbsent(at.fingerprint(), any -> disabled(at, system))) {
+      Optional<Mismatch> mismatch = check.refuse(step, system.fingerprint(), at.values(), new RefusalCounts());
+      if (mismatch.isPresent()) {
+        return Optional.of(diverged(way, Diverged.trying(step, way.get(way.size() - 1), noted(mismatch.get()))));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<ActionInstance> disabled(StateHandle at, SystemUnderTest system) {
+    Set<ActionInstance> enabled = at.steps().stream()
+        .map(to -> ActionInstance.asked(system, to.label().action(), to.label().params())).collect(Collectors.toSet());
+    return system.instances().stream().filter(step -> !enabled.contains(step)).toList();
+  }
+
+  private Mismatch noted(Mismatch mismatch) {
+    return triesRefusals ? mismatch.withNote(AFTER_REFUSALS) : mismatch;
   }
 
   /** A replay compares the returned value with the trace, which therefore needs the parameters that the system chose. */
@@ -152,8 +196,7 @@ final class LiveWalks {
         .filter(to -> ActionInstance.asked(system, to.label().action(), to.label().params()).equals(step));
   }
 
-  private Divergence diverged(List<TraceState> way, Mismatch mismatch) {
-    Diverged diverged = Diverged.at(way.get(way.size() - 1), mismatch);
+  private Divergence diverged(List<TraceState> way, Diverged diverged) {
     Failure shortest = new PrefixShrinker(new Replayer(factory), MOST_REPLAYS)
         .shrink(new Trace(TraceReconstruction.header(header, way.get(0)), way), diverged);
     return new Divergence(Check.LIVE_WALK, shortest.trace(), shortest.diverged());

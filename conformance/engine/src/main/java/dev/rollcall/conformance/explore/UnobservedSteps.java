@@ -199,6 +199,10 @@ final class UnobservedSteps {
     try (ExplorableSystem system = tracker.start(initial)) {
       Observation seen = tracker.begin(system, initial);
       for (int i = 0; i < way.size() && seen.divergence().isEmpty() && seen.next().isInModel(); i++) {
+        Optional<Divergence> notRefused = walks > 0 && replays ? refuseAll(system, seen.next()) : Optional.empty();
+        if (notRefused.isPresent()) {
+          return notRefused;
+        }
         // The system may have chosen another way than when it was explored.
         if (tracker.canTake(system, seen.next(), way.get(i).step())) {
           length = seen.next().length() + 1;
@@ -208,6 +212,19 @@ final class UnobservedSteps {
       }
       return seen.divergence();
     }
+  }
+
+  /** Tries each step that no possible state allows: only later steps can show that its refusal has changed something. */
+  private Optional<Divergence> refuseAll(ExplorableSystem system, PossibleStates possible) {
+    for (Move move : tracker.moves(system, possible)) {
+      Optional<Divergence> divergence =
+          move.wanted().isEmpty() ? tracker.take(system, possible, move).divergence() : Optional.empty();
+      if (divergence.isPresent()) {
+        length = possible.length() + 1;
+        return divergence;
+      }
+    }
+    return Optional.empty();
   }
 
   private void rejectStore(ExplorableSystem system, Node node, Move move) {

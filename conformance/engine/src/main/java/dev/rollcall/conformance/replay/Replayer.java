@@ -70,7 +70,7 @@ public final class Replayer {
       if (!Collections.disjoint(factory.unobserved(), state.vars().keySet())) {
         throw new UnreplayableTraceException("the adapter does not observe " + new TreeSet<>(factory.unobserved())
             + ", and one trace does not tell which other values are possible. Explore the model instead. If the steps"
-            + " determine these variables, leave them out of the trace with ItfOptions.ignoring");
+            + " determine these variables, leave them out of the trace with --ignore or ItfOptions.ignoring");
       }
       StepCheck.checkVariables(state.vars().keySet(), factory.variables());
       SystemUnderTest system;

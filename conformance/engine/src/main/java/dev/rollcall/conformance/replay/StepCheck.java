@@ -116,7 +116,7 @@ public final class StepCheck {
       throw new UnreplayableTraceException("the trace and the projection have different variables"
           + only("trace", inTrace, projected) + only("projection", projected, inTrace)
           + ". Show every variable of the spec, in an annotated adapter with @SpecVariable, and no other. To explore"
-          + " without a variable, declare it with @Unobserved");
+          + " without a variable, declare it with @Unobserved, or in a child process under \"unobserved\"");
     }
   }
 

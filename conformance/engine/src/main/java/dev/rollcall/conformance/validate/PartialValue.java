@@ -27,7 +27,7 @@ final class PartialValue {
   static Value merged(Value part, Value whole) {
     Map<Value, Value> all = new HashMap<>(whole.asFunction());
     Map<Value, Value> shown = part.asFunction();
-    if (shown.isEmpty() || !all.keySet().containsAll(shown.keySet())) {
+    if (part instanceof Value.Seq || shown.isEmpty() || !all.keySet().containsAll(shown.keySet())) {
       return part;
     }
     shown.forEach((key, value) -> all.merge(key, value, (old, known) -> isPart(known, old) ? old : merged(known, old)));

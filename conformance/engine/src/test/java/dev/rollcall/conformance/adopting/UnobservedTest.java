@@ -293,4 +293,19 @@ class UnobservedTest {
     assertThatThrownBy(() -> replayer.replay(trace.stream("game"), new ActionCoverage()))
         .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining("does not observe [prize]");
   }
+
+  @Test
+  void when_a_refusal_changes_what_is_not_observed_then_a_later_step_of_a_walk_diverges() throws IOException {
+    Conformance sticking = game(Replayed.class, () -> new Game(Fault.NONE) {
+      private boolean isStuck;
+
+      @Override
+      boolean open(String door) {
+        isStuck |= phase.equals("start");
+        return !isStuck && super.open(door);
+      }
+    });
+
+    assertThatThrownBy(sticking::check).isInstanceOf(AssertionError.class).hasMessageContaining("Open(");
+  }
 }

@@ -112,6 +112,22 @@ class WithoutCopyTest {
   }
 
   @Test
+  void when_a_refusal_changes_what_no_variable_shows_then_a_later_step_of_a_walk_diverges() {
+    Conformance sticking = of(() -> new Locks() {
+      private boolean isStuck;
+
+      @Override
+      boolean lock(int at) {
+        isStuck = isStuck || !super.lock(at);
+        return !isStuck;
+      }
+    });
+
+    assertThatThrownBy(sticking::check).isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("the implementation refuses it", "the same object was also asked");
+  }
+
+  @Test
   void when_a_step_crashes_then_it_diverges_even_if_close_fails_too() {
     Conformance crashing = of(() -> new Locks() {
       private boolean isBroken;
