@@ -124,7 +124,7 @@ class WithoutCopyTest {
     });
 
     assertThatThrownBy(sticking::check).isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("the implementation refuses it", "the same object was also asked");
+        .hasMessageContainingAll("The implementation refuses because", "In each state on the way");
   }
 
   @Test
