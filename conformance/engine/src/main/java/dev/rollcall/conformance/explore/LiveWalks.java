@@ -88,23 +88,25 @@ final class LiveWalks {
     }
     TransitionGraph all = graph.build();
     for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
-      Optional<Divergence> divergence = take(walk, all);
-      if (divergence.isPresent()) {
-        return divergence;
+      List<TraceState> way = new ArrayList<>();
+      Optional<Diverged> diverged = take(walk, all, way);
+      if (diverged.isPresent()) {
+        // Only now that the walk's system is closed: it may hold files or ports that the next one needs.
+        return Optional.of(shrunk(way, diverged.get()));
       }
     }
     return Optional.empty();
   }
 
-  private synchronized Optional<Divergence> take(Walk walk, TransitionGraph all) {
+  /** @param way receives the states of the walk */
+  private synchronized Optional<Diverged> take(Walk walk, TransitionGraph all, List<TraceState> way) {
     walks++;
     StateHandle at = states.get(all.key(walk.start()));
-    List<TraceState> way = new ArrayList<>();
     way.add(state(0, TraceState.INIT, Map.of(), at));
     try (SystemUnderTest system = factory.start(header, way.get(0))) {
       StepCheck check = new StepCheck(system, new KnownEquals());
       for (int i = 0; i < walk.length(); i++) {
-        Optional<Divergence> notRefused = refuseAll(system, check, at, way);
+        Optional<Diverged> notRefused = refuseAll(system, check, at, way);
         if (notRefused.isPresent()) {
           return notRefused;
         }
@@ -133,7 +135,7 @@ final class LiveWalks {
         }
         way.add(state(way.size(), step.action(), params, to));
         if (mismatch.isPresent()) {
-          return Optional.of(diverged(way, Diverged.at(way.get(way.size() - 1), noted(mismatch.get()))));
+          return Optional.of(Diverged.at(way.get(way.size() - 1), noted(mismatch.get())));
         }
         taken++;
         if (choice.isPresent() && choice.get().isExcluded()) {
@@ -152,7 +154,7 @@ final class LiveWalks {
   }
 
   /** Tries each step that the spec disables, on the system that then takes the next step. */
-  private Optional<Divergence> refuseAll(
+  private Optional<Diverged> refuseAll(
       SystemUnderTest system, StepCheck check, StateHandle at, List<TraceState> way) {
     if (!triesRefusals) {
       return Optional.empty();
@@ -160,7 +162,7 @@ final class LiveWalks {
     for (ActionInstance step : disabled.computeIfAbsent(at.fingerprint(), any -> disabled(at, system))) {
       Optional<Mismatch> mismatch = check.refuse(step, system.fingerprint(), at.values(), new RefusalCounts());
       if (mismatch.isPresent()) {
-        return Optional.of(diverged(way, Diverged.trying(step, way.get(way.size() - 1), noted(mismatch.get()))));
+        return Optional.of(Diverged.trying(step, way.get(way.size() - 1), noted(mismatch.get())));
       }
     }
     return Optional.empty();
@@ -196,7 +198,7 @@ final class LiveWalks {
         .filter(to -> ActionInstance.asked(system, to.label().action(), to.label().params()).equals(step));
   }
 
-  private Divergence diverged(List<TraceState> way, Diverged diverged) {
+  private Divergence shrunk(List<TraceState> way, Diverged diverged) {
     Failure shortest = new PrefixShrinker(new Replayer(factory), MOST_REPLAYS)
         .shrink(new Trace(TraceReconstruction.header(header, way.get(0)), way), diverged);
     return new Divergence(Check.LIVE_WALK, shortest.trace(), shortest.diverged());
