@@ -112,6 +112,8 @@ class ReplacementTest {
     FleetMember host = cluster.other();
     cluster.placeActors(host, 1);
     ActorId stays = host.driver().actors().running().keySet().iterator().next();
+    // After its first start, a host writes its availability.
+    cluster.pass(BETWEEN);
     List<String> before = keys(cluster);
     cluster.placeActors(host, 1_000);
     host.driver().actors().running().keySet().stream().filter(actor -> !actor.equals(stays))
