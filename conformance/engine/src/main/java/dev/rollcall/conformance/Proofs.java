@@ -4,12 +4,16 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.prove.CrossCheck;
 import dev.rollcall.conformance.prove.GapReport;
+import dev.rollcall.conformance.prove.Inference;
+import dev.rollcall.conformance.prove.Inferrer;
 import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Prover;
 import dev.rollcall.conformance.prove.Z3Library;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,7 +54,9 @@ public final class Proofs {
     Manifest.Proof entry = new Manifest.Proof(run.rootModule(), run.rootModule(), cfg.toString(), ModelSet.QUICK);
     if (!proof.holds()) {
       throw new AssertionError(Stream.concat(proof.crossCheck().problem(entry).stream(),
-          proof.gaps().stream().map(gap -> GapReport.text(entry, gap))).distinct().collect(Collectors.joining("\n\n")));
+          proof.gaps().stream().map(gap -> GapReport.text(entry, gap))).distinct().collect(Collectors.joining("\n\n"))
+          + (Inference.mayHelp(proof)
+              ? "\nTo search for the missing invariants, call Proofs.infer instead of Proofs.prove." : ""));
     } else if (proof.properties().stream().noneMatch(property -> property.status() == Proof.Status.PROVED)) {
       throw new AssertionError(run.rootModule() + ": nothing is proved. " + proof.text());
     }
@@ -69,6 +75,42 @@ public final class Proofs {
     try {
       Z3Library.require();
       return CrossCheck.of(Prover.prove(run, workers, progress), run, CrossCheck.BOUND);
+    } catch (LinkageError e) {
+      throw new MissingProverException(e);
+    }
+  }
+
+  /**
+   * Searches for the invariants that a proof lacks, for up to five minutes, and prints them as TLA+ to paste into the
+   * module. They are reported only if the proof holds with them. The two files are not changed.
+   *
+   * @throws AssertionError if none are found, or the cross-check finds a violation or an error
+   * @throws Prover.UnprovableException if the specification uses a construct that the prover does not support
+   * @throws MissingProverException if Z3 is not on the class path or cannot be loaded
+   */
+  public static Inference infer(Path spec, Path cfg) {
+    TlcRun run = TlcRun.of(spec, cfg);
+    Inference inference =
+        infer(run, Runtime.getRuntime().availableProcessors(), Duration.ofMinutes(Inference.MINUTES), activity -> {});
+    if (!inference.holds()) {
+      throw new AssertionError(run.rootModule() + ": " + inference.text());
+    }
+    System.out.println(run.rootModule() + ": " + inference.text());
+    return inference;
+  }
+
+  /**
+   * Runs the search and returns the result, without asserting that it succeeds.
+   *
+   * @param run the model, without an overlay; its time limit, if any, applies to the cross-check
+   * @param workers the number of threads of a proof; the search uses one
+   * @param limit the time limit of the search, which does not include the proofs before and after it
+   * @param progress receives a description of each stage
+   */
+  public static Inference infer(TlcRun run, int workers, Duration limit, Consumer<String> progress) {
+    try {
+      Z3Library.require();
+      return Inferrer.infer(run, workers, limit, progress);
     } catch (LinkageError e) {
       throw new MissingProverException(e);
     }

@@ -16,7 +16,7 @@
  *       StoreFault, Variant
  *   <li>{@link dev.rollcall.conformance.model}: Manifest.Configured, Manifest.OfSystem, Manifest.Proof, ModelSet
  *   <li>{@link dev.rollcall.conformance.preflight}: Preflight
- *   <li>{@link dev.rollcall.conformance.prove}: CrossCheck, Proof
+ *   <li>{@link dev.rollcall.conformance.prove}: CrossCheck, Inference, Proof
  *   <li>{@link dev.rollcall.conformance.replay}: ActionCoverage, ActionInstance, Difference, DivergenceReport,
  *       PrefixShrinker.Failure, ReplayResult, Replayer, StepCheck.Mismatch, StepResult, SystemUnderTest
  *   <li>{@link dev.rollcall.conformance.report}: Progress, ReportPage.Style, ReportPage.Track, Verdict

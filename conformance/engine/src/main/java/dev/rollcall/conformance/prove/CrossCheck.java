@@ -68,6 +68,11 @@ public record CrossCheck(Result result, long states, long transitions, double se
     if (!proof.holds() && proof.properties().stream().noneMatch(property -> property.status() == Status.PROVED)) {
       return proof;
     }
+    return always(proof, run, bound);
+  }
+
+  /** Does the same even if nothing is proved. */
+  static Proof always(Proof proof, TlcRun run, long bound) {
     CrossCheck check = run(run, bound);
     List<Property> properties = check.failed() ? proof.properties().stream().map(check::withdrawn).toList()
         : proof.properties();

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.tlc;
 import dev.rollcall.conformance.trace.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -34,6 +35,14 @@ public interface Evaluator {
    * @throws IllegalArgumentException if TLC has no such value
    */
   StateHandle with(StateHandle state, Map<String, Value> variables);
+
+  /**
+   * Evaluates a predicate of the root module for all arguments, in lexicographic order. An entry is empty where TLC
+   * cannot evaluate it, as when a function is applied outside its domain.
+   *
+   * @param sets for each parameter, the name of a definition of the finite set that it ranges over
+   */
+  List<Optional<Boolean>> truthTable(StateHandle state, String predicate, List<String> sets);
 
   /** The conjuncts of the action that are false in this state. Those that speak of the next state are left out. */
   List<FalseConjunct> falseConjuncts(StateHandle state, ActionLabel action);

@@ -70,6 +70,7 @@ public sealed interface Expression {
     private final Kind kind;
     private List<Symbol> params = List.of();
     private Expression body;
+    private boolean isExported;
 
     public Symbol(String name, Kind kind) {
       this.name = name;
@@ -80,6 +81,16 @@ public sealed interface Expression {
     public void define(List<Symbol> parameters, Expression definition) {
       params = List.copyOf(parameters);
       body = definition;
+    }
+
+    /** Records that a module which extends the root module can use this name. */
+    public void export() {
+      isExported = true;
+    }
+
+    /** Returns false for a bound name, a local definition, and a definition that is only known inside an instance. */
+    public boolean isExported() {
+      return isExported;
     }
 
     public String name() {
@@ -115,10 +126,11 @@ public sealed interface Expression {
    * @param behavior under SPECIFICATION; null where the configuration has INIT and NEXT
    * @param init null where it has SPECIFICATION
    * @param next null where it has SPECIFICATION
+   * @param names all that have a meaning at the end of the root module, including those of standard modules
    */
   record Spec(Map<Symbol, Value> constants, Set<String> modelValues, Set<Symbol> variables,
       List<Expression> assumptions, Symbol behavior, Symbol init,
-      Symbol next, List<Symbol> invariants, List<Symbol> properties) {
+      Symbol next, List<Symbol> invariants, List<Symbol> properties, Set<String> names) {
 
     /** Returns the constants on which the behaviour or a property depends, by name. */
     public List<Symbol> constantsInUse() {

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  */
 public final class TlcRun implements Cloneable {
   private final Path specDir;
-  private final String rootModule;
+  private String rootModule;
   private Path configFile;
   private Optional<Path> overlayDir = Optional.empty();
   private List<Path> libraries = List.of();
@@ -81,6 +81,10 @@ public final class TlcRun implements Cloneable {
   public TlcRun withLibrary(Path... directoriesAndJars) {
     List<Path> all = List.of(directoriesAndJars);
     return with(run -> run.libraries = all);
+  }
+
+  public TlcRun withRootModule(String name) {
+    return with(run -> run.rootModule = name);
   }
 
   public TlcRun withConfigFile(Path file) {

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.mutate.ProofMutants;
 import dev.rollcall.conformance.prove.CrossCheck;
 import dev.rollcall.conformance.prove.GapReport;
+import dev.rollcall.conformance.prove.Inference;
 import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Prover;
@@ -88,10 +89,12 @@ final class ProofJob {
     CrossCheck check = proof.crossCheck();
     check.write(entry, options.counterexamplesDir())
         .ifPresent(problem -> problems.add(problem + "\nto see it again: " + command));
+    String advice = "\nto see it again: " + command
+        + (Inference.mayHelp(proof) ? "\nto search for the missing invariants: " + command + " --infer" : "");
     for (Gap gap : proof.gaps()) {
       String explained = GapReport.write(entry, gap, options.counterexamplesDir(), command);
       // The first has its picture; what comes after it mostly has the same cause.
-      problems.add(problems.isEmpty() ? explained + "\nto see it again: " + command : GapReport.headline(entry, gap));
+      problems.add(problems.isEmpty() ? explained + advice : GapReport.headline(entry, gap));
     }
     List<Verdict.ProvedProperty> properties = proof.properties().stream().map(property -> new Verdict.ProvedProperty(
         property.name(), property.status().name().toLowerCase(Locale.ROOT), property.reason())).toList();

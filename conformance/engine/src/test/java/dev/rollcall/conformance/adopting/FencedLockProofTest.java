@@ -32,6 +32,15 @@ class FencedLockProofTest {
     assertThat(inAnyState(page)).as(gap).containsOnlyOnce(inAnyState("\n" + gap + "\n"));
   }
 
+  @Test
+  void when_the_missing_invariant_is_inferred_then_the_page_shows_the_output() throws IOException {
+    Path cfg = Files.writeString(temp.resolve("FencedLock.cfg"),
+        Files.readString(CFG).replace("  TokensWereGiven\n", ""));
+    String page = Files.readString(Path.of("../../docs/guides/own-proofs.md"));
+    String output = "FencedLock: " + Proofs.infer(SPEC, cfg).text();
+    assertThat(page).contains(output.replaceFirst("[0-9.]+ s\n", "0.1 s\n"));
+  }
+
   /** Without clients and numbers, of which there are several that show the gap. */
   private static String inAnyState(String text) {
     return text.replaceAll("\\b([ab]|[0-9]+)\\b", "_");

@@ -5,6 +5,7 @@ import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.prove.GapReport;
+import dev.rollcall.conformance.prove.Inference;
 import dev.rollcall.conformance.prove.Proof;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Prover.UnprovableException;
@@ -13,13 +14,17 @@ import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -31,15 +36,28 @@ import picocli.CommandLine.Parameters;
             + "each proof on the same module and configuration, within a bound.",
         "",
         "If a proof fails, the command prints the counterexample to induction, which is a step that may break the "
-            + "property, and writes it as an ITF trace for 'report'."},
+            + "property, and writes it as an ITF trace for 'report'.",
+        "",
+        "With --infer, it searches for the invariants that a failed proof lacks, proves the properties with them, and "
+            + "prints them as TLA+ to paste into the module. It changes no file."},
     footer = {
         "", "Exit codes: 0 proved; 1 a proof or its cross-check failed; 2 bad usage or input, or Z3 is unavailable.",
-        "", "Example:",
-        "  scripts/rollcall prove ClusterMembership"})
+        "With --infer: 0 lemmas were found (paste them), or none are needed; 1 none were found, or the cross-check failed.",
+        "", "Examples:",
+        "  scripts/rollcall prove ClusterMembership",
+        "  scripts/rollcall prove --infer ClusterMembership --time 10m"})
 final class ProveCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", arity = "0..*",
       description = "Names of proofs in models.json, or of their modules (default: all proofs).")
   private List<String> names = List.of();
+
+  @Option(names = "--infer", description = "Search for the invariants that a proof lacks, and print them.")
+  private boolean infer;
+
+  @Option(names = "--time", paramLabel = "TIME",
+      description = "With --infer: how long to search, for each proof (default: " + Inference.MINUTES + "m).")
+  @Range("1ms..24h")
+  private Duration time;
 
   @Mixin
   private ListOption list;
@@ -49,17 +67,16 @@ final class ProveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (time != null && !infer) {
+      throw new BadInputException("--time limits the search of --infer; add that option, or leave --time out");
+    }
     Manifest manifest = Manifest.read(workspace.specDir());
     if (list.isWanted()) {
       return ListOption.print(manifest.proofs().stream().map(Manifest.Proof::name).toList());
     }
     boolean holds = true;
     for (Manifest.Proof entry : proofs(manifest)) {
-      Proof proof = prove(entry);
-      List<String> unlisted = GapReport.unlisted(entry, proof);
-      print(entry, proof);
-      unlisted.forEach(problem -> System.out.println("FAIL " + problem));
-      holds &= proof.holds() && unlisted.isEmpty();
+      holds &= infer ? infer(entry) : prove(entry);
     }
     return Rollcall.exitCode(holds);
   }
@@ -83,14 +100,32 @@ final class ProveCommand implements Callable<Integer> {
     return chosen;
   }
 
-  private Proof prove(Manifest.Proof entry) {
+  private boolean prove(Manifest.Proof entry) throws IOException {
+    Proof proof = show("prove", entry, (run, progress) -> Proofs.prove(run, workspace.threads(),
+        (done, all) -> progress.accept(done + " of " + all + " steps")));
+    List<String> unlisted = GapReport.unlisted(entry, proof);
+    print(entry, proof);
+    unlisted.forEach(problem -> System.out.println("FAIL " + problem));
+    return proof.holds() && unlisted.isEmpty();
+  }
+
+  private boolean infer(Manifest.Proof entry) {
+    Duration limit = time == null ? Duration.ofMinutes(Inference.MINUTES) : time;
+    Inference inference =
+        show("infer", entry, (run, progress) -> Proofs.infer(run, workspace.threads(), limit, progress));
+    // Not indented, so that the lemmas can be pasted as they are.
+    System.out.println((inference.holds() ? "ok   " : "FAIL ") + entry.name() + ": " + inference.text());
+    return inference.holds();
+  }
+
+  /** Runs a job on a proof, and shows how far it is. */
+  private <T> T show(String stage, Manifest.Proof entry, BiFunction<TlcRun, Consumer<String>, T> job) {
     TlcRun run = entry.runIn(workspace.specDir());
-    try (Progress progress = Workspace.progress("prove", 1)) {
+    try (Progress progress = Workspace.progress(stage, 1)) {
       progress.at(entry.name(), "");
-      Proof proof = Proofs.prove(run, workspace.threads(),
-          (done, all) -> progress.at(entry.name(), done + " of " + all + " steps"));
+      T result = job.apply(run, activity -> progress.at(entry.name(), activity));
       progress.done(entry.name());
-      return proof;
+      return result;
     } catch (SpecErrorException e) {
       throw new BadSpecException(entry.name() + ": " + ModelCheck.describe(e.error()));
     } catch (UnprovableException e) {
@@ -110,6 +145,9 @@ final class ProveCommand implements Callable<Integer> {
     problems.forEach(problem -> System.out.println("\n" + problem.indent(5).stripTrailing()));
     if (!problems.isEmpty()) {
       System.out.println("\n     to see it again: " + again);
+    }
+    if (Inference.mayHelp(proof)) {
+      System.out.println("     to search for the missing invariants: " + again + " --infer");
     }
   }
 }

@@ -104,6 +104,31 @@ class ProveCommandTest {
   }
 
   @Test
+  void when_an_invariant_is_missing_then_the_suggested_command_prints_it_and_changes_no_file() throws IOException {
+    String spec = SPEC.replace("  /\\ holders = {}\n", "  /\\ latest = None\n");
+    write("Lock.tla", spec);
+    assertThat(prove().out()).contains(
+        "to search for the missing invariants: scripts/rollcall prove AnyClients --spec " + temp + " --infer");
+    CommandRun done = prove("--infer");
+    assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(done.out()).startsWith("ok   AnyClients: the proof holds with 1 lemma")
+        .contains("\nLemma1 == latest = None => holders = {}\n", "\nINVARIANTS Lemma1");
+    assertThat(temp.resolve("Lock.tla")).hasContent(spec);
+    assertThat(temp.resolve("Lock.cfg")).hasContent(CONFIG);
+
+    CommandRun late = prove("--infer", "--time", "1ms");
+    assertThat(late.exit()).as(late.err()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(late.out()).startsWith("FAIL AnyClients: no lemmas found: the time limit was reached");
+  }
+
+  @Test
+  void when_a_time_is_given_without_a_search_then_that_is_bad_usage() {
+    CommandRun done = prove("--time", "1m");
+    assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(done.err()).startsWith("error: --time limits the search of --infer");
+  }
+
+  @Test
   void when_a_name_is_unknown_then_a_similar_one_is_suggested() {
     CommandRun done = prove("AnyClient");
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);

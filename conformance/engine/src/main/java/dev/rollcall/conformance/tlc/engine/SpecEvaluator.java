@@ -19,6 +19,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +32,9 @@ import tla2sany.semantic.SemanticNode;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
+import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Enumerable;
 import util.UniqueString;
 
 /** Steps of a spec by TLC's evaluator, without its search. Not thread-safe. */
@@ -104,6 +108,28 @@ final class SpecEvaluator implements Evaluator {
     return evaluated(() -> find(action, state).stream()
         .map(part -> guards.falseConjuncts(part.action(), stateOf(state)))
         .min(Comparator.comparingInt(List::size)).orElseThrow());
+  }
+
+  @Override
+  public List<Optional<Boolean>> truthTable(StateHandle state, String predicate, List<String> sets) {
+    ModuleNode root = tool.getSpecProcessor().getRootModule();
+    OpDefNode definition = root.getOpDef(predicate);
+    Stream<Context> arguments = Stream.of(Context.Empty);
+    for (int i = 0; i < sets.size(); i++) {
+      FormalParamNode param = definition.getParams()[i];
+      SemanticNode set = root.getOpDef(sets.get(i)).getBody();
+      List<?> elements = evaluated(() -> ((Enumerable) tool.eval(set, Context.Empty, stateOf(state))).elements().all());
+      arguments = arguments.flatMap(others -> elements.stream().map(element -> others.cons(param, element)));
+    }
+    return arguments.map(context -> truth(definition.getBody(), context, stateOf(state))).toList();
+  }
+
+  private Optional<Boolean> truth(SemanticNode formula, Context context, TLCState state) {
+    try {
+      return tool.eval(formula, context, state) instanceof BoolValue truth ? Optional.of(truth.val) : Optional.empty();
+    } catch (RuntimeException e) {
+      return Optional.empty();
+    }
   }
 
   private List<Named> find(ActionLabel action, StateHandle state) {

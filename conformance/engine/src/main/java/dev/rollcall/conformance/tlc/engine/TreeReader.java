@@ -17,6 +17,7 @@ import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -71,6 +72,8 @@ final class TreeReader {
   private final Overrides overrides;
   private final Set<String> standardModules;
   private final Set<String> modelValues;
+  /** What the names mean at the end of the root module. */
+  private final Map<String, SymbolNode> names = new HashMap<>();
   private final Map<Symbol, Value> constants = new LinkedHashMap<>();
   private final IdentityHashMap<SymbolNode, Symbol> symbols = new IdentityHashMap<>();
   /** What {@code @} stands for, by the clause of an EXCEPT to which it belongs. */
@@ -80,6 +83,8 @@ final class TreeReader {
     this.tool = tool;
     this.root = tool.getSpecProcessor().getRootModule();
     this.overrides = new Overrides(tool);
+    Stream.of(root.getConstantDecls(), root.getVariableDecls(), root.getOpDefs(), root.getThmOrAssDefs())
+        .<SymbolNode>flatMap(Stream::of).forEach(node -> names.put(node.getName().toString(), node));
     this.modelValues = Arrays.stream(ModelValue.mvs).map(ModelValue::toString).collect(Collectors.toSet());
     this.standardModules = Arrays.stream(tool.getSpecProcessor().getModuleTbl().getModuleNodes())
         .filter(ModuleNode::isStandard).map(module -> module.getName().toString()).collect(Collectors.toSet());
@@ -102,7 +107,7 @@ final class TreeReader {
     return new Spec(Collections.unmodifiableMap(constants), modelValues, variables, assumptions,
         named(config.getSpec()), named(config.getInit()),
         named(config.getNext()), invariants.stream().map(this::named).toList(),
-        properties.stream().map(this::named).toList());
+        properties.stream().map(this::named).toList(), Set.copyOf(names.keySet()));
   }
 
   /** TLC checks an ASSUME, but no AXIOM: a proof from a false one would say nothing about this configuration. */
@@ -166,6 +171,9 @@ final class TreeReader {
       default -> Symbol.Kind.DEFINITION;
     });
     symbols.put(node, symbol);
+    if (names.get(symbol.name()) == node && !node.isLocal()) {
+      symbol.export();
+    }
     if (replacement.isPresent()) {
       define(symbol, node, replacement.get());
     } else if (overrides.isInJava(node)) {

@@ -1,0 +1,156 @@
+package dev.rollcall.conformance.prove;
+
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.prove.Inference.Result;
+import dev.rollcall.conformance.prove.Lemma.Shape;
+import dev.rollcall.conformance.prove.Vocabulary.Range;
+import dev.rollcall.conformance.tlc.Expression.Spec;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Infers the invariants that a proof lacks. Nothing here has to be trusted: lemmas are reported only after their text has
+ * been parsed, proved by {@link Prover} and cross-checked like any other invariant.
+ */
+public final class Inferrer {
+  /** Of constant sets in the search. It grows up to here while the lemmas hold only for small sets. */
+  private static final int LAST_SIZE = 5;
+  private static final String ADVICE = """
+      The counterexamples of the proof show which states an invariant has to exclude. Write one for some of them, or
+      define an operator for a condition that no clause can express, such as one with \\E, and use it in a guard or an
+      invariant. Then search again. The properties may also be false for other constants: check a larger model.""";
+
+  private final TlcRun run;
+  private final int workers;
+  private final Consumer<String> progress;
+  private final Manifest.Proof entry;
+  /** What the candidates are made of, once that is known. */
+  private String candidates = "";
+
+  private Inferrer(TlcRun run, int workers, Consumer<String> progress) {
+    this.run = run;
+    this.workers = workers;
+    this.progress = progress;
+    this.entry = new Manifest.Proof(run.rootModule(), run.rootModule(), run.model() + ".cfg", ModelSet.QUICK);
+  }
+
+  /**
+   * @param limit for the search; the proofs before and after it are not counted
+   * @throws Prover.UnprovableException if the specification cannot be translated
+   */
+  public static Inference infer(TlcRun run, int workers, Duration limit, Consumer<String> progress) {
+    if (run.overlayDir().isPresent()) {
+      throw new IllegalArgumentException("lemmas cannot be inferred for a run with an overlay");
+    }
+    return new Inferrer(run, workers, progress).infer(limit);
+  }
+
+  private Inference infer(Duration limit) {
+    Proof proof = prove(run, "proving without lemmas");
+    if (proof.holds()) {
+      return without(Result.NOT_NEEDED, proof, "the proof holds as it is, so no lemmas are needed\n" + proof.text());
+    } else if (proof.crossCheck().failed()) {
+      return without(Result.CROSS_CHECK_FAILED, proof, (proof.crossCheck().outcome() instanceof Outcome.Violated
+          ? "the specification has a bug, so no lemma can complete the proof\n"
+          : "no search for lemmas, because TLC cannot check the configuration\n")
+          + proof.crossCheck().problem(entry).orElseThrow());
+    } else if (!Inference.mayHelp(proof)) {
+      return without(Result.NOT_FOUND, proof, "no lemma can complete the proof, because it fails in an initial state\n"
+          + GapReport.text(entry, proof.gaps().get(0)) + "\nCorrect the initial condition, or add an ASSUME.");
+    }
+    Map<String, String> sorts = new HashMap<>();
+    Budget budget = new Budget(limit, progress);
+    try {
+      return Prover.translating(sorts, () -> search(proof, sorts, budget));
+    } catch (Budget.Spent e) {
+      return notFound(proof, "the time limit was reached while " + budget.activity() + "; a longer one may help");
+    }
+  }
+
+  /** Unlike an ordinary proof, this one is cross-checked even if nothing is proved: the properties may be false. */
+  private Proof prove(TlcRun model, String activity) {
+    progress.accept(activity);
+    Proof proof =
+        Prover.prove(model, workers, (done, all) -> progress.accept(activity + ", " + done + " of " + all + " steps"));
+    progress.accept("cross-checking with TLC");
+    return CrossCheck.always(proof, model, CrossCheck.BOUND);
+  }
+
+  private Inference search(Proof failed, Map<String, String> sorts, Budget budget) {
+    budget.report("collecting atoms");
+    Spec spec = Tlc.read(run);
+    // Further invariants cannot harm the goals that are proved already.
+    Predicate<Goal> isOpen = goal -> failed.gaps().stream()
+        .anyMatch(gap -> gap.property().equals(goal.property()) && gap.at().equals(goal.formula().at()));
+    Vocabulary vocabulary;
+    SmallCase small;
+    try (Encoding general = new Encoding(spec, sorts, Map.of())) {
+      vocabulary = new Vocabulary(run, spec, general);
+      small = new SmallCase(spec, sorts, new Induction(general, vocabulary, isOpen, 1).words());
+    }
+    budget.report("sampling reachable states");
+    List<Sample> reachable = Sample.reachable(run, vocabulary, budget);
+    candidates =
+        String.format(Locale.ROOT, "Candidates: clauses over %d atoms, %s, that hold in %,d sampled states (seed %d).",
+            vocabulary.atoms.size(), vocabulary.ranges.isEmpty() ? "without quantifiers" : vocabulary.ranges.stream()
+                .map(Range::text).collect(Collectors.joining(", ", "quantified over ", "")),
+            reachable.size(), Sample.SEED) + "\n";
+    try (LemmaSearch search = new LemmaSearch(
+        size -> new Induction(new Encoding(spec, sorts, small.universe(size)), vocabulary, isOpen, size),
+        Shape.all(vocabulary, reachable), reachable, budget)) {
+      Set<Lemma> rejected = Set.of();
+      for (int size = LemmaSearch.FIRST_SIZE; size <= LAST_SIZE; size++) {
+        Optional<SortedSet<Lemma>> lemmas = search.run(size);
+        if (lemmas.isEmpty()) {
+          return notFound(failed, "no set of candidates makes the proof hold");
+        }
+        Optional<Inference> proved =
+            lemmas.get().equals(rejected) ? Optional.empty() : confirm(lemmas.get(), vocabulary, budget);
+        if (proved.isPresent()) {
+          return proved.get();
+        }
+        rejected = lemmas.get();
+      }
+    }
+    return notFound(failed, "what suffices for sets of up to " + LAST_SIZE + " elements cannot be proved in general");
+  }
+
+  /** Proves the text that the user is going to paste. */
+  private Optional<Inference> confirm(Set<Lemma> lemmas, Vocabulary vocabulary, Budget budget) {
+    List<String> names = vocabulary.numbered("Lemma").limit(lemmas.size()).toList();
+    Iterator<String> name = names.iterator();
+    List<String> definitions = lemmas.stream().map(lemma -> lemma.definition(name.next(), vocabulary)).toList();
+    String module = String.join("\n", definitions);
+    String line = "INVARIANTS " + String.join(" ", names);
+    Proof proof = Extension.apply(run, module, line, model -> prove(model, "proving with lemmas"));
+    String text = "the proof holds with " + (lemmas.size() == 1 ? "1 lemma" : lemmas.size() + " lemmas")
+        + (budget.isSpent() ? ", which were not minimized within the time limit\n" : "\n") + proof.text()
+        + "\n\nAdd to the end of " + run.rootModule() + ".tla:\n\n" + module
+        + "\n\nAdd to the configuration " + run.model() + ":\n\n" + line;
+    return Optional.of(new Inference(Result.FOUND, definitions, line, proof, text)).filter(Inference::holds);
+  }
+
+  private Inference notFound(Proof proof, String reason) {
+    return without(Result.NOT_FOUND, proof,
+        "no lemmas found: " + reason + "\n" + GapReport.headline(entry, proof.gaps().get(0)) + "\n" + candidates
+            + ADVICE);
+  }
+
+  private static Inference without(Result result, Proof proof, String text) {
+    return new Inference(result, List.of(), "", proof, text);
+  }
+}

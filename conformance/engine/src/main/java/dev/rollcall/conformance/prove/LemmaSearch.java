@@ -1,0 +1,116 @@
+package dev.rollcall.conformance.prove;
+
+import dev.rollcall.conformance.prove.Induction.Counterexample;
+import dev.rollcall.conformance.prove.Lemma.Shape;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+
+/**
+ * Searches for the simplest lemmas that make an induction succeed. This is Houdini (Flanagan and Leino, 2001), made lazy:
+ * Z3 sees a candidate only once it is needed to exclude a counterexample. Not thread-safe.
+ *
+ * <p>The result is the least set in the order of lemmas, compared from the most complex lemma down. It is therefore
+ * minimal, and does not depend on which counterexamples Z3 happens to return.
+ */
+final class LemmaSearch implements AutoCloseable {
+  /** Of constant sets. Lemmas that hold for this size usually hold for any. */
+  static final int FIRST_SIZE = 3;
+
+  private final IntFunction<Induction> inductionOfSize;
+  private final List<Shape> shapes;
+  private final List<Sample> reachable;
+  private final Budget budget;
+  /** By the size of their sets, from 1 on: small counterexamples are found sooner. */
+  private final List<Induction> inductions = new ArrayList<>();
+  /** Most of them refute later attempts too, which saves a call of Z3. */
+  private final List<Counterexample> counterexamples = new ArrayList<>();
+
+  LemmaSearch(IntFunction<Induction> inductionOfSize, List<Shape> shapes, List<Sample> reachable, Budget budget) {
+    this.inductionOfSize = inductionOfSize;
+    this.shapes = shapes;
+    this.reachable = reachable;
+    this.budget = budget;
+  }
+
+  /** Returns the simplest lemmas that suffice for sets of up to so many elements; empty if no candidates do. */
+  Optional<SortedSet<Lemma>> run(int elements) {
+    while (inductions.size() < elements) {
+      budget.check();
+      inductions.add(inductionOfSize.apply(inductions.size() + 1));
+    }
+    int greatest = shapes.get(shapes.size() - 1).size();
+    for (int size : shapes.stream().map(Shape::size).distinct().toList()) {
+      budget.report("trying lemmas up to size " + size + " of " + greatest);
+      Optional<SortedSet<Lemma>> found =
+          sufficient(Set.of(), shapes.stream().filter(shape -> shape.size() <= size).toList(), lemma -> true);
+      if (found.isPresent()) {
+        return found.map(this::simplest);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Replaces the most complex lemma by simpler ones or by none, until each is known to be needed or the time is up. */
+  private SortedSet<Lemma> simplest(SortedSet<Lemma> first) {
+    SortedSet<Lemma> lemmas = first;
+    SortedSet<Lemma> needed = new TreeSet<>();
+    try {
+      while (needed.size() < lemmas.size()) {
+        budget.report("simplifying " + lemmas.size() + " lemmas");
+        Lemma worst = (needed.isEmpty() ? lemmas : lemmas.headSet(needed.first())).last();
+        Optional<SortedSet<Lemma>> simpler = sufficient(needed, shapes.subList(0, shapes.indexOf(worst.shape()) + 1),
+            lemma -> lemma.compareTo(worst) < 0);
+        if (simpler.isPresent()) {
+          lemmas = simpler.get();
+        } else {
+          needed.add(worst);
+        }
+      }
+      return lemmas;
+    } catch (Budget.Spent e) {
+      return lemmas;
+    }
+  }
+
+  /** Returns the given lemmas with allowed ones such that the induction succeeds, if there are any. */
+  private Optional<SortedSet<Lemma>> sufficient(Set<Lemma> given, List<Shape> allowed, Predicate<Lemma> isAllowed) {
+    Candidates candidates = new Candidates(allowed, reachable, budget);
+    SortedSet<Lemma> lemmas = new TreeSet<>(given);
+    for (Optional<Counterexample> next = counterexample(lemmas); next.isPresent(); next = counterexample(lemmas)) {
+      Counterexample step = next.get();
+      Optional<Lemma> excluding = step.before().flatMap(candidates::excluding).filter(isAllowed);
+      if (excluding.isPresent()) {
+        lemmas.add(excluding.get());
+      } else {
+        // Every candidate holds before the step, so each inductive set of them holds after it.
+        candidates.requireTrueIn(step.after());
+        lemmas.removeIf(lemma -> !lemma.holdsIn(step.after()));
+        if (step.breaksGoal() || !lemmas.containsAll(given)) {
+          return Optional.empty();
+        }
+      }
+    }
+    return Optional.of(lemmas);
+  }
+
+  private Optional<Counterexample> counterexample(Set<Lemma> lemmas) {
+    budget.check();
+    return counterexamples.stream().filter(known -> known.refutes(lemmas)).findFirst().or(() -> {
+      Optional<Counterexample> found =
+          inductions.stream().flatMap(induction -> induction.counterexample(lemmas, budget).stream()).findFirst();
+      found.ifPresent(counterexamples::add);
+      return found;
+    });
+  }
+
+  @Override
+  public void close() {
+    inductions.forEach(Induction::close);
+  }
+}

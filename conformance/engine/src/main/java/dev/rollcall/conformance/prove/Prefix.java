@@ -1,0 +1,83 @@
+package dev.rollcall.conformance.prove;
+
+import dev.rollcall.conformance.prove.Vocabulary.Atom;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * The quantifiers of a lemma, such as {@code \A p, q \in Processes, n \in Nodes}, and the literals over their variables.
+ * A <i>row</i> is the set of literals that are true for one assignment to the variables. Not thread-safe.
+ */
+final class Prefix {
+  /** For each variable, the index of its set. */
+  final List<Integer> ranges;
+  /** Literal {@code 2 * i} is instance i, and literal {@code 2 * i + 1} its negation. */
+  final List<Application> instances = new ArrayList<>();
+  private final Map<Sample, List<BitSet>> rows = new IdentityHashMap<>();
+  private final Map<BitSet, BitSet> interned = new HashMap<>();
+
+  /**
+   * An atom that is applied to variables of the prefix.
+   *
+   * @param index of the atom in the vocabulary
+   * @param isPartial whether TLC cannot evaluate it in some reachable state
+   */
+  record Application(Atom atom, int index, List<Integer> variables, boolean isPartial) {
+    /** Returns its entry in the tables of a state, for an assignment to the variables of the prefix. */
+    <T> T in(List<List<T>> tables, List<Integer> sizes, List<Integer> assignment) {
+      return tables.get(index).get(position(atom.ranges(), sizes, i -> assignment.get(variables.get(i))));
+    }
+  }
+
+  Prefix(List<Integer> ranges, List<Atom> atoms, IntPredicate isPartial) {
+    this.ranges = ranges;
+    for (int i = 0; i < atoms.size(); i++) {
+      for (List<Integer> variables : Vocabulary
+          .product(atoms.get(i).ranges().stream().map(set -> Vocabulary.indices(ranges, set::equals)).toList())) {
+        instances.add(new Application(atoms.get(i), i, variables, isPartial.test(i)));
+      }
+    }
+  }
+
+  static boolean isPositive(int literal) {
+    return literal % 2 == 0;
+  }
+
+  Application instance(int literal) {
+    return instances.get(literal / 2);
+  }
+
+  /** Returns all ways to choose one element from each of some ranges, in lexicographic order. */
+  static List<List<Integer>> assignments(List<Integer> ranges, List<Integer> sizes) {
+    return Vocabulary.product(ranges.stream().map(set -> IntStream.range(0, sizes.get(set)).boxed().toList()).toList());
+  }
+
+  /** Returns where an assignment stands among all {@link #assignments}. */
+  static int position(List<Integer> ranges, List<Integer> sizes, IntUnaryOperator assignment) {
+    int position = 0;
+    for (int i = 0; i < ranges.size(); i++) {
+      position = position * sizes.get(ranges.get(i)) + assignment.applyAsInt(i);
+    }
+    return position;
+  }
+
+  /** Returns the distinct rows of a state. */
+  List<BitSet> rows(Sample state) {
+    return rows.computeIfAbsent(state, key -> assignments(ranges, state.sizes()).stream().map(assignment -> {
+      BitSet row = new BitSet();
+      for (int i = 0; i < instances.size(); i++) {
+        Optional<Boolean> truth = instances.get(i).in(state.tables(), state.sizes(), assignment);
+        row.set(2 * i + (truth.orElse(false) ? 0 : 1), truth.isPresent());
+      }
+      return interned.computeIfAbsent(row, first -> first);
+    }).distinct().toList());
+  }
+}

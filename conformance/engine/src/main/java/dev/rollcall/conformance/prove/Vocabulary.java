@@ -1,0 +1,152 @@
+package dev.rollcall.conformance.prove;
+
+import com.microsoft.z3.BoolExpr;
+import dev.rollcall.conformance.prove.Term.Truth;
+import dev.rollcall.conformance.tlc.Expression;
+import dev.rollcall.conformance.tlc.Expression.Bound;
+import dev.rollcall.conformance.tlc.Expression.Spec;
+import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.Value;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What lemmas are made of: the sets that they quantify over, and atoms that both Z3 and TLC can evaluate. */
+final class Vocabulary {
+  private static final int MOST_PARAMS = 3;
+  private static final int MOST_ELEMENTS = 8;
+
+  /** Names and numbers count once. A string counts twice, so that a named set of strings is preferred to it. */
+  private static final Pattern WEIGHTY = Pattern.compile("(?<![\\w\\\\])\\w+|\"(?=\\w)");
+
+  final List<Range> ranges = new ArrayList<>();
+  final List<Atom> atoms = new ArrayList<>();
+  private final Set<String> names;
+  private final Formulas formulas;
+
+  /**
+   * A constant set.
+   *
+   * @param size in the configuration
+   * @param variables what the specification calls its elements, the shortest first
+   */
+  record Range(Expression set, String text, Type element, int size, List<String> variables) {}
+
+  /**
+   * An atomic formula.
+   *
+   * @param ranges for each parameter, the index of its set
+   * @param text with placeholders for the parameters, like its negation
+   */
+  record Atom(Expression formula, List<Symbol> params, List<Integer> ranges, String text, String negation) {
+    /** Returns how hard it is to read. */
+    int weight() {
+      return (int) WEIGHTY.matcher(text).results().count();
+    }
+
+    String text(boolean isPositive, List<String> args) {
+      String written = isPositive ? text : negation;
+      for (int i = 0; i < args.size(); i++) {
+        written = written.replace(Notation.placeholder(i), args.get(i));
+      }
+      return written;
+    }
+  }
+
+  Vocabulary(TlcRun run, Spec spec, Encoding encoding) {
+    this.names = spec.names();
+    this.formulas = new Formulas(spec, encoding);
+    addRanges(run);
+    Set<BoolExpr> seen = new HashSet<>(List.of(encoding.logic.yes, encoding.logic.no));
+    Stream<Expression> equalities = ranges.stream()
+        .map(range -> Formulas.apply("=", formulas.any(range.element), formulas.any(range.element)));
+    Stream.concat(formulas.all.stream(), equalities).forEach(formula -> {
+      List<Symbol> params = formulas.params(formula);
+      Optional<String> text = text(formula, params);
+      if (params.size() <= MOST_PARAMS && text.isPresent()
+          && formulas.value(formula).orElse(null) instanceof Truth truth && seen.add(truth.value())) {
+        seen.add(encoding.logic.not(truth.value()));
+        String negation = new Notation(names, params).negated(formula);
+        product(params.stream().map(param -> indices(ranges, range -> range.element.equals(formulas.typeOf(param))))
+            .toList()).forEach(sets -> atoms.add(new Atom(formula, params, sets, text.get(), negation)));
+      }
+    });
+  }
+
+  private void addRanges(TlcRun run) {
+    Map<String, List<Bound>> bounds = new LinkedHashMap<>();
+    formulas.bounds.forEach(bound -> text(bound.set(), List.of()).filter(text -> isConstant(bound.set()))
+        .ifPresent(text -> bounds.computeIfAbsent(text, key -> new ArrayList<>()).add(bound)));
+    Map<String, Value> values = Tlc.evaluate(run.withSets(bounds.keySet()), tlc -> tlc.spec().constants());
+    Set<Term> seen = new HashSet<>();
+    bounds.forEach((text, all) -> {
+      Expression set = all.get(0).set();
+      Type element = Sets.container(formulas.value(set).orElseThrow()).element();
+      if (values.get(text) instanceof Value.Set value && !value.elements().isEmpty()
+          && value.elements().size() <= MOST_ELEMENTS && !(element instanceof Type.Tuple)
+          && formulas.value(Formulas.apply("\\in", formulas.any(element), set)).filter(seen::add).isPresent()) {
+        ranges.add(new Range(set, text, element, value.elements().size(),
+            all.stream().flatMap(bound -> bound.names().stream()).map(Symbol::name).distinct()
+                .sorted(Comparator.comparingInt(String::length)).toList()));
+      }
+    });
+  }
+
+  private static boolean isConstant(Expression expression) {
+    return Formulas.symbols(expression).allMatch(
+        symbol -> symbol.kind() != Symbol.Kind.VARIABLE && (symbol.body() == null || isConstant(symbol.body())));
+  }
+
+  private Optional<String> text(Expression expression, List<Symbol> params) {
+    try {
+      return Optional.of(new Notation(names, params).of(expression));
+    } catch (Untranslatable e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns different names for variables over these ranges: those of the specification, as far as they are free. */
+  List<String> variables(List<Integer> sets) {
+    List<String> chosen = new ArrayList<>();
+    for (int set : sets) {
+      List<String> usual = ranges.get(set).variables;
+      chosen.add(Stream.concat(usual.stream(), numbered(usual.get(0)))
+          .filter(name -> isFree(name) && !chosen.contains(name)).findFirst().orElseThrow());
+    }
+    return chosen;
+  }
+
+  /** Returns the names of this stem and a number that the root module does not use. */
+  Stream<String> numbered(String stem) {
+    return Stream.iterate(1, i -> i + 1).map(i -> stem + i).filter(this::isFree);
+  }
+
+  private boolean isFree(String name) {
+    return names.stream().noneMatch(taken -> taken.equals(name) || taken.startsWith(name + "!"));
+  }
+
+  static <T> List<Integer> indices(List<T> all, Predicate<T> wanted) {
+    return IntStream.range(0, all.size()).filter(i -> wanted.test(all.get(i))).boxed().toList();
+  }
+
+  /** Returns the Cartesian product, in lexicographic order. */
+  static <T> List<List<T>> product(List<List<T>> factors) {
+    List<List<T>> tuples = List.of(List.of());
+    for (List<T> factor : factors) {
+      tuples = tuples.stream().flatMap(first -> factor.stream()
+          .map(last -> Stream.concat(first.stream(), Stream.of(last)).toList())).toList();
+    }
+    return tuples;
+  }
+}

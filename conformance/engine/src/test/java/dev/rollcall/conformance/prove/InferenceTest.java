@@ -1,0 +1,201 @@
+package dev.rollcall.conformance.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.Proofs;
+import dev.rollcall.conformance.prove.Inference.Result;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The search for lemmas, on small modules. */
+class InferenceTest {
+  private static final Duration AMPLE = Duration.ofHours(1);
+  /** A baton is at the desk, on its way to a runner, or with a runner. */
+  private static final String BATON = """
+      CONSTANT Runners
+      VARIABLES atDesk, sent, holds
+      Init == atDesk = TRUE /\\ sent = {} /\\ holds = [r \\in Runners |-> FALSE]
+      Send(r) == atDesk /\\ atDesk' = FALSE /\\ sent' = sent \\union {r} /\\ UNCHANGED holds
+      Take(r) == r \\in sent /\\ sent' = sent \\ {r} /\\ holds' = [holds EXCEPT ![r] = TRUE] /\\ UNCHANGED atDesk
+      Return(r) == holds[r] /\\ holds' = [holds EXCEPT ![r] = FALSE] /\\ atDesk' = TRUE /\\ UNCHANGED sent
+      Next == \\E r \\in Runners : Send(r) \\/ Take(r) \\/ Return(r)
+      TypeOK == atDesk \\in BOOLEAN /\\ sent \\subseteq Runners /\\ holds \\in [Runners -> BOOLEAN]
+      Safe == \\A r, s \\in Runners : holds[r] /\\ holds[s] => r = s
+      """;
+  private static final String RUNNERS = "CONSTANT Runners = {r1, r2}";
+
+  @TempDir
+  private Path temp;
+
+  private Path write(String module, String body) throws IOException {
+    return Files.writeString(temp.resolve(module + ".tla"),
+        "---- MODULE " + module + " ----\nEXTENDS Naturals\n" + body + "\n====\n");
+  }
+
+  private TlcRun model(String body, String entries) throws IOException {
+    return TlcRun.of(write("Root", body),
+        Files.writeString(temp.resolve("Root.cfg"), "INIT Init NEXT Next INVARIANTS TypeOK Safe\n" + entries));
+  }
+
+  private Inference infer(String body, String entries) throws IOException {
+    return Proofs.infer(model(body, entries), 1, AMPLE, activity -> {});
+  }
+
+  /** Returns the lemmas, after checking that the proof holds if they are pasted. */
+  private List<String> pasted(String body, String entries) throws IOException {
+    Inference inference = infer(body, entries);
+    assertThat(inference.result()).as(inference.text()).isEqualTo(Result.FOUND);
+    TlcRun edited = model(body + String.join("\n", inference.definitions()), entries + "\n" + inference.entry());
+    assertThat(Proofs.prove(edited, 1, (done, all) -> {}).holds()).isTrue();
+    return inference.definitions();
+  }
+
+  @Test
+  void when_lemmas_depend_on_each_other_then_the_simplest_set_is_found_for_any_configuration() throws IOException {
+    List<String> lemmas = pasted(BATON, RUNNERS);
+    assertThat(lemmas).containsExactly(
+        "Lemma1 == atDesk => sent = {}",
+        "Lemma2 == \\A r \\in Runners : atDesk => ~holds[r]",
+        "Lemma3 == \\A r \\in Runners : holds[r] => sent = {}",
+        "Lemma4 == \\A r, s \\in Runners : r \\in sent /\\ s \\in sent => r = s");
+    // With one runner, many more candidates hold in all reachable states.
+    assertThat(infer(BATON, "CONSTANT Runners = {r1}").definitions()).isEqualTo(lemmas);
+  }
+
+  @Test
+  void when_the_module_uses_the_obvious_names_then_others_are_chosen() throws IOException {
+    assertThat(pasted(BATON + "r == 1\nLOCAL s == 2\nLemma1 == 3\n", RUNNERS))
+        .contains("Lemma5 == \\A r1, r2 \\in Runners : r1 \\in sent /\\ r2 \\in sent => r1 = r2");
+  }
+
+  @Test
+  void when_a_lemma_needs_an_existential_quantifier_then_it_uses_an_operator_of_the_module() throws IOException {
+    assertThat(pasted(
+        """
+            CONSTANTS Users, Signers
+            VARIABLES signed, queued, served
+            IsApproved(u) == \\E s \\in Signers : <<s, u>> \\in signed
+            Init == signed = {} /\\ queued = {} /\\ served = {}
+            Next == \\E u \\in Users :
+              \\/ \\E s \\in Signers : signed' = signed \\union {<<s, u>>} /\\ queued' = queued \\union {u} /\\ UNCHANGED served
+              \\/ u \\in queued /\\ served' = served \\union {u} /\\ UNCHANGED <<signed, queued>>
+            TypeOK == signed \\subseteq Signers \\X Users /\\ queued \\subseteq Users /\\ served \\subseteq Users
+            Safe == \\A u \\in served : IsApproved(u)
+            """,
+        "CONSTANTS Users = {u1, u2} Signers = {s1, s2}"))
+        .containsExactly("Lemma1 == \\A u \\in Users : u \\in queued => IsApproved(u)");
+  }
+
+  @Test
+  void when_an_atom_is_defined_only_in_an_instance_then_it_is_written_in_terms_of_the_root() throws IOException {
+    write("Job", """
+        CONSTANT Ids
+        VARIABLES job, result
+        IsIn(i, wanted) == job[i].phase = wanted
+        Init == job = [i \\in Ids |-> [phase |-> "new", tries |-> 0]] /\\ result = [i \\in Ids |-> 1]
+        Next == \\E i \\in Ids :
+          \\/ job' = [job EXCEPT ![i].phase = "run", ![i].tries = @ + 1] /\\ UNCHANGED result
+          \\/ IsIn(i, "run") /\\ result' = [result EXCEPT ![i] = job[i].tries] /\\ UNCHANGED job
+        """);
+    assertThat(pasted("""
+        CONSTANT N
+        VARIABLES task, out
+        J == INSTANCE Job WITH Ids <- 1..N, job <- task, result <- out
+        IsIn(a, b) == FALSE
+        Init == J!Init
+        Next == J!Next
+        TypeOK == task \\in [1..N -> [phase : {"new", "run"}, tries : Nat]] /\\ out \\in [1..N -> Nat]
+        Safe == \\A i \\in 1..N : out[i] > 0
+        Bound == \\A i \\in 1..N : task[i].tries < 3
+        """, "CONSTANT N = 2 CONSTRAINT Bound"))
+        .containsExactly("Lemma1 == \\A i \\in 1..N : task[i].phase = \"run\" => task[i].tries > 0");
+  }
+
+  @Test
+  void when_an_atom_is_not_defined_in_every_state_then_it_comes_after_its_guard() throws IOException {
+    assertThat(pasted("""
+        CONSTANTS Nodes, None
+        ASSUME None \\notin Nodes
+        VARIABLES level, leader, used
+        Init == level = [n \\in Nodes |-> 0] /\\ leader = None /\\ used = 1
+        Next ==
+          \\/ \\E n \\in Nodes : level' = [level EXCEPT ![n] = 1] /\\ leader' = n /\\ UNCHANGED used
+          \\/ leader # None /\\ used' = (IF level[leader] = 1 THEN 1 ELSE 0) /\\ UNCHANGED <<level, leader>>
+        TypeOK == level \\in [Nodes -> Nat] /\\ leader \\in Nodes \\union {None} /\\ used \\in Nat
+        Safe == used = 1
+        """, "CONSTANTS Nodes = {n1, n2} None = None"))
+        .containsExactly("Lemma1 == leader = None \\/ level[leader] = 1");
+  }
+
+  @Test
+  void when_the_proof_holds_then_no_lemmas_are_needed() throws IOException {
+    Inference inference = infer(BATON.replace("=> r = s", "=> holds[s]"), RUNNERS);
+    assertThat(inference.result()).isEqualTo(Result.NOT_NEEDED);
+    assertThat(inference.holds()).isTrue();
+    assertThat(inference.text()).startsWith("the proof holds as it is");
+  }
+
+  @Test
+  void when_a_reachable_state_violates_an_invariant_then_the_trace_is_shown() throws IOException {
+    TlcRun run = model(BATON.replace("Send(r) == atDesk /\\", "Send(r) =="), RUNNERS);
+    assertThatThrownBy(() -> Proofs.infer(temp.resolve("Root.tla"), run.configFile()))
+        .isInstanceOf(AssertionError.class)
+        .hasMessageContainingAll("Root: the specification has a bug", "Safe is violated", "Take(r = r2)");
+  }
+
+  @Test
+  void when_a_property_is_false_only_for_other_constants_then_nothing_is_found() throws IOException {
+    Inference inference = infer(BATON.replace("Send(r) == atDesk /\\", "Send(r) =="), "CONSTANT Runners = {r1}");
+    assertThat(inference.result()).isEqualTo(Result.NOT_FOUND);
+    assertThat(inference.holds()).isFalse();
+    assertThat(inference.definitions()).isEmpty();
+    assertThat(inference.text()).startsWith("no lemmas found: no set of candidates")
+        .contains("Safe may not hold", "quantified over Runners", "check a larger model");
+  }
+
+  @Test
+  void when_lemmas_hold_only_for_small_sets_then_they_are_not_reported() throws IOException {
+    Inference inference = infer("""
+        CONSTANT S
+        VARIABLES armed, fired
+        IsLarge == \\E a, b, c, d \\in S : a \\notin {b, c, d} /\\ b \\notin {c, d} /\\ c # d
+        Init == armed = FALSE /\\ fired = FALSE
+        Next == armed' = (\\E a \\in S : IsLarge) /\\ fired' = armed
+        TypeOK == armed \\in BOOLEAN /\\ fired \\in BOOLEAN
+        Safe == ~fired
+        """, "CONSTANT S = {s1, s2}");
+    assertThat(inference.result()).as(inference.text()).isEqualTo(Result.NOT_FOUND);
+  }
+
+  @Test
+  void when_an_initial_state_violates_an_invariant_for_other_constants_then_there_is_no_search() throws IOException {
+    Inference inference = infer(BATON.replace("|-> FALSE", "|-> TRUE"), "CONSTANT Runners = {r1}");
+    assertThat(inference.text()).startsWith("no lemma can complete the proof, because it fails in an initial state");
+  }
+
+  @Test
+  void when_the_time_is_up_then_it_says_so() throws IOException {
+    Inference inference = Proofs.infer(model(BATON, RUNNERS), 1, Duration.ZERO, activity -> {});
+    assertThat(inference.result()).isEqualTo(Result.NOT_FOUND);
+    assertThat(inference.text()).startsWith("no lemmas found: the time limit was reached while collecting atoms");
+  }
+
+  @Test
+  void when_the_thread_is_interrupted_then_the_search_ends() throws IOException {
+    TlcRun run = model(BATON, RUNNERS);
+    assertThatThrownBy(() -> Proofs.infer(run, 1, AMPLE, activity -> {
+      if (activity.startsWith("trying lemmas")) {
+        Thread.currentThread().interrupt();
+      }
+    })).isInstanceOf(CancellationException.class);
+    assertThat(Thread.interrupted()).isTrue();
+  }
+}
