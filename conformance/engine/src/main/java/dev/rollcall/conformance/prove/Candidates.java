@@ -51,7 +51,7 @@ final class Candidates {
 
     Table(Prefix prefix) {
       this.prefix = prefix;
-      this.misses = Stream.generate(BitSet::new).limit(2L * prefix.instances.size()).toList();
+      this.misses = Stream.generate(BitSet::new).limit(2L * prefix.applications.size()).toList();
       states.forEach(this::add);
     }
 

@@ -25,7 +25,8 @@ import java.util.stream.Stream;
 
 /**
  * Collects the atomic formulas of a specification: those that the types of its variables suggest, and those of its
- * guards, assignments and properties. A bound name becomes a parameter, of which only the type is kept. Not thread-safe.
+ * guards, assignments and properties. A bound name becomes a parameter, of which only the type is kept. Not
+ * thread-safe.
  */
 final class Formulas {
   private static final Place NOWHERE = new Place("", 0);

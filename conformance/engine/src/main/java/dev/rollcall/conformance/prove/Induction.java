@@ -29,8 +29,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds counterexamples to the induction of some goals together with lemmas. Constant sets have few elements here, so Z3
- * answers quickly and its models can be read as samples. Not thread-safe.
+ * Finds counterexamples to the induction of some goals together with lemmas. Constant sets have few elements here, so
+ * Z3 answers quickly and its models can be read as samples. Not thread-safe.
  */
 final class Induction implements AutoCloseable {
   /** In Z3's own unit. */
@@ -199,7 +199,7 @@ final class Induction implements AutoCloseable {
           .map(assignment -> logic.or(Stream.concat(
               chosen(prefix.ranges, assignment).stream().map(element -> logic.not(element.condition())),
               lemma.literals().stream().mapToObj(literal -> {
-                BoolExpr atom = prefix.instance(literal).in(tables, sizes, assignment);
+                BoolExpr atom = prefix.application(literal).in(tables, sizes, assignment);
                 return Prefix.isPositive(literal) ? atom : logic.not(atom);
               }))))));
     }

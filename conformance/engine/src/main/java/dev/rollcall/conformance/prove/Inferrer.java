@@ -23,8 +23,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Infers the invariants that a proof lacks. Nothing here has to be trusted: lemmas are reported only after their text has
- * been parsed, proved by {@link Prover} and cross-checked like any other invariant.
+ * Infers the invariants that a proof lacks. Nothing here has to be trusted: lemmas are reported only after their text
+ * has been parsed, proved by {@link Prover} and cross-checked like any other invariant.
  */
 public final class Inferrer {
   /** Of constant sets in the search. It grows up to here while the lemmas hold only for small sets. */

@@ -58,11 +58,11 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
   }
 
   private boolean isPartial(int literal) {
-    return shape.prefix.instance(literal).isPartial();
+    return shape.prefix.application(literal).isPartial();
   }
 
   private int weight() {
-    return literals.stream().map(literal -> shape.prefix.instance(literal).atom().weight()).sum();
+    return literals.stream().map(literal -> shape.prefix.application(literal).atom().weight()).sum();
   }
 
   @Override
@@ -83,10 +83,10 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
     List<String> premises = new ArrayList<>();
     List<String> conclusions = new ArrayList<>();
     for (int literal : ordered) {
-      Prefix.Application instance = shape.prefix.instance(literal);
+      Prefix.Application application = shape.prefix.application(literal);
       boolean isPremise = !Prefix.isPositive(literal) && literal != ordered.get(ordered.size() - 1);
-      (isPremise ? premises : conclusions).add(instance.atom().text(isPremise || Prefix.isPositive(literal),
-          instance.variables().stream().map(variables::get).toList()));
+      (isPremise ? premises : conclusions).add(application.atom().text(isPremise || Prefix.isPositive(literal),
+          application.variables().stream().map(variables::get).toList()));
     }
     String head = name + " ==" + (bounds.isEmpty() ? "" : " \\A " + bounds + " :");
     String clause =

@@ -12,8 +12,8 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * Searches for the simplest lemmas that make an induction succeed. This is Houdini (Flanagan and Leino, 2001), made lazy:
- * Z3 sees a candidate only once it is needed to exclude a counterexample. Not thread-safe.
+ * Searches for the simplest lemmas that make an induction succeed. This is Houdini (Flanagan and Leino, 2001), made
+ * lazy: Z3 sees a candidate only once it is needed to exclude a counterexample. Not thread-safe.
  *
  * <p>The result is the least set in the order of lemmas, compared from the most complex lemma down. It is therefore
  * minimal, and does not depend on which counterexamples Z3 happens to return.

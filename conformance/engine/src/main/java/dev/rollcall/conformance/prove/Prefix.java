@@ -13,14 +13,14 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * The quantifiers of a lemma, such as {@code \A p, q \in Processes, n \in Nodes}, and the literals over their variables.
- * A <i>row</i> is the set of literals that are true for one assignment to the variables. Not thread-safe.
+ * The quantifiers of a lemma, such as {@code \A p, q \in Processes, n \in Nodes}, and the literals over their
+ * variables. A <i>row</i> is the set of literals that are true for one assignment to the variables. Not thread-safe.
  */
 final class Prefix {
   /** For each variable, the index of its set. */
   final List<Integer> ranges;
-  /** Literal {@code 2 * i} is instance i, and literal {@code 2 * i + 1} its negation. */
-  final List<Application> instances = new ArrayList<>();
+  /** Literal {@code 2 * i} is application i, and literal {@code 2 * i + 1} its negation. */
+  final List<Application> applications = new ArrayList<>();
   private final Map<Sample, List<BitSet>> rows = new IdentityHashMap<>();
   private final Map<BitSet, BitSet> interned = new HashMap<>();
 
@@ -42,7 +42,7 @@ final class Prefix {
     for (int i = 0; i < atoms.size(); i++) {
       for (List<Integer> variables : Vocabulary
           .product(atoms.get(i).ranges().stream().map(set -> Vocabulary.indices(ranges, set::equals)).toList())) {
-        instances.add(new Application(atoms.get(i), i, variables, isPartial.test(i)));
+        applications.add(new Application(atoms.get(i), i, variables, isPartial.test(i)));
       }
     }
   }
@@ -51,8 +51,8 @@ final class Prefix {
     return literal % 2 == 0;
   }
 
-  Application instance(int literal) {
-    return instances.get(literal / 2);
+  Application application(int literal) {
+    return applications.get(literal / 2);
   }
 
   /** Returns all ways to choose one element from each of some ranges, in lexicographic order. */
@@ -73,8 +73,8 @@ final class Prefix {
   List<BitSet> rows(Sample state) {
     return rows.computeIfAbsent(state, key -> assignments(ranges, state.sizes()).stream().map(assignment -> {
       BitSet row = new BitSet();
-      for (int i = 0; i < instances.size(); i++) {
-        Optional<Boolean> truth = instances.get(i).in(state.tables(), state.sizes(), assignment);
+      for (int i = 0; i < applications.size(); i++) {
+        Optional<Boolean> truth = applications.get(i).in(state.tables(), state.sizes(), assignment);
         row.set(2 * i + (truth.orElse(false) ? 0 : 1), truth.isPresent());
       }
       return interned.computeIfAbsent(row, first -> first);

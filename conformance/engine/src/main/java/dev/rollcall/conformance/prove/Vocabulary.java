@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** What lemmas are made of: the sets that they quantify over, and atoms that both Z3 and TLC can evaluate. */
 final class Vocabulary {
   private static final int MOST_PARAMS = 3;
+  private static final int MOST_RANGES = 8;
   private static final int MOST_ELEMENTS = 8;
 
   /** Names and numbers count once. A string counts twice, so that a named set of strings is preferred to it. */
@@ -93,7 +94,7 @@ final class Vocabulary {
     bounds.forEach((text, all) -> {
       Expression set = all.get(0).set();
       Type element = Sets.container(formulas.value(set).orElseThrow()).element();
-      if (values.get(text) instanceof Value.Set value && !value.elements().isEmpty()
+      if (ranges.size() < MOST_RANGES && values.get(text) instanceof Value.Set value && !value.elements().isEmpty()
           && value.elements().size() <= MOST_ELEMENTS && !(element instanceof Type.Tuple)
           && formulas.value(Formulas.apply("\\in", formulas.any(element), set)).filter(seen::add).isPresent()) {
         ranges.add(new Range(set, text, element, value.elements().size(),

@@ -85,7 +85,7 @@ class InferenceTest {
             IsApproved(u) == \\E s \\in Signers : <<s, u>> \\in signed
             Init == signed = {} /\\ queued = {} /\\ served = {}
             Next == \\E u \\in Users :
-              \\/ \\E s \\in Signers : signed' = signed \\union {<<s, u>>} /\\ queued' = queued \\union {u} /\\ UNCHANGED served
+              \\/ \\E s \\in Signers : signed' = signed \\cup {<<s, u>>} /\\ queued' = queued \\cup {u} /\\ UNCHANGED served
               \\/ u \\in queued /\\ served' = served \\union {u} /\\ UNCHANGED <<signed, queued>>
             TypeOK == signed \\subseteq Signers \\X Users /\\ queued \\subseteq Users /\\ served \\subseteq Users
             Safe == \\A u \\in served : IsApproved(u)

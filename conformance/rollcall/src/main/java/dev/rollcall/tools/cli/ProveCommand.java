@@ -42,7 +42,8 @@ import picocli.CommandLine.Parameters;
             + "prints them as TLA+ to paste into the module. It changes no file."},
     footer = {
         "", "Exit codes: 0 proved; 1 a proof or its cross-check failed; 2 bad usage or input, or Z3 is unavailable.",
-        "With --infer: 0 lemmas were found (paste them), or none are needed; 1 none were found, or the cross-check failed.",
+        "With --infer: 0 lemmas were found (paste them), or none are needed; 1 none were found, or the "
+            + "cross-check failed.",
         "", "Examples:",
         "  scripts/rollcall prove ClusterMembership",
         "  scripts/rollcall prove --infer ClusterMembership --time 10m"})
