@@ -72,8 +72,8 @@ final class Notation {
       case "$RcdSelect" -> operand(args.get(0)) + "." + field(args.get(1));
       case "$Tuple" -> "<<" + list(args) + ">>";
       case "$SetEnumerate" -> "{" + list(args) + "}";
-      case "$RcdConstructor" -> "[" + list(args) + "]";
-      case "$Pair" -> field(args.get(0)) + " |-> " + of(args.get(1));
+      case "$RcdConstructor" -> args.stream().map(pair -> ((Apply) pair).args())
+          .map(pair -> field(pair.get(0)) + " |-> " + of(pair.get(1))).collect(Collectors.joining(", ", "[", "]"));
       case "DOMAIN" -> "(DOMAIN " + operand(args.get(0)) + ")";
       default -> {
         if (!BUILT_IN.contains(operator) && !names.contains(operator)) {

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 record Sample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
   /** Of the walks. Other states would only change how long the search takes. */
   static final long SEED = 1;
-  private static final int WALKS = 200;
+  private static final int WALKS = 100;
   private static final int STEPS = 20;
   /** One in this many walks starts from an initial state. */
   private static final int RESTART = 10;

@@ -128,7 +128,7 @@ class InferenceTest {
         Init == level = [n \\in Nodes |-> 0] /\\ leader = None /\\ used = 1
         Next ==
           \\/ \\E n \\in Nodes : level' = [level EXCEPT ![n] = 1] /\\ leader' = n /\\ UNCHANGED used
-          \\/ leader # None /\\ used' = (IF level[leader] = 1 THEN 1 ELSE 0) /\\ UNCHANGED <<level, leader>>
+          \\/ leader # None /\\ used' = (CASE level[leader] = 1 -> 1 [] OTHER -> 0) /\\ UNCHANGED <<level, leader>>
         TypeOK == level \\in [Nodes -> Nat] /\\ leader \\in Nodes \\union {None} /\\ used \\in Nat
         Safe == used = 1
         """, "CONSTANTS Nodes = {n1, n2} None = None"))
