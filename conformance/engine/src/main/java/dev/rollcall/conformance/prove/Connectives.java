@@ -3,7 +3,11 @@ package dev.rollcall.conformance.prove;
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Expr;
+import com.microsoft.z3.IntSort;
+import com.microsoft.z3.Pattern;
+import com.microsoft.z3.Quantifier;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -46,6 +50,10 @@ abstract class Connectives {
     return or(not(condition), then);
   }
 
+  BoolExpr choose(BoolExpr condition, BoolExpr then, BoolExpr otherwise) {
+    return then.equals(otherwise) ? then : and(implies(condition, then), or(condition, otherwise));
+  }
+
   BoolExpr same(BoolExpr a, BoolExpr b) {
     return a.equals(b) ? yes : a.equals(yes) ? b : b.equals(yes) ? a : a.equals(no) ? not(b) : b.equals(no) ? not(a)
         : z3.mkEq(a, b);
@@ -58,5 +66,42 @@ abstract class Connectives {
 
   BoolExpr equal(Expr<?> a, Expr<?> b) {
     return a.equals(b) ? yes : z3.mkEq(a, b);
+  }
+
+  /** Returns how many of the formulas are true. */
+  Expr<IntSort> count(Stream<BoolExpr> formulas) {
+    List<Expr<IntSort>> ones = formulas.filter(formula -> !formula.equals(no))
+        .map(formula -> number(either(formula, z3.mkInt(1), z3.mkInt(0)))).toList();
+    return ones.stream().reduce(z3.mkInt(0), z3::mkAdd);
+  }
+
+  Expr<IntSort> atLeastZero(Expr<IntSort> number) {
+    return number(either(z3.mkGe(number, z3.mkInt(0)), number, z3.mkInt(0)));
+  }
+
+  /** @param trigger Z3 applies the formula wherever it has terms like all of these */
+  BoolExpr forAll(List<Expr<?>> variables, List<Expr<?>> trigger, int weight, BoolExpr formula) {
+    return variables.isEmpty() ? formula : z3.mkForall(variables.toArray(Expr[]::new), formula, weight,
+        new Pattern[] {z3.mkPattern(trigger.toArray(Expr[]::new))}, null, null, null);
+  }
+
+  /** Returns the constants and the applications of functions that occur in the formulas, in order. */
+  static Set<Expr<?>> applications(List<? extends Expr<?>> formulas) {
+    Set<Expr<?>> seen = new LinkedHashSet<>();
+    formulas.forEach(formula -> addApplications(formula, seen));
+    return seen;
+  }
+
+  private static void addApplications(Expr<?> expression, Set<Expr<?>> seen) {
+    if (expression instanceof Quantifier quantifier) {
+      addApplications(quantifier.getBody(), seen);
+    } else if (expression.isApp() && seen.add(expression)) {
+      Stream.of(expression.getArgs()).forEach(part -> addApplications(part, seen));
+    }
+  }
+
+  @SuppressWarnings("unchecked")
+  static Expr<IntSort> number(Expr<?> value) {
+    return (Expr<IntSort>) value;
   }
 }

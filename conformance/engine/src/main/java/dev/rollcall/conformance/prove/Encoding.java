@@ -8,21 +8,16 @@ import dev.rollcall.conformance.prove.Goal.Kind;
 import dev.rollcall.conformance.prove.Scope.Put;
 import dev.rollcall.conformance.prove.Steps.Assertion;
 import dev.rollcall.conformance.prove.Steps.Step;
-import dev.rollcall.conformance.prove.Term.Container;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
-import dev.rollcall.conformance.tlc.Expression.Instance;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
-import dev.rollcall.conformance.tlc.Expression.Use;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A spec as Z3 sees it: any state that satisfies the invariants, all steps from it, and what is to hold after them. */
@@ -45,8 +40,9 @@ final class Encoding implements AutoCloseable {
    *
    * @param stronger a formula from which the goal follows, and that Z3 understands sooner; null if there is none
    * @param unknown parts that cannot be said to Z3, with why; the goal is not proved then
+   * @param counts whether it counts a set, or quantifies over sets
    */
-  record Question(Goal goal, BoolExpr formula, BoolExpr stronger, Map<Place, String> unknown) {}
+  record Question(Goal goal, BoolExpr formula, BoolExpr stronger, Map<Place, String> unknown, boolean counts) {}
 
   /**
    * @param sorts constant sets with a set that has elements in common with them
@@ -62,12 +58,16 @@ final class Encoding implements AutoCloseable {
     this.theory = new Theory(logic, spec);
     this.translator = theory.translator;
     spec.invariants().forEach(name -> goals.addAll(Goal.ofInvariant(name)));
-    spec.properties().forEach(name -> goals.addAll(Goal.ofBehavior(name)));
-    this.before = theory.anyState(goals.stream()
-        .filter(goal -> goal.kind() == Kind.INVARIANT && goal.scope() == null).map(Goal::formula));
+    spec.properties().forEach(name -> goals.addAll(Goal.ofProperty(name)));
+    this.initial = steps(null, behavior(spec, Kind.INIT, spec.init()), spec);
+    List<Put> next = behavior(spec, Kind.STEP, spec.next());
+    this.before = new Kinds(logic, spec.variables(),
+        theory.declaredTypes(goals.stream().filter(goal -> goal.kind() == Kind.INVARIANT).map(Goal::formula)))
+        .anyState(initial, state -> new Steps(translator, state).translatableOf(next, spec.variables()));
+    translator.takeUnknown();
     for (Goal goal : goals) {
       if (goal.kind() == Kind.INVARIANT) {
-        BoolExpr formula = translator.truth(goal.formula(), goal.scope(), new Moment(before, null));
+        BoolExpr formula = translator.truth(goal.formula(), null, new Moment(before, null));
         // What is not proved is not taken for granted either.
         if (translator.takeUnknown().isEmpty() && !unproved.contains(goal.formula().at())) {
           hypotheses.add(formula);
@@ -78,8 +78,7 @@ final class Encoding implements AutoCloseable {
     if (spec.behavior() != null) {
       requireNoOtherSteps(spec);
     }
-    this.initial = steps(null, behavior(spec, Kind.INIT, spec.init()), spec);
-    this.steps = steps(before, behavior(spec, Kind.STEP, spec.next()), spec);
+    this.steps = steps(before, next, spec);
     translator.takeUnknown();
   }
 
@@ -92,9 +91,9 @@ final class Encoding implements AutoCloseable {
 
   /** In {@code [][Next]_v}, v has to be all variables: others might change at any time. */
   private void requireNoOtherSteps(Spec spec) {
-    Goal.ofBehavior(spec.behavior()).stream().filter(goal -> goal.kind() == Kind.STEP).forEach(goal -> {
+    parts(spec, Kind.STEP).forEach(goal -> {
       Expression unchanged = new Apply("UNCHANGED", List.of(goal.unchanged()), List.of(), goal.formula().at());
-      List<Step> still = new Steps(translator, before).of(List.of(new Put(unchanged, goal.scope())), Set.of());
+      List<Step> still = new Steps(translator, before).of(List.of(new Put(unchanged, null)), Set.of());
       spec.variables().stream().filter(variable -> !still.get(0).values().containsKey(variable)).findFirst()
           .ifPresent(variable -> {
             throw new Untranslatable("lets " + variable + " change at any time: it is missing in the v of [][Next]_v")
@@ -111,12 +110,17 @@ final class Encoding implements AutoCloseable {
     if (named != null) {
       return List.of(new Put(named.body(), null));
     }
-    List<Put> parts = spec.behavior() == null ? List.of() : Goal.ofBehavior(spec.behavior()).stream()
-        .filter(goal -> goal.kind() == kind).map(goal -> new Put(goal.formula(), goal.scope())).toList();
+    List<Put> parts = 
+        spec.behavior() == null ? List.of() : parts(spec, kind).map(goal -> new Put(goal.formula(), null)).toList();
     if (parts.isEmpty()) {
       throw new Untranslatable("needs INIT and NEXT, or a SPECIFICATION of the form Init /\\ [][Next]_vars");
     }
     return parts;
+  }
+
+  private static Stream<Goal> parts(Spec spec, Kind kind) {
+    return Goal.ofBehavior(spec.behavior()).stream()
+        .filter(goal -> goal.kind() == kind && (kind != Kind.STEP || goal.unchanged() != null));
   }
 
   /** Returns whether a part of an invariant is taken for granted before each step. */
@@ -154,13 +158,14 @@ final class Encoding implements AutoCloseable {
         .filter(goal -> goal.kind() == Kind.INVARIANT || goal.kind() == (isInitial(step) ? Kind.INIT : Kind.STEP))
         .flatMap(goal -> {
           Moment both = new Moment(before, after);
+          int uses = logic.subsets.uses();
           BoolExpr formula = goal.kind() == Kind.STEP
-              ? logic.or(translator.truth(goal.formula(), goal.scope(), both), isUnchanged(goal, both))
-              : translator.truth(goal.formula(), goal.scope(), after);
+              ? logic.or(translator.truth(goal.formula(), null, both), isUnchanged(goal, both))
+              : translator.truth(goal.formula(), null, after);
           Map<Place, String> unknown = translator.takeUnknown();
           Question question =
-              new Question(goal, formula, goal.kind() == Kind.STEP ? witnessed(goal, both, step) : null, unknown);
-          Symbol variable = question.unknown.isEmpty() || goal.kind() != Kind.INVARIANT || goal.scope() != null ? null
+              new Question(goal, formula, goal.kind() == Kind.STEP ? witnessed(goal, both, step) : null, unknown, logic.subsets.uses() > uses);
+          Symbol variable = question.unknown.isEmpty() || goal.kind() != Kind.INVARIANT ? null
               : Theory.typedVariable(goal.formula());
           return variable == null ? Stream.of(question) : Stream.of(question, hasType(goal, variable, step));
         }).toList();
@@ -169,47 +174,20 @@ final class Encoding implements AutoCloseable {
   /** Of what kind a variable is was taken for granted: that is to be proved, if not more. */
   private Question hasType(Goal goal, Symbol variable, Step step) {
     BoolExpr formula = logic.hasType(step.values().get(variable), logic.typeOf(before.get(variable)));
-    return new Question(goal, formula, null, Map.of());
+    return new Question(goal, formula, null, Map.of(), false);
   }
 
-  /**
-   * Returns a stronger formula, which Z3 understands sooner: what exists is something that the step chose. Null if
-   * nothing has to exist.
-   */
+  /** Returns a stronger formula, which Z3 understands sooner; null if there is none. */
   private BoolExpr witnessed(Goal goal, Moment moment, Step step) {
-    BoolExpr formula = witnessed(goal.formula(), goal.scope(), moment, step.choices());
+    BoolExpr formula = Witnesses.strengthen(translator, goal.formula(), moment, step.choices());
     translator.takeUnknown();
     return formula == null ? null : logic.or(formula, isUnchanged(goal, moment));
   }
 
-  private BoolExpr witnessed(Expression formula, Scope scope, Moment moment, List<Term> choices) {
-    if (formula instanceof Use use && use.symbol().kind() == Symbol.Kind.DEFINITION
-        && Scope.find(scope, use.symbol()) == null) {
-      return witnessed(use.symbol().body(), Scope.with(scope, use.symbol().params(), use.args(), scope), moment,
-          choices);
-    } else if (formula instanceof Instance instance) {
-      return witnessed(instance.body(), Scope.with(scope, instance.substitutes()), moment, choices);
-    } else if (formula instanceof Apply either && either.operator().equals("\\lor")) {
-      List<BoolExpr> parts = either.args().stream().map(part -> witnessed(part, scope, moment, choices)).toList();
-      return parts.stream().allMatch(Objects::isNull) ? null : logic.or(IntStream.range(0, parts.size())
-          .mapToObj(i -> parts.get(i) != null ? parts.get(i) : translator.truth(either.args().get(i), scope, moment)));
-    } else if (formula instanceof Apply exists && exists.operator().equals("$BoundedExists")
-        && exists.bounds().size() == 1 && exists.bounds().get(0).names().size() == 1) {
-      Container set = Sets.container(translator.value(exists.bounds().get(0).set(), scope, moment));
-      return logic.or(choices.stream().filter(choice -> logic.typeOf(choice).equals(set.element())).map(choice -> {
-        Scope inner = Translator.bind(scope, exists.bounds().get(0), choice);
-        BoolExpr body = witnessed(exists.args().get(0), inner, moment, choices);
-        return logic.and(set.contains().apply(choice),
-            body == null ? translator.truth(exists.args().get(0), inner, moment) : body);
-      }));
-    }
-    return null;
-  }
-
   private BoolExpr isUnchanged(Goal goal, Moment step) {
     try {
-      return logic.equal(translator.value(goal.unchanged(), goal.scope(), step),
-          translator.value(goal.unchanged(), goal.scope(), step.next()));
+      return goal.unchanged() == null ? logic.no : logic.equal(translator.value(goal.unchanged(), null, step),
+          translator.value(goal.unchanged(), null, step.next()));
     } catch (Untranslatable e) {
       return logic.no;
     }
@@ -233,6 +211,11 @@ final class Encoding implements AutoCloseable {
     }
     all.addAll(conditions);
     return all;
+  }
+
+  /** Returns where a step and a question about it may have other values than in TLA+, with why. */
+  Map<Place, String> abstractions(Step step, Question question) {
+    return translator.abstractionsIn(Stream.concat(step.conditions().stream(), Stream.of(question.formula)).toList());
   }
 
   @Override

@@ -3,20 +3,21 @@ package dev.rollcall.conformance.prove;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
 import dev.rollcall.conformance.tlc.Expression.Instance;
+import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Expression.Use;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
  * A part of a property that is proved by itself.
  *
  * @param property as the configuration names it
- * @param unchanged in [A]_v, v; null if it is no formula about steps
- * @param scope of the formula, if it stands in an instantiated module
+ * @param unchanged in [A]_v, v; null if it is no formula about steps, or if the formula allows for v itself
  */
-record Goal(String property, Kind kind, Expression formula, Expression unchanged, Scope scope) {
+record Goal(String property, Kind kind, Expression formula, Expression unchanged) {
   enum Kind {
     /** True in initial states. */
     INIT,
@@ -30,68 +31,103 @@ record Goal(String property, Kind kind, Expression formula, Expression unchanged
 
   /** The parts of an invariant. */
   static List<Goal> ofInvariant(Symbol name) {
-    return conjuncts(name.body(), null).map(part -> new Goal(name.name(), Kind.INVARIANT, part, null, null)).toList();
+    return conjuncts(name.body(), null).map(part -> new Goal(name.name(), Kind.INVARIANT, part, null)).toList();
   }
 
   /** The parts of a temporal formula, such as {@code Init /\ [][Next]_vars}. */
   static List<Goal> ofBehavior(Symbol name) {
-    List<Goal> goals = new ArrayList<>();
-    addParts(name.name(), new Scope.Put(name.body(), null), goals);
-    return goals;
+    return parts(name.name(), name.body(), null).toList();
   }
 
-  private static void addParts(String property, Scope.Put formula, List<Goal> goals) {
-    Expression expression = formula.expression();
-    Scope scope = formula.scope();
-    if (expression instanceof Use use && isNamed(use, scope) && isTemporal(use.symbol().body())) {
-      addParts(property, new Scope.Put(use.symbol().body(), scope), goals);
-    } else if (expression instanceof Instance instance) {
-      addParts(property, new Scope.Put(instance.body(), Scope.with(scope, instance.substitutes())), goals);
-    } else if (expression instanceof Apply and && isConjunction(and)) {
-      and.args().forEach(part -> addParts(property, new Scope.Put(part, scope), goals));
-    } else if (expression instanceof Apply always && always.operator().equals("[]")) {
-      addAlways(property, always.args().get(0), scope, goals);
-    } else {
-      goals.add(new Goal(property, isTemporal(expression) ? Kind.LIVENESS : Kind.INIT, expression, null, scope));
+  /** The same with each conjunct of an action by itself. */
+  static List<Goal> ofProperty(Symbol name) {
+    return ofBehavior(name).stream().flatMap(goal -> {
+      List<Expression> parts = goal.kind == Kind.STEP ? conjuncts(goal.formula, null).toList() : List.of();
+      return parts.size() < 2 ? Stream.of(goal)
+          : parts.stream().map(part -> new Goal(goal.property, goal.kind, part, goal.unchanged));
+    }).toList();
+  }
+
+  private static Stream<Goal> parts(String property, Expression formula, Scope scope) {
+    if (formula instanceof Instance instance) {
+      return parts(property, instance.body(), Scope.with(scope, instance.substitutes()))
+          .map(goal -> new Goal(property, goal.kind, within(instance, goal.formula), within(instance, goal.unchanged)));
+    } else if (formula instanceof Apply and && isConjunction(and)) {
+      return and.args().stream().flatMap(part -> parts(property, part, scope));
+    } else if (!isTemporal(formula, scope)) {
+      return Stream.of(new Goal(property, Kind.INIT, formula, null));
+    } else if (formula instanceof Use use && isDefinition(use, scope)) {
+      return parts(property, use.args().isEmpty() ? use.symbol().body() : called(use), scope);
+    } else if (formula instanceof Apply always && always.operator().equals("[]")) {
+      return always(property, always.args().get(0), scope);
+    } else if (formula instanceof Apply all && isForAll(all)
+        && all.bounds().stream().noneMatch(bound -> Search.forVariables().in(bound.set(), scope))) {
+      return parts(property, all.args().get(0), scope).map(goal -> goal.forAll(all));
     }
+    return Stream.of(new Goal(property, Kind.LIVENESS, formula, null));
   }
 
-  private static void addAlways(String property, Expression formula, Scope scope, List<Goal> goals) {
+  private static Stream<Goal> always(String property, Expression formula, Scope scope) {
     if (formula instanceof Apply step && step.operator().equals("$SquareAct")) {
-      goals.add(new Goal(property, Kind.STEP, step.args().get(0), step.args().get(1), scope));
-    } else if (isTemporal(formula)) {
-      goals.add(new Goal(property, Kind.LIVENESS, formula, null, scope));
-    } else {
-      conjuncts(formula, scope).forEach(part -> goals.add(new Goal(property, Kind.INVARIANT, part, null, scope)));
+      return Stream.of(new Goal(property, Kind.STEP, step.args().get(0), step.args().get(1)));
     }
+    return isTemporal(formula, scope) ? Stream.of(new Goal(property, Kind.LIVENESS, formula, null))
+        : conjuncts(formula, scope).map(part -> new Goal(property, Kind.INVARIANT, part, null));
   }
 
-  private static boolean isNamed(Use use, Scope scope) {
-    return use.args().isEmpty() && use.symbol().kind() == Symbol.Kind.DEFINITION
-        && Scope.find(scope, use.symbol()) == null;
+  /** Over a constant set, {@code \A n : [][A]_v} is {@code [](\A n : A \/ UNCHANGED v)}. */
+  private Goal forAll(Apply all) {
+    Place at = formula.at();
+    return new Goal(property, kind, within(all, unchanged == null ? formula
+        : new Apply("\\lor", List.of(formula, new Apply("UNCHANGED", List.of(unchanged), List.of(), at)), List.of(), at)),
+        null);
+  }
+
+  private static Instance called(Use use) {
+    Map<Symbol, Expression> args = new LinkedHashMap<>();
+    use.symbol().params().forEach(param -> args.put(param, use.args().get(args.size())));
+    return new Instance(args, use.symbol().body(), use.at());
+  }
+
+  private static Expression within(Instance instance, Expression part) {
+    return part == null ? null : new Instance(instance.substitutes(), part, part.at());
+  }
+
+  private static Expression within(Apply quantifier, Expression part) {
+    return new Apply(quantifier.operator(), List.of(part), quantifier.bounds(), part.at());
+  }
+
+  private static boolean isDefinition(Use use, Scope scope) {
+    return use.symbol().kind() == Symbol.Kind.DEFINITION && Scope.find(scope, use.symbol()) == null;
   }
 
   private static boolean isConjunction(Apply apply) {
     return apply.operator().equals("\\land");
   }
 
-  private static boolean isTemporal(Expression formula) {
-    return formula instanceof Apply apply && switch (apply.operator()) {
-      case "[]", "<>", "~>", "$WF", "$SF", "-+->", "$TemporalExists", "$TemporalForall" -> true;
-      default -> false;
-    } || formula instanceof Use use && use.symbol().body() != null && isTemporal(use.symbol().body())
-        || formula.parts().anyMatch(Goal::isTemporal);
+  private static boolean isForAll(Apply apply) {
+    return apply.operator().equals("$BoundedForall");
   }
 
-  /** The conjuncts of a formula, through definitions and quantifiers: each is proved, and named, by itself. */
+  private static boolean isTemporal(Expression formula, Scope scope) {
+    return new Search(part -> part instanceof Apply apply && switch (apply.operator()) {
+      case "[]", "<>", "~>", "$WF", "$SF", "-+->", "$TemporalExists", "$TemporalForall" -> true;
+      default -> false;
+    }).in(formula, scope);
+  }
+
+  /**
+   * The conjuncts of a formula, through definitions, instances and quantifiers: each is proved, and named, by itself.
+   */
   static Stream<Expression> conjuncts(Expression formula, Scope scope) {
     if (formula instanceof Apply apply && isConjunction(apply)) {
       return apply.args().stream().flatMap(part -> conjuncts(part, scope));
-    } else if (formula instanceof Apply all && all.operator().equals("$BoundedForall")) {
-      return conjuncts(all.args().get(0), scope)
-          .map(part -> new Apply(all.operator(), List.of(part), all.bounds(), part.at()));
+    } else if (formula instanceof Apply all && isForAll(all)) {
+      return conjuncts(all.args().get(0), scope).map(part -> within(all, part));
+    } else if (formula instanceof Instance instance) {
+      return conjuncts(instance.body(), Scope.with(scope, instance.substitutes())).map(part -> within(instance, part));
     }
-    return formula instanceof Use use && isNamed(use, scope) && !(use.symbol().body() instanceof Instance)
+    return formula instanceof Use use && use.args().isEmpty() && isDefinition(use, scope)
         ? conjuncts(use.symbol().body(), scope) : Stream.of(formula);
   }
 }

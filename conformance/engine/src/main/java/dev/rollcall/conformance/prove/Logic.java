@@ -2,7 +2,6 @@ package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
-import com.microsoft.z3.EnumSort;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.IntSort;
 import com.microsoft.z3.Sort;
@@ -10,12 +9,14 @@ import dev.rollcall.conformance.prove.Term.Atom;
 import dev.rollcall.conformance.prove.Term.Choice;
 import dev.rollcall.conformance.prove.Term.Container;
 import dev.rollcall.conformance.prove.Term.Element;
+import dev.rollcall.conformance.prove.Term.Extent;
 import dev.rollcall.conformance.prove.Term.Field;
 import dev.rollcall.conformance.prove.Term.Fields;
 import dev.rollcall.conformance.prove.Term.Mapping;
 import dev.rollcall.conformance.prove.Term.Sequence;
 import dev.rollcall.conformance.prove.Term.Truth;
 import dev.rollcall.conformance.prove.Term.Tuple;
+import dev.rollcall.conformance.prove.Term.Union;
 import dev.rollcall.conformance.prove.Term.Whole;
 import dev.rollcall.conformance.prove.Term.Word;
 import dev.rollcall.conformance.prove.Type.Basic;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,8 +39,11 @@ import java.util.stream.Stream;
 final class Logic extends Connectives {
   /** The sort of strings that are in no constant set. */
   static final String STRINGS = "STRING";
-  /** The value of a field that a record lacks. */
-  private static final String NOTHING = "#nothing";
+
+  final Sets sets = new Sets(this);
+  final Sequences sequences = new Sequences(this);
+  final Subsets subsets = new Subsets(this);
+  final Arguments arguments = new Arguments(this);
 
   /** Constant sets that have elements in common share a sort. */
   private final Map<String, String> sorts;
@@ -48,10 +53,18 @@ final class Logic extends Connectives {
   private final List<BoolExpr> known = new ArrayList<>();
   /** The variables of the quantifiers around the present formula, outermost first. */
   private final List<Expr<?>> bound = new ArrayList<>();
-  /** The variables of the quantifier that is being made; null while none is. */
-  private List<Expr<?>> ranging;
-  /** Fields that records may lack over which quantifiers range, by the variable that says whether they do. */
-  private final Map<Expr<?>, Field> rangingFields = new HashMap<>();
+  /** The variable that is being made; null while none is. */
+  private Ranging ranging;
+
+  private record Ranging(List<Expr<?>> parts, List<Field> optional) {}
+
+  /**
+   * The variable of a quantifier.
+   *
+   * @param parts the variables of Z3 that it is made of
+   * @param isNormal true of one choice of the parts for each value
+   */
+  record Variable(Term value, List<Expr<?>> parts, BoolExpr isNormal) {}
 
   /**
    * @param sorts constant sets with a set that has elements in common with them
@@ -67,45 +80,68 @@ final class Logic extends Connectives {
     return new Type.Atom(sorts.getOrDefault(set, set));
   }
 
+  /** Returns whether the constant sets have few elements. */
+  boolean isSmall() {
+    return universe.isSmall();
+  }
+
+  /** Returns a number that is greater within a quantifier than around it. */
+  int depth() {
+    return bound.size();
+  }
+
   /** Says that a formula is true of every value of a type. */
   BoolExpr all(Type type, Function<Term, BoolExpr> formula) {
-    if (type == Basic.ANY) {
-      return yes;
+    return type == Basic.ANY ? yes : binding(type, variable -> all(variable, formula.apply(variable.value)));
+  }
+
+  BoolExpr all(Variable variable, BoolExpr formula) {
+    BoolExpr inner = implies(variable.isNormal, formula);
+    List<Expr<?>> left = new ArrayList<>();
+    for (Expr<?> part : variable.parts) {
+      BoolExpr general = inner;
+      if (values(part).isEmpty()) {
+        left.add(part);
+      } else {
+        // Without quantifiers, Z3 finds a counterexample.
+        inner = and(values(part).stream().map(value -> (BoolExpr) general.substitute(part, value).simplify()));
+      }
     }
-    List<Expr<?>> outer = ranging;
-    List<Expr<?>> mine = new ArrayList<>();
-    ranging = mine;
-    Term value;
+    return inner.equals(yes) || inner.equals(no) || left.isEmpty() ? inner
+        : z3.mkForall(left.toArray(Expr[]::new), inner, 1, null, null, null, null);
+  }
+
+  /** Returns all values of a variable of Z3 where the constant sets are small; none if there are many. */
+  List<Expr<?>> values(Expr<?> part) {
+    return !isSmall() ? List.of() : part.isBool() ? List.of(yes, no)
+        : part.isInt() ? List.of() : universe.elements(part.getSort());
+  }
+
+  /** Binds a variable of this type while the body runs. */
+  <T> T binding(Type type, Function<Variable, T> body) {
+    Ranging mine = new Ranging(new ArrayList<>(), new ArrayList<>());
+    Term value = ranging(mine, () -> named("#" + bound.size(), type, List.of()));
+    bound.addAll(mine.parts);
     try {
-      value = named("#" + bound.size(), type, List.of());
+      return body.apply(new Variable(value, mine.parts, and(mine.optional.stream().map(arguments::normal))));
+    } finally {
+      bound.subList(bound.size() - mine.parts.size(), bound.size()).clear();
+    }
+  }
+
+  /** Makes terms that are not parts of the variable that is being made. */
+  <T> T outsideQuantifier(Supplier<T> work) {
+    return ranging(null, work);
+  }
+
+  private <T> T ranging(Ranging variable, Supplier<T> work) {
+    Ranging outer = ranging;
+    ranging = variable;
+    try {
+      return work.get();
     } finally {
       ranging = outer;
     }
-    bound.addAll(mine);
-    BoolExpr inner;
-    try {
-      inner = implies(missingAreNothing(mine), formula.apply(value));
-    } finally {
-      bound.subList(bound.size() - mine.size(), bound.size()).clear();
-    }
-    for (Expr<?> variable : mine) {
-      inner = ofEach(variable, inner);
-    }
-    Expr<?>[] left = mine.stream().filter(variable -> !(variable.getSort() instanceof EnumSort)).toArray(Expr[]::new);
-    return inner.equals(yes) || inner.equals(no) || left.length == 0 ? inner
-        : z3.mkForall(left, inner, 1, null, null, null, null);
-  }
-
-  /** Of a record that is ranged over, what is missing has one value: so Z3 sees its parts as they are. */
-  private BoolExpr missingAreNothing(List<Expr<?>> variables) {
-    return and(variables.stream().filter(rangingFields::containsKey).map(rangingFields::get)
-        .map(field -> or(field.present(), equal(field.value(), named(NOTHING, typeOf(field.value()), List.of())))));
-  }
-
-  /** Says a formula about each value if there are few: without quantifiers, Z3 finds a counterexample. */
-  private BoolExpr ofEach(Expr<?> variable, BoolExpr formula) {
-    return variable.getSort() instanceof EnumSort<?> sort ? and(Stream.of(sort.getConsts())
-        .map(value -> (BoolExpr) formula.substitute(variable, value).simplify())) : formula;
   }
 
   /** All values of a type, if there are few. */
@@ -129,6 +165,14 @@ final class Logic extends Connectives {
 
   List<BoolExpr> known() {
     return List.copyOf(known);
+  }
+
+  /** Does work whose terms are dropped afterwards, and forgets the facts about them. */
+  <T> T trial(Supplier<T> work) {
+    int facts = known.size();
+    T result = subsets.trial(work);
+    known.subList(facts, known.size()).clear();
+    return result;
   }
 
   // Terms that may have any value.
@@ -173,105 +217,82 @@ final class Logic extends Connectives {
       record.types().forEach((field, of) -> fields.put(field, new Field(named(name + "." + field, of, args),
           record.optional().contains(field) ? (BoolExpr) symbol(name + "." + field + "?", z3.mkBoolSort(), args)
               : yes)));
-      if (ranging != null) {
-        record.optional().forEach(field -> rangingFields.put(fields.get(field).present(), fields.get(field)));
-      }
+      record.optional().forEach(field -> optional(fields.get(field)));
       return new Fields(fields);
-    } else if (ranging == null && type instanceof Type.Sequence sequence) {
-      Expr<IntSort> length = symbol(name + ".length", z3.mkIntSort(), args);
-      return new Sequence(number(either(z3.mkGe(length, z3.mkInt(0)), length, z3.mkInt(0))), sequence.element(),
-          index -> named(name, sequence.element(), with(args, index, Basic.INTEGER)));
+    } else if (type instanceof Type.Union types) {
+      Union union = new Union((BoolExpr) symbol(name + "?", z3.mkBoolSort(), args),
+          named(name + ".name!", types.name(), args), named(name, types.other(), args));
+      optional(new Field(union.name(), union.hasName()));
+      optional(new Field(union.other(), not(union.hasName())));
+      return union;
+    } else if (type instanceof Type.SetOf set && set.element() == Basic.ANY) {
+      return sets.of(List.of());
+    } else if (ranging != null && type instanceof Type.SetOf set && set.areFinite()) {
+      return subsets.variable(name, set.element());
     } else if (ranging != null || type == Basic.ANY) {
-      throw new Untranslatable("ranges over sets or functions");
+      throw new Untranslatable(type == Basic.ANY ? "takes an element of {}" : "quantifies over " + type);
+    }
+    return collection(name, type, args);
+  }
+
+  private void optional(Field part) {
+    if (ranging != null) {
+      ranging.optional.add(part);
+    }
+  }
+
+  private Term collection(String name, Type type, List<Expr<?>> args) {
+    if (type instanceof Type.Sequence sequence) {
+      return new Sequence(
+          sequence.element() == Basic.ANY ? z3.mkInt(0) : atLeastZero(symbol(name + ".length", z3.mkIntSort(), args)),
+          sequence.element(), index -> named(name, sequence.element(), arguments.with(args, index, Basic.INTEGER)));
     } else if (type instanceof Type.SetOf set) {
-      return set(set.element(), element -> {
-        BoolExpr hasFields = hasFieldsOf(set.element(), element);
-        return hasFields.equals(no) ? no
-            : and(hasFields, (BoolExpr) symbol(name, z3.mkBoolSort(), with(args, element, set.element())));
+      return set(set.element(), set.areFinite(), element -> {
+        BoolExpr fits = arguments.fits(element, set.element());
+        return fits.equals(no) ? no
+            : and(fits, (BoolExpr) symbol(name, z3.mkBoolSort(), arguments.with(args, element, set.element())));
       });
     }
     Type.Function function = (Type.Function) type;
     Container domain = function.domain() != null ? function.domain()
-        : (Container) named(name + "#domain", new Type.SetOf(function.from()), args);
-    return new Mapping(domain, arg -> named(name, function.to(), with(args, arg, function.from())));
+        : (Container) named(name + "#domain", new Type.SetOf(function.from(), false), args);
+    return new Mapping(domain, arg -> named(name, function.to(), arguments.with(args, arg, function.from())));
   }
 
-  private <R extends Sort> Expr<R> symbol(String name, R sort, List<Expr<?>> args) {
+  <R extends Sort> Expr<R> symbol(String name, R sort, List<Expr<?>> args) {
     Expr<R> symbol = z3.mkApp(z3.mkFuncDecl(name, args.stream().map(Expr::getSort).toArray(Sort[]::new), sort),
         args.toArray(Expr[]::new));
     if (ranging != null) {
-      ranging.add(symbol);
+      ranging.parts.add(symbol);
     }
     return symbol;
   }
 
-  private List<Expr<?>> with(List<Expr<?>> args, Term arg, Type type) {
-    List<Expr<?>> all = new ArrayList<>(args);
-    addParts(arg, type, all);
-    return all;
-  }
-
   /** Returns a set of these elements. A quantifier over it ranges over its whole type. */
-  Container set(Type element, Function<Term, BoolExpr> contains) {
-    return set(element, contains,
+  Container set(Type element, boolean isFinite, Function<Term, BoolExpr> contains) {
+    return set(element, Extent.of(isFinite), contains,
         formula -> all(element, value -> implies(contains.apply(value), formula.apply(value))));
   }
 
-  Container set(Type element, Function<Term, BoolExpr> contains, Function<Function<Term, BoolExpr>, BoolExpr> each) {
-    return new Container(element, contains, each, name -> {
-      Term value = any(name, element);
-      return new Element(value, contains.apply(value));
-    });
+  /** @param contains is asked only about names if the elements are names, and about none if none is */
+  Container set(Type element, Extent extent, Function<Term, BoolExpr> contains,
+      Function<Function<Term, BoolExpr>, BoolExpr> each) {
+    Function<Term, BoolExpr> ofKind =
+        value -> element instanceof Type.Union || value.isName() == element.isName() ? contains.apply(value) : no;
+    return new Container(element, extent, value -> value instanceof Union union
+        ? choose(union.hasName(), ofKind.apply(union.name()), ofKind.apply(union.other())) : ofKind.apply(value), each,
+        name -> {
+          Term value = any(name, element);
+          return new Element(value, contains.apply(value));
+        });
   }
 
-  /** Returns that records have only fields of this type, and all that it needs: {@link #addParts} looks at no others. */
-  private BoolExpr hasFieldsOf(Type type, Term term) {
-    if (term instanceof Tuple tuple && type instanceof Type.Tuple types
-        && tuple.parts().size() == types.parts().size()) {
-      return and(IntStream.range(0, types.parts().size())
-          .mapToObj(i -> hasFieldsOf(types.parts().get(i), tuple.parts().get(i))));
+  /** Returns a name as an element of the sort of a type of names. */
+  Expr<?> atom(Term name, Type type) {
+    if (type instanceof Type.Mixed mixed) {
+      throw new Untranslatable.SortsMeet(mixed.first().sort(), mixed.second().sort());
     }
-    if (!(term instanceof Fields record && type instanceof Type.Fields types)) {
-      return yes;
-    }
-    return and(Stream.concat(
-        types.types().keySet().stream().filter(name -> !types.optional().contains(name))
-            .map(name -> record.fields().containsKey(name) ? record.fields().get(name).present() : no),
-        record.fields().entrySet().stream().map(entry -> {
-          Type of = types.types().get(entry.getKey());
-          return of == null ? not(entry.getValue().present())
-              : implies(entry.getValue().present(), hasFieldsOf(of, entry.getValue().value()));
-        })));
-  }
-
-  /** Takes a value apart into what Z3's functions take. */
-  private void addParts(Term term, Type type, List<Expr<?>> parts) {
-    if (term instanceof Truth truth) {
-      parts.add(truth.value());
-    } else if (term instanceof Whole number) {
-      parts.add(number.value());
-    } else if (type == Basic.WORD || type instanceof Type.Atom) {
-      parts.add(atom(term, type instanceof Type.Atom atom ? atom.sort() : atoms(STRINGS).sort()));
-    } else if (term instanceof Tuple tuple && type instanceof Type.Tuple types
-        && tuple.parts().size() == types.parts().size()) {
-      for (int i = 0; i < types.parts().size(); i++) {
-        addParts(tuple.parts().get(i), types.parts().get(i), parts);
-      }
-    } else if (term instanceof Fields record && type instanceof Type.Fields types) {
-      types.types().forEach((name, of) -> {
-        Field field = record.fields().get(name);
-        Term nothing = types.optional().contains(name) ? named(NOTHING, of, List.of()) : null;
-        if (nothing != null) {
-          parts.add(field == null ? no : field.present());
-        }
-        addParts(
-            field == null ? nothing : nothing == null || rangingFields.containsKey(field.present()) ? field.value()
-                : either(field.present(), field.value(), nothing),
-            of, parts);
-      });
-    } else {
-      throw new Untranslatable("has sets or functions as elements or arguments");
-    }
+    return atom(name, (type instanceof Type.Atom atom ? atom : atoms(STRINGS)).sort());
   }
 
   private Expr<?> atom(Term term, String sort) {
@@ -283,10 +304,9 @@ final class Logic extends Connectives {
     } else if (term instanceof Word word) {
       words.computeIfAbsent(sort, key -> new TreeSet<>()).add(word.name());
       return universe.element(word.name(), sort);
-    } else if (term instanceof Choice choice) {
-      return either(choice.condition(), atom(choice.yes(), sort), atom(choice.no(), sort));
     }
-    throw new Untranslatable("compares values of different kinds");
+    Choice choice = (Choice) term;
+    return either(choice.condition(), atom(choice.yes(), sort), atom(choice.no(), sort));
   }
 
   /** Returns that the words met so far are different, in each sort. */
@@ -327,7 +347,9 @@ final class Logic extends Connectives {
     } else if (term instanceof Sequence sequence) {
       return new Type.Sequence(sequence.element());
     } else if (term instanceof Container set) {
-      return new Type.SetOf(set.element());
+      return new Type.SetOf(set.element(), set.isFinite());
+    } else if (term instanceof Union union) {
+      return new Type.Union(typeOf(union.name()), typeOf(union.other()));
     } else if (term instanceof Mapping function) {
       Type from = function.domain().element();
       return new Type.Function(from, from == Basic.ANY ? Basic.ANY
@@ -339,7 +361,7 @@ final class Logic extends Connectives {
   /** Returns that a value is of this type. */
   BoolExpr hasType(Term term, Type type) {
     if (term instanceof Mapping function && type instanceof Type.Function of) {
-      return and(of.domain() == null || of.domain() == function.domain() ? yes : equal(function.domain(), of.domain()),
+      return and(of.domain() == null ? yes : equal(function.domain(), of.domain()),
           isPartOf(function.domain().element(), of.from()) ? yes : no,
           function.domain().each().apply(arg -> hasType(function.at().apply(arg), of.to())));
     }
@@ -348,44 +370,72 @@ final class Logic extends Connectives {
 
   private static boolean isPartOf(Type type, Type of) {
     try {
-      return type.or(of).equals(of);
+      return of.withFiniteSets(false).or(type).equals(of.withFiniteSets(false));
     } catch (Untranslatable e) {
       return false;
     }
   }
 
+  Expr<IntSort> number(Term term) {
+    if (term.withoutName() instanceof Whole number) {
+      return number.value();
+    }
+    throw unexpected(term, "a number");
+  }
+
+  Untranslatable unexpected(Term term, String expected) {
+    return new Untranslatable("uses a value of " + typeOf(term) + " as " + expected);
+  }
+
+  /** Returns any value as a union, with null for the kind that it never has. */
+  Union union(Term term) {
+    return term instanceof Union union ? union : term.isName() ? new Union(yes, term, null) : new Union(no, null, term);
+  }
+
   Term either(BoolExpr condition, Term then, Term otherwise) {
-    if (condition.equals(yes) || then.equals(otherwise)) {
+    if (otherwise == null || then != null && (condition.equals(yes) || then.equals(otherwise))) {
       return then;
-    } else if (condition.equals(no)) {
+    } else if (then == null || condition.equals(no)) {
       return otherwise;
+    } else if (then.isName() && otherwise.isName()) {
+      String sort = then instanceof Atom a ? a.sort() : otherwise instanceof Atom b ? b.sort() : null;
+      return sort == null ? new Choice(condition, then, otherwise)
+          : new Atom(either(condition, atom(then, sort), atom(otherwise, sort)), sort);
+    } else if (then.isName() || otherwise.isName() || then instanceof Union || otherwise instanceof Union) {
+      Union a = union(then);
+      Union b = union(otherwise);
+      return new Union(choose(condition, a.hasName(), b.hasName()), either(condition, a.name(), b.name()),
+          either(condition, a.other(), b.other()));
     } else if (then instanceof Truth a && otherwise instanceof Truth b) {
-      return new Truth(and(implies(condition, a.value()), or(condition, b.value())));
+      return new Truth(choose(condition, a.value(), b.value()));
     } else if (then instanceof Whole a && otherwise instanceof Whole b) {
       return new Whole(number(either(condition, a.value(), b.value())));
-    } else if (then instanceof Atom a) {
-      return new Atom(either(condition, a.value(), atom(otherwise, a.sort())), a.sort());
-    } else if (otherwise instanceof Atom b) {
-      return new Atom(either(condition, atom(then, b.sort()), b.value()), b.sort());
     } else if (then instanceof Tuple a && otherwise instanceof Tuple b && a.parts().size() == b.parts().size()) {
       return new Tuple(paired(a, b, (x, y) -> either(condition, x, y)).toList());
-    } else if (then instanceof Sequence || otherwise instanceof Sequence) {
-      Sequence a = sequence(then);
-      Sequence b = sequence(otherwise);
-      return new Sequence(number(either(condition, a.length(), b.length())), a.element().or(b.element()),
-          index -> either(condition, a.at().apply(index), b.at().apply(index)));
     } else if (then instanceof Fields a && otherwise instanceof Fields b) {
       return eitherRecord(condition, a, b);
     } else if (then instanceof Container a && otherwise instanceof Container b) {
-      return set(a.element().or(b.element()), element -> and(implies(condition, a.contains().apply(element)),
-          or(condition, b.contains().apply(element))));
-    } else if (then instanceof Mapping a && otherwise instanceof Mapping b) {
-      return new Mapping(a.domain() == b.domain() ? a.domain() : (Container) either(condition, a.domain(), b.domain()),
-          arg -> either(condition, a.at().apply(arg), b.at().apply(arg)));
-    } else if (typeOf(then) == Basic.WORD && typeOf(otherwise) == Basic.WORD) {
-      return new Choice(condition, then, otherwise);
+      return a.isSame(b) ? a : set(a.element().or(b.element()), a.isFinite() && b.isFinite(),
+          element -> choose(condition, a.contains().apply(element), b.contains().apply(element)));
+    } else if (areSequences(then, otherwise)) {
+      return sequences.either(condition, sequences.of(then), sequences.of(otherwise));
     }
-    throw new Untranslatable("has values of different kinds");
+    Mapping a = function(then, otherwise);
+    Mapping b = function(otherwise, then);
+    return sets.pieced((Container) either(condition, a.domain(), b.domain()), arg -> condition, a, b);
+  }
+
+  /** Two functions over the same indices stay functions, so that their domain stays known. */
+  private static boolean areSequences(Term a, Term b) {
+    return Sequences.isOne(a) && Sequences.isOne(b)
+        && !(a instanceof Mapping x && b instanceof Mapping y && x.domain().isSame(y.domain()));
+  }
+
+  private Mapping function(Term term, Term partner) {
+    if (term instanceof Mapping || Sequences.isOne(term)) {
+      return sets.function(term);
+    }
+    throw new Untranslatable("mixes values of " + typeOf(term) + " and of " + typeOf(partner));
   }
 
   private Fields eitherRecord(BoolExpr condition, Fields a, Fields b) {
@@ -394,7 +444,7 @@ final class Logic extends Connectives {
     b.fields()
         .forEach((name, field) -> fields.merge(name, new Field(field.value(), and(not(condition), field.present())),
             (mine, theirs) -> new Field(either(condition, mine.value(), theirs.value()),
-                and(implies(condition, a.fields().get(name).present()), or(condition, field.present())))));
+                choose(condition, a.fields().get(name).present(), field.present()))));
     return new Fields(fields);
   }
 
@@ -405,22 +455,16 @@ final class Logic extends Connectives {
   BoolExpr equal(Term a, Term b) {
     if (a.equals(b)) {
       return yes;
+    } else if (a instanceof Union union) {
+      return choose(union.hasName(), equal(union.name(), b), equal(union.other(), b));
+    } else if (b instanceof Union) {
+      return equal(b, a);
+    } else if (a.isName() || b.isName()) {
+      return a.isName() && b.isName() ? equalNames(a, b) : no;
     } else if (a instanceof Truth x && b instanceof Truth y) {
       return same(x.value(), y.value());
     } else if (a instanceof Whole x && b instanceof Whole y) {
       return equal(x.value(), y.value());
-    } else if (a instanceof Atom x) {
-      return equal(x.value(), atom(b, x.sort()));
-    } else if (b instanceof Atom y) {
-      return equal(atom(a, y.sort()), y.value());
-    } else if (a instanceof Word && b instanceof Word) {
-      return no;
-    } else if (a instanceof Choice choice) {
-      return and(implies(choice.condition(), equal(choice.yes(), b)), or(choice.condition(), equal(choice.no(), b)));
-    } else if (b instanceof Choice) {
-      return equal(b, a);
-    } else if (a instanceof Sequence || b instanceof Sequence) {
-      return equal(sequence(a), sequence(b));
     } else if (a instanceof Tuple x && b instanceof Tuple y) {
       return x.parts().size() != y.parts().size() ? no : and(paired(x, y, (p, q) -> equal(p, q)));
     } else if (a instanceof Fields x && b instanceof Fields y) {
@@ -428,45 +472,25 @@ final class Logic extends Connectives {
       names.addAll(y.fields().keySet());
       return and(names.stream().map(name -> equal(x.fields().get(name), y.fields().get(name))));
     } else if (a instanceof Container x && b instanceof Container y) {
-      return x.element() == Basic.ANY ? y.each().apply(element -> no) : y.element() == Basic.ANY ? equal(b, a)
-          : all(x.element().or(y.element()), element -> same(x.contains().apply(element), y.contains().apply(element)));
-    } else if (a instanceof Mapping x && b instanceof Mapping y) {
-      return and(x.domain() == y.domain() ? yes : equal(x.domain(), y.domain()),
-          x.domain().each().apply(arg -> equal(x.at().apply(arg), y.at().apply(arg))));
+      return sets.equal(x, y);
+    } else if (areSequences(a, b)) {
+      return sequences.equal(sequences.of(a), sequences.of(b));
     }
-    throw new Untranslatable("compares values of different kinds");
+    Mapping x = function(a, b);
+    Mapping y = function(b, a);
+    return and(equal(x.domain(), y.domain()), y.domain().element() == Basic.ANY ? yes
+        : x.domain().each().apply(arg -> equal(x.at().apply(arg), y.at().apply(arg))));
   }
 
-  private BoolExpr equal(Sequence a, Sequence b) {
-    return a.element() == Basic.ANY || b.element() == Basic.ANY ? equal(a.length(), b.length())
-        : and(equal(a.length(), b.length()), all(Basic.INTEGER, index -> implies(isIndex(index, a),
-            equal(a.at().apply(index), b.at().apply(index)))));
-  }
-
-  BoolExpr isIndex(Term term, Sequence sequence) {
-    Expr<IntSort> index = ((Whole) term).value();
-    return and(z3.mkGe(index, z3.mkInt(1)), z3.mkLe(index, sequence.length()));
-  }
-
-  /** A tuple is a sequence, too. */
-  Sequence sequence(Term term) {
-    if (term instanceof Sequence sequence) {
-      return sequence;
-    } else if (term instanceof Tuple tuple) {
-      List<Term> parts = tuple.parts();
-      Type element = parts.stream().map(this::typeOf).reduce(Basic.ANY, Type::or);
-      return new Sequence(z3.mkInt(parts.size()), element, index -> {
-        if (parts.isEmpty()) {
-          throw new Untranslatable("takes an element of <<>>");
-        }
-        Term value = parts.get(parts.size() - 1);
-        for (int i = parts.size() - 1; i > 0; i--) {
-          value = either(equal(((Whole) index).value(), z3.mkInt(i)), parts.get(i - 1), value);
-        }
-        return value;
-      });
+  private BoolExpr equalNames(Term a, Term b) {
+    if (a instanceof Atom x) {
+      return equal(x.value(), atom(b, x.sort()));
+    } else if (b instanceof Atom y) {
+      return equal(atom(a, y.sort()), y.value());
+    } else if (a instanceof Choice choice) {
+      return choose(choice.condition(), equal(choice.yes(), b), equal(choice.no(), b));
     }
-    throw new Untranslatable("is no sequence");
+    return b instanceof Choice ? equal(b, a) : no;
   }
 
   private BoolExpr equal(Field a, Field b) {
@@ -474,10 +498,5 @@ final class Logic extends Connectives {
     BoolExpr second = b == null ? no : b.present();
     return and(same(first, second), first.equals(no) || second.equals(no) ? yes
         : implies(first, equal(a.value(), b.value())));
-  }
-
-  @SuppressWarnings("unchecked")
-  static Expr<IntSort> number(Expr<?> value) {
-    return (Expr<IntSort>) value;
   }
 }

@@ -24,6 +24,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Reads terms in a model of Z3, where constant sets have few elements. Not thread-safe. */
 final class ModelValues {
@@ -67,6 +68,8 @@ final class ModelValues {
       return Value.of(Universe.nameOf(model.eval(atom.value(), true)));
     } else if (term instanceof Term.Choice choice) {
       return of(isTrue(choice.condition()) ? choice.yes() : choice.no());
+    } else if (term instanceof Term.Union union) {
+      return of(isTrue(union.hasName()) ? union.name() : union.other());
     } else if (term instanceof Tuple tuple) {
       return Value.seqOf(tuple.parts().stream().map(this::of).toList());
     } else if (term instanceof Sequence sequence) {
@@ -129,6 +132,9 @@ final class ModelValues {
       return product(parts).map(all -> all.stream().<Term>map(Tuple::new).toList());
     } else if (type instanceof Type.Fields record) {
       return records(record);
+    } else if (type instanceof Type.Union union) {
+      return all(union.name())
+          .flatMap(names -> all(union.other()).map(others -> Stream.concat(names.stream(), others.stream()).toList()));
     } else if (type instanceof Type.SetOf set) {
       return all(set.element()).filter(all -> all.size() <= MOST_OF_POWER_SET).map(this::subsets);
     }

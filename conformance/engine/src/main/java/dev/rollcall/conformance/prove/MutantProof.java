@@ -1,6 +1,5 @@
 package dev.rollcall.conformance.prove;
 
-import com.microsoft.z3.Solver;
 import dev.rollcall.conformance.prove.Encoding.Question;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Prover.UnprovableException;
@@ -83,9 +82,9 @@ public final class MutantProof {
     if (open.isEmpty()) {
       return Optional.empty();
     }
-    Solver solver = Prover.solver(encoding, step);
+    StepSolver solver = new StepSolver(encoding, encoding.known(step));
     return open.stream()
-        .filter(question -> isLeft(encoding, step, question) || !Prover.isProved(encoding, solver, question))
+        .filter(question -> isLeft(encoding, step, question) || !solver.proves(question))
         .findFirst()
         .map(question -> new Gap(encoding.isInitial(step) ? TraceState.INIT : step.name(), question.goal().property(),
             question.goal().formula().at(), List.of()));

@@ -1,9 +1,5 @@
 package dev.rollcall.conformance.prove;
 
-import com.microsoft.z3.BoolExpr;
-import com.microsoft.z3.Solver;
-import com.microsoft.z3.Status;
-import com.microsoft.z3.Z3Exception;
 import dev.rollcall.conformance.prove.Encoding.Question;
 import dev.rollcall.conformance.prove.Moment.NoValueYet;
 import dev.rollcall.conformance.prove.Proof.Gap;
@@ -44,8 +40,6 @@ import java.util.stream.Stream;
  * modules ASSUME, so this holds for any number of processes.
  */
 public final class Prover {
-  /** The work that Z3 may do for one formula, in its own unit: some seconds, however busy the machine is. */
-  private static final int MOST_WORK = 20_000_000;
   /** Keywords of a configuration that are translated. */
   private static final Set<String> TRANSLATED = Set.of("CONSTANT", "CONSTANTS", "SPECIFICATION", "INIT", "NEXT");
   /** Keywords that only shrink TLC's search or change its output: what is proved without them holds with them. */
@@ -165,7 +159,9 @@ public final class Prover {
         List<Step> steps = encoding.initialAndSteps();
         List<Result> results = new ArrayList<>();
         for (int i = next.getAndIncrement(); i < steps.size(); i = next.getAndIncrement()) {
-          results.addAll(prove(encoding, known, steps.get(i), i));
+          int index = i;
+          // What is known of one step must not depend on which others this worker has had.
+          results.addAll(encoding.logic.trial(() -> prove(encoding, known, steps.get(index), index)));
           progress.accept(done.incrementAndGet(), steps.size());
         }
         return results.stream();
@@ -174,8 +170,8 @@ public final class Prover {
   }
 
   private static void requireProved(Encoding encoding, Assertion assertion) {
-    if (!isProved(encoding, solver(encoding, encoding.known(assertion.isInitial(), assertion.reached())),
-        assertion.condition())) {
+    if (!new StepSolver(encoding, encoding.known(assertion.isInitial(), assertion.reached()))
+        .proves(assertion.condition())) {
       throw new Untranslatable(
           "has an Assert that does not follow from the invariants: correct it, or add an invariant "
               + "that implies it")
@@ -186,7 +182,7 @@ public final class Prover {
   private List<Result> prove(Encoding encoding, Map<String, String> known, Step step, int index) {
     String action = encoding.isInitial(step) ? TraceState.INIT : step.name();
     List<Question> questions = encoding.questions(step);
-    Solver solver = solver(encoding, step);
+    StepSolver solver = new StepSolver(encoding, encoding.known(step));
     List<Result> results = new ArrayList<>();
     for (Question question : questions) {
       Goal goal = question.goal();
@@ -199,7 +195,7 @@ public final class Prover {
         String reason = question.unknown().entrySet().stream().findFirst()
             .map(part -> part.getValue() + " (" + part.getKey() + ")").get();
         results.add(new Result(index, action, goal, Proof.Status.LEFT, reason, List.of()));
-      } else if (isProved(encoding, solver, question)) {
+      } else if (solver.proves(question)) {
         results.add(new Result(index, action, goal, Proof.Status.PROVED, "", List.of()));
       } else {
         results.add(new Result(index, action, goal, Proof.Status.OPEN, "",
@@ -207,34 +203,6 @@ public final class Prover {
       }
     }
     return results;
-  }
-
-  /** Returns a solver that knows the step. To be asked after all questions about it. */
-  static Solver solver(Encoding encoding, Step step) {
-    return solver(encoding, encoding.known(step));
-  }
-
-  private static Solver solver(Encoding encoding, List<BoolExpr> known) {
-    Solver solver = encoding.solver("rlimit", MOST_WORK);
-    solver.add(known.toArray(BoolExpr[]::new));
-    return solver;
-  }
-
-  static boolean isProved(Encoding encoding, Solver solver, Question question) {
-    return question.stronger() != null && isProved(encoding, solver, question.stronger())
-        || isProved(encoding, solver, question.formula());
-  }
-
-  private static boolean isProved(Encoding encoding, Solver solver, BoolExpr formula) {
-    solver.push();
-    try {
-      solver.add(new BoolExpr[] {encoding.logic.not(formula)});
-      return solver.check() == Status.UNSATISFIABLE;
-    } catch (Z3Exception e) {
-      throw new IllegalStateException("Z3 failed: " + e.getMessage(), e);
-    } finally {
-      solver.pop();
-    }
   }
 
   private Proof proof(List<Result> results, List<Property> otherChecks, long start) {

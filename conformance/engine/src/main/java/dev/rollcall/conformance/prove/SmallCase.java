@@ -80,6 +80,8 @@ final class SmallCase {
       }
     });
     universe.values().removeIf(List::isEmpty);
+    // An empty universe would stand for one of any size.
+    universe.putIfAbsent(sorts.getOrDefault(Logic.STRINGS, Logic.STRINGS), List.of("a"));
     return universe;
   }
 

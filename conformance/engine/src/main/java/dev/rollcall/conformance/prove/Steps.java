@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 
 /**
  * Takes a next-state relation apart into the ways to make a step, as TLC does: each conjunct is a condition, or gives a
@@ -36,13 +35,14 @@ final class Steps {
   private final Search next;
   private final Search asserts = new Search(Steps::isAssert);
   private final List<Assertion> assertions = new ArrayList<>();
+  private boolean skipsUntranslatable;
 
   Steps(Translator translator, Map<Symbol, Term> former) {
     this.translator = translator;
     this.logic = translator.logic;
     this.former = former;
-    this.next = new Search(part -> former == null ? part instanceof Use use && use.symbol().kind() == Kind.VARIABLE
-        : part instanceof Apply apply && (apply.operator().equals("'") || apply.operator().equals("UNCHANGED")));
+    this.next = former == null ? Search.forVariables() : new Search(
+        part -> part instanceof Apply apply && (apply.operator().equals("'") || apply.operator().equals("UNCHANGED")));
   }
 
   /**
@@ -113,10 +113,16 @@ final class Steps {
     for (Step step : steps) {
       variables.stream().filter(variable -> !step.values.containsKey(variable)).findFirst().ifPresent(variable -> {
         throw new Untranslatable(
-            (step.action == null ? "a step" : step.action) + " leaves " + variable + " without value");
+            (step.action == null ? "a step" : step.action) + " leaves " + variable + " without a value");
       });
     }
     return steps;
+  }
+
+  /** The same without the ways that cannot be translated, maybe because the types of the variables are too narrow. */
+  List<Step> translatableOf(List<Put> formulas, Set<Symbol> variables) {
+    skipsUntranslatable = true;
+    return of(formulas, variables);
   }
 
   /** Returns those that {@link #of} has met. Its steps are right only if none of them can fail. */
@@ -167,6 +173,9 @@ final class Steps {
       }
       return steps((Apply) formula, scope, step);
     } catch (Untranslatable e) {
+      if (skipsUntranslatable) {
+        return List.of();
+      }
       throw e.at(formula.at());
     } catch (NoValueYet e) {
       return List.of(step.waitingFor(Step.with(step.waiting, new Put(formula, scope))));
@@ -268,15 +277,15 @@ final class Steps {
       case "=" -> {
         Symbol variable = assigned(args.get(0), scope, step);
         if (variable != null) {
-          return List.of(step.setting(variable, value(args.get(1), scope, step)));
+          return List.of(step.setting(variable, shaped(variable, value(args.get(1), scope, step))));
         }
       }
       case "\\in" -> {
         Symbol variable = assigned(args.get(0), scope, step);
         if (variable != null) {
-          Container set = Sets.container(value(args.get(1), scope, step));
+          Container set = logic.sets.container(value(args.get(1), scope, step));
           Element element = set.some().apply(variable.name() + "'");
-          return List.of(step.when(element.condition()).setting(variable, element.value()));
+          return List.of(step.when(element.condition()).setting(variable, shaped(variable, element.value())));
         }
       }
       case "Assert" -> {
@@ -286,6 +295,12 @@ final class Steps {
       default -> {}
     }
     return when(truth(formula, scope, step), step);
+  }
+
+  /** A variable in {@code Nat \cup {None}} has a number even where it is None, as {@code busy => x > 0} needs one. */
+  private Term shaped(Symbol variable, Term value) {
+    return former != null && former.get(variable) instanceof Term.Union union && value.isName()
+        ? new Term.Union(logic.yes, value, union.other()) : value;
   }
 
   private List<Step> cases(List<Expression> pairs, Scope scope, Step step) {
@@ -308,9 +323,9 @@ final class Steps {
     Step at = step;
     for (Bound bound : formula.bounds()) {
       if (bound.set() == null) {
-        throw new Untranslatable("ranges over everything");
+        throw new Untranslatable("has an unbounded quantifier");
       }
-      Container set = Sets.container(value(bound.set(), scope, step));
+      Container set = logic.sets.container(value(bound.set(), scope, step));
       if (set.element() == Type.Basic.ANY) {
         return List.of();
       }
@@ -318,7 +333,7 @@ final class Steps {
         Element element = set.some().apply(name.name());
         at = at.choosing(element);
         inner =
-            bound.isTuple() ? Translator.bind(inner, bound, element.value()) : Scope.with(inner, name, element.value());
+            bound.isTuple() ? translator.bind(inner, bound, element.value()) : Scope.with(inner, name, element.value());
       }
     }
     return steps(formula.args().get(0), inner, at);
@@ -344,6 +359,9 @@ final class Steps {
 
   /** Returns the variable to which a conjunct gives its value here; null if it gives none. */
   private Symbol assigned(Expression left, Scope scope, Step step) {
+    if (left instanceof Use use && use.args().isEmpty() && Scope.find(scope, use.symbol()) instanceof Put put) {
+      return assigned(put.expression(), put.scope(), step);
+    }
     Expression next = former == null ? left
         : left instanceof Apply primed && primed.operator().equals("'") ? primed.args().get(0) : null;
     Symbol variable = variable(next, scope);
@@ -358,33 +376,5 @@ final class Steps {
     Meaning meaning = Scope.find(scope, use.symbol());
     return meaning instanceof Put put ? variable(put.expression(), put.scope())
         : meaning == null && use.symbol().kind() == Kind.VARIABLE ? use.symbol() : null;
-  }
-
-  /** Looks for a kind of expression in a formula, and in all that its names stand for. */
-  private static final class Search {
-    private final Predicate<Expression> wanted;
-    private final Map<Symbol, Boolean> definitions = new HashMap<>();
-
-    Search(Predicate<Expression> wanted) {
-      this.wanted = wanted;
-    }
-
-    boolean in(Expression formula, Scope scope) {
-      if (formula instanceof Use use && Scope.find(scope, use.symbol()) instanceof Put put
-          && in(put.expression(), put.scope())) {
-        return true;
-      }
-      return wanted.test(formula) || formula instanceof Use use && in(use.symbol())
-          || formula.parts().anyMatch(part -> in(part, scope));
-    }
-
-    private boolean in(Symbol symbol) {
-      Boolean known = definitions.get(symbol);
-      if (known == null) {
-        known = symbol.body() != null && in(symbol.body(), null);
-        definitions.put(symbol, known);
-      }
-      return known;
-    }
   }
 }

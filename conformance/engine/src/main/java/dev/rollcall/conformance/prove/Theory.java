@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * The facts that a proof takes for granted: the constants may have any values that the modules ASSUME, of the kind that the
- * configuration gives them; a variable is an element of the set that the invariants name. Not thread-safe.
+ * configuration gives them; a variable is an element of the set that an invariant names. Not thread-safe.
  */
 final class Theory {
   final Translator translator;
@@ -84,7 +84,7 @@ final class Theory {
 
   private void defineAtoms(Symbol constant, Value value) {
     if (isOfAtoms(value)) {
-      Container any = (Container) logic.named(constant.name(), new Type.SetOf(logic.atoms(constant.name())), List.of());
+      Container any = (Container) logic.named(constant.name(), new Type.SetOf(logic.atoms(constant.name()), true), List.of());
       sets.put(constant, any);
       translator.define(constant, any);
     }
@@ -111,7 +111,7 @@ final class Theory {
       defineFamily(constant, family);
     } else if (value instanceof Value.Set set && set.elements().stream().allMatch(Value.Int.class::isInstance)
         && !set.elements().isEmpty()) {
-      translator.define(constant, logic.named(constant.name(), new Type.SetOf(Basic.INTEGER), List.of()));
+      translator.define(constant, logic.named(constant.name(), new Type.SetOf(Basic.INTEGER, true), List.of()));
     }
   }
 
@@ -122,9 +122,9 @@ final class Theory {
         .findFirst()
         .ifPresent(set -> {
           Type.Atom index = logic.atoms(constant.name());
-          Type members = new Type.Function(index, new Type.SetOf(sets.get(set).element()), null);
+          Type members = new Type.Function(index, new Type.SetOf(sets.get(set).element(), true), null);
           Mapping member = (Mapping) logic.named(constant.name() + ".member", members, List.of());
-          Container indices = (Container) logic.named(constant.name(), new Type.SetOf(index), List.of());
+          Container indices = (Container) logic.named(constant.name(), new Type.SetOf(index, true), List.of());
           translator.define(constant, translator.sets.all(indices, member.at()));
         });
   }
@@ -151,7 +151,7 @@ final class Theory {
       Type type = typeIn(typing);
       if (isForAll) {
         List<Type> args = formula.bounds().stream().flatMap(bound -> bound.names().stream()
-            .map(name -> Sets.container(translator.value(bound.set(), null, null)).element())).toList();
+            .map(name -> logic.sets.container(translator.value(bound.set(), null, null)).element())).toList();
         type = new Type.Function(args.size() == 1 ? args.get(0) : new Type.Tuple(args), type, null);
       }
       translator.define(use.symbol(), logic.named(use.symbol().name(), type, List.of()));
@@ -162,8 +162,8 @@ final class Theory {
 
   /** Returns the type of what stands on the left of {@code \in} or {@code \subseteq}. */
   private Type typeIn(Apply typing) {
-    Type element = Sets.container(translator.value(typing.args().get(1), null, null)).element();
-    return typing.operator().equals("\\in") ? element : new Type.SetOf(element);
+    Container set = logic.sets.container(translator.value(typing.args().get(1), null, null));
+    return typing.operator().equals("\\in") ? set.element() : new Type.SetOf(set.element(), set.isFinite());
   }
 
   /** Returns the variable of which a formula says of which set it is; null if it is no such formula. */
@@ -173,26 +173,21 @@ final class Theory {
         && typing.args().get(0) instanceof Use use && use.symbol().kind() == Kind.VARIABLE ? use.symbol() : null;
   }
 
-  /** A state of which nothing is known but the sets that the variables are of. */
-  Map<Symbol, Term> anyState(Stream<Expression> invariant) {
-    Map<Symbol, Term> state = new HashMap<>();
+  /** Returns the types that conjuncts of invariants give to variables, as far as they depend on constants alone. */
+  Map<Symbol, Type> declaredTypes(Stream<Expression> invariant) {
+    Map<Symbol, Type> types = new HashMap<>();
+    Search variables = Search.forVariables();
     for (Expression conjunct : invariant.toList()) {
       Symbol variable = typedVariable(conjunct);
-      if (variable != null && !state.containsKey(variable)) {
+      if (variable != null && !types.containsKey(variable) && !variables.in(((Apply) conjunct).args().get(1), null)) {
         try {
-          state.put(variable, logic.named(variable.name(), typeIn((Apply) conjunct), List.of()));
+          types.put(variable, typeIn((Apply) conjunct));
         } catch (Untranslatable e) {
-          throw new Untranslatable("the set of " + variable + " " + e.getMessage()).at(conjunct.at());
+          // The type is inferred, and the conjunct is left to TLC with this reason.
         }
       }
     }
-    for (Symbol variable : spec.variables()) {
-      if (!state.containsKey(variable)) {
-        throw new Untranslatable("no invariant says of which set " + variable + " is: it needs a conjunct \"" + variable
-            + " \\in ...\"");
-      }
-    }
-    return state;
+    return types;
   }
 
   /** Returns all that is known of the constants, and of the words that were met until now. */

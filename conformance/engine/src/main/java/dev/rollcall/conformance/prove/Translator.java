@@ -7,8 +7,6 @@ import dev.rollcall.conformance.prove.Scope.Known;
 import dev.rollcall.conformance.prove.Scope.Meaning;
 import dev.rollcall.conformance.prove.Scope.Put;
 import dev.rollcall.conformance.prove.Term.Container;
-import dev.rollcall.conformance.prove.Term.Field;
-import dev.rollcall.conformance.prove.Term.Fields;
 import dev.rollcall.conformance.prove.Term.Mapping;
 import dev.rollcall.conformance.prove.Term.Sequence;
 import dev.rollcall.conformance.prove.Term.Truth;
@@ -16,6 +14,7 @@ import dev.rollcall.conformance.prove.Term.Tuple;
 import dev.rollcall.conformance.prove.Term.Whole;
 import dev.rollcall.conformance.prove.Term.Word;
 import dev.rollcall.conformance.prove.Type.Basic;
+import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
 import dev.rollcall.conformance.tlc.Expression.Bound;
 import dev.rollcall.conformance.tlc.Expression.Instance;
@@ -23,7 +22,6 @@ import dev.rollcall.conformance.tlc.Expression.Literal;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Expression.Use;
-import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -31,9 +29,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -41,16 +40,20 @@ import java.util.stream.Stream;
  * is, so nothing that is false is proved. Not thread-safe.
  */
 final class Translator {
+  private static final Pattern ABSTRACTION = Pattern.compile("@(\\d+)");
+
   final Logic logic;
   final Sets sets;
   private final Map<Symbol, Term> constants = new HashMap<>();
   private final Map<Place, String> unknown = new LinkedHashMap<>();
+  /** What symbols stand for that may have other values than in TLA+; {@link #abstraction} names them by position. */
+  private final List<Map.Entry<Place, String>> abstractions = new ArrayList<>();
   /** Definitions without parameters that are true of the step that is looked at. */
   private Set<Symbol> assumed = Set.of();
 
   Translator(Logic logic) {
     this.logic = logic;
-    this.sets = new Sets(logic);
+    this.sets = logic.sets;
   }
 
   void define(Symbol constant, Term value) {
@@ -68,19 +71,34 @@ final class Translator {
     return taken;
   }
 
+  private String abstraction(String name, Place at, String reason) {
+    abstractions.add(Map.entry(at, reason));
+    return "@" + (abstractions.size() - 1) + name;
+  }
+
+  /** Returns where the formulas may have other values than in TLA+, with why. */
+  Map<Place, String> abstractionsIn(List<BoolExpr> formulas) {
+    Map<Place, String> found = new LinkedHashMap<>();
+    Connectives.applications(formulas).stream().map(part -> ABSTRACTION.matcher(part.getFuncDecl().getName().toString()))
+        .filter(Matcher::lookingAt).map(name -> abstractions.get(Integer.parseInt(name.group(1))))
+        .forEach(abstraction -> found.putIfAbsent(abstraction.getKey(), abstraction.getValue()));
+    return found;
+  }
+
   void assume(Set<Symbol> definitions) {
     assumed = definitions;
   }
 
   BoolExpr truth(Expression formula, Scope scope, Moment moment) {
     try {
-      if (value(formula, scope, moment) instanceof Truth truth) {
+      Term value = value(formula, scope, moment);
+      if (value.withoutName() instanceof Truth truth) {
         return truth.value();
       }
-      throw new Untranslatable("is no formula");
+      throw logic.unexpected(value, "a formula");
     } catch (Untranslatable e) {
       unknown.putIfAbsent(formula.at(), e.getMessage());
-      return ((Truth) logic.any("unknown", Basic.BOOLEAN)).value();
+      return ((Truth) logic.any(abstraction("unknown", formula.at(), e.getMessage()), Basic.BOOLEAN)).value();
     }
   }
 
@@ -103,7 +121,7 @@ final class Translator {
     } else if (value instanceof Value.Str word) {
       return new Word(word.value());
     }
-    throw new Untranslatable("is a value of the configuration");
+    throw new Untranslatable("uses the value " + value + " of the configuration");
   }
 
   /**
@@ -135,7 +153,7 @@ final class Translator {
   private Term constant(Symbol symbol, List<Term> args) {
     Term constant = constants.get(symbol);
     if (constant == null || !args.isEmpty() && !(constant instanceof Mapping)) {
-      throw new Untranslatable("needs " + symbol + ", of which too little is known");
+      throw new Untranslatable("uses the constant " + symbol + ", whose type is unknown; state it in an ASSUME");
     }
     return args.isEmpty() ? constant
         : ((Mapping) constant).at().apply(args.size() == 1 ? args.get(0) : new Tuple(args));
@@ -162,14 +180,15 @@ final class Translator {
     }
 
     private Container set(int i) {
-      return Sets.container(arg(i));
+      return sets.container(arg(i));
     }
 
     private Expr<IntSort> number(int i) {
-      if (arg(i) instanceof Whole number) {
-        return number.value();
-      }
-      throw new Untranslatable("is no number");
+      return logic.number(arg(i));
+    }
+
+    private Sequence sequence(int i) {
+      return logic.sequences.of(arg(i));
     }
 
     private List<Term> args() {
@@ -180,10 +199,13 @@ final class Translator {
       return switch (apply.operator()) {
         case "TRUE" -> new Truth(logic.yes);
         case "FALSE" -> new Truth(logic.no);
-        case "\\land" -> new Truth(logic.and(truths()));
-        case "\\lor" -> new Truth(logic.or(truths()));
+        case "\\land" -> new Truth(logic.and(truthsUpTo(logic.no)));
+        case "\\lor" -> new Truth(logic.or(truthsUpTo(logic.yes)));
         case "\\lnot" -> new Truth(logic.not(truth(0)));
-        case "=>" -> new Truth(logic.implies(truth(0), truth(1)));
+        case "=>" -> {
+          BoolExpr condition = truth(0);
+          yield new Truth(condition.equals(logic.no) ? logic.yes : logic.implies(condition, truth(1)));
+        }
         case "\\equiv" -> new Truth(logic.same(truth(0), truth(1)));
         case "=" -> new Truth(logic.equal(arg(0), arg(1)));
         case "/=" -> new Truth(logic.not(logic.equal(arg(0), arg(1))));
@@ -194,13 +216,13 @@ final class Translator {
             new Truth(all(0, scope, inner -> Translator.this.truth(apply.args().get(0), inner, moment)));
         case "$BoundedExists" -> new Truth(
             logic.not(all(0, scope, inner -> logic.not(Translator.this.truth(apply.args().get(0), inner, moment)))));
-        case "$IfThenElse" -> logic.either(truth(0), arg(1), arg(2));
+        case "$IfThenElse" -> either(truth(0), () -> arg(1), () -> arg(2));
         case "$Case" -> choice(0);
         case "'" -> primed();
         case "UNCHANGED" -> new Truth(logic.equal(arg(0), primed()));
         case "$SetEnumerate" -> sets.of(args());
         case "\\union" -> sets.union(set(0), set(1));
-        case "\\intersect" -> sets.where(set(0), set(1).contains());
+        case "\\intersect" -> sets.intersection(set(0), set(1));
         case "\\" -> {
           Container others = set(1);
           yield sets.where(set(0), element -> logic.not(others.contains().apply(element)));
@@ -209,25 +231,31 @@ final class Translator {
             element -> Translator.this.truth(apply.args().get(0), bind(apply.bounds().get(0), element), moment));
         case "$SetOfAll" ->
             sets.all(domain(), element -> Translator.this.value(apply.args().get(0), bind(element), moment));
-        case "$BoundedChoose" -> sets.chosen(boundSet(0),
+        case "$BoundedChoose" -> sets.chosen(abstraction("chosen", apply.at(), "uses CHOOSE"), boundSet(0),
             element -> Translator.this.truth(apply.args().get(0), bind(apply.bounds().get(0), element), moment));
         case "SUBSET" -> sets.powerSet(set(0));
         case "UNION" -> sets.flat(set(0));
-        case "$CartesianProd" -> sets.product(args().stream().map(Sets::container).toList());
+        case "$CartesianProd" -> sets.product(args().stream().map(sets::container).toList());
         case "$SetOfFcns" -> sets.functions(set(0), set(1));
         case "$SetOfRcds" -> {
           Map<String, Container> fields = new LinkedHashMap<>();
-          pairs().forEach((name, value) -> fields.put(name, Sets.container(value)));
+          pairs().forEach((name, value) -> fields.put(name, sets.container(value)));
           yield sets.records(fields);
         }
-        case "BOOLEAN" -> logic.set(Basic.BOOLEAN, element -> element instanceof Truth ? logic.yes : logic.no);
-        case "Int" -> logic.set(Basic.INTEGER, element -> element instanceof Whole ? logic.yes : logic.no);
-        case "Nat" -> sets.from(logic.z3.mkInt(0));
+        case "BOOLEAN" -> logic.set(Basic.BOOLEAN, true, element -> element instanceof Truth ? logic.yes : logic.no);
+        case "Int" -> logic.set(Basic.INTEGER, false, element -> element instanceof Whole ? logic.yes : logic.no);
+        case "Nat" -> sets.naturals();
         case ".." -> sets.interval(number(0), number(1));
-        case "Cardinality" -> {
-          unknown.putIfAbsent(apply.at(), "counts");
-          yield sets.size(set(0));
+        case "Cardinality" -> size(set(0));
+        case "IsFiniteSet" -> {
+          Subsets.requireFinite(set(0));
+          yield new Truth(logic.yes);
         }
+        case ":>" -> {
+          Term value = arg(1);
+          yield new Mapping(sets.of(List.of(arg(0))), key -> value);
+        }
+        case "@@" -> sets.merged(sets.function(arg(0)), sets.function(arg(1)));
         case "DOMAIN" -> sets.domain(arg(0));
         case "$FcnApply", "$RcdSelect" -> sets.apply(arg(0), arg(1));
         case "$FcnConstructor", "$NonRecursiveFcnSpec" ->
@@ -235,13 +263,16 @@ final class Translator {
         case "$Except" -> updated();
         case "$Tuple" -> new Tuple(args());
         case "$RcdConstructor" -> sets.record(pairs());
-        case "Seq" -> sets.sequences(set(0));
-        case "Len" -> new Whole(logic.sequence(arg(0)).length());
-        case "Append" -> sets.append(arg(0), arg(1));
-        case "Head" -> logic.sequence(arg(0)).at().apply(new Whole(logic.z3.mkInt(1)));
-        case "Tail" -> sets.part(arg(0), logic.z3.mkInt(2), logic.sequence(arg(0)).length());
-        case "SubSeq" -> sets.part(arg(0), number(1), number(2));
-        case "\\o" -> sets.joined(arg(0), arg(1));
+        case "Seq" -> logic.sequences.all(set(0));
+        case "Len" -> new Whole(sequence(0).length());
+        case "Append" -> logic.sequences.append(sequence(0), arg(1));
+        case "Head" -> sequence(0).at().apply(new Whole(logic.z3.mkInt(1)));
+        case "Tail" -> {
+          Sequence sequence = sequence(0);
+          yield logic.sequences.part(sequence, logic.z3.mkInt(2), sequence.length());
+        }
+        case "SubSeq" -> logic.sequences.part(sequence(0), number(1), number(2));
+        case "\\o" -> logic.sequences.joined(sequence(0), sequence(1));
         case "+" -> sum(logic.z3.mkAdd(number(0), number(1)));
         case "-" -> sum(logic.z3.mkSub(number(0), number(1)));
         case "*" -> sum(logic.z3.mkMul(number(0), number(1)));
@@ -263,8 +294,29 @@ final class Translator {
       return Translator.this.value(apply.args().get(0), scope, moment.primed());
     }
 
-    private Stream<BoolExpr> truths() {
-      return apply.args().stream().map(arg -> Translator.this.truth(arg, scope, moment));
+    /** As in TLC, what follows a formula that decides the result need not make sense: {@code x # None /\ x > 0}. */
+    private Stream<BoolExpr> truthsUpTo(BoolExpr deciding) {
+      List<BoolExpr> truths = new ArrayList<>();
+      while (truths.size() < apply.args().size() && !truths.contains(deciding)) {
+        truths.add(truth(truths.size()));
+      }
+      return truths.stream();
+    }
+
+    private Term either(BoolExpr condition, Supplier<Term> then, Supplier<Term> otherwise) {
+      return condition.equals(logic.yes) ? then.get() : condition.equals(logic.no) ? otherwise.get()
+          : logic.either(condition, then.get(), otherwise.get());
+    }
+
+    /** Of a set that may be infinite it is only known whether it is empty. */
+    private Whole size(Container set) {
+      if (set.isFinite()) {
+        return new Whole(logic.subsets.size(set, abstraction("counted", apply.at(), "counts a large set")));
+      }
+      unknown.putIfAbsent(apply.at(), Subsets.mayBeInfinite(set));
+      Term others = logic.any(abstraction("size", apply.at(), Subsets.mayBeInfinite(set)), Basic.INTEGER);
+      return (Whole) logic.either(set.each().apply(element -> logic.no), new Whole(logic.z3.mkInt(0)),
+          sum(logic.z3.mkAdd(logic.atLeastZero(logic.number(others)), logic.z3.mkInt(1))));
     }
 
     private Whole sum(Expr<?> value) {
@@ -279,10 +331,11 @@ final class Translator {
 
     private Term choice(int i) {
       List<Expression> pair = ((Apply) apply.args().get(i)).args();
-      Term value = Translator.this.value(pair.get(pair.size() - 1), scope, moment);
+      Supplier<Term> value = () -> Translator.this.value(pair.get(pair.size() - 1), scope, moment);
       // Where no case is true, it may be any value.
-      return pair.size() == 1 ? value : logic.either(Translator.this.truth(pair.get(0), scope, moment), value,
-          i == apply.args().size() - 1 ? logic.any("none", logic.typeOf(value)) : choice(i + 1));
+      return pair.size() == 1 ? value.get() : either(Translator.this.truth(pair.get(0), scope, moment), value,
+          () -> i < apply.args().size() - 1 ? choice(i + 1)
+              : logic.any(abstraction("none", apply.at(), "has a CASE without OTHER"), logic.typeOf(value.get())));
     }
 
     private Map<String, Term> pairs() {
@@ -298,13 +351,13 @@ final class Translator {
     private Container boundSet(int i) {
       Expression set = apply.bounds().get(i).set();
       if (set == null) {
-        throw new Untranslatable("ranges over everything");
+        throw new Untranslatable("has an unbounded quantifier");
       }
-      return Sets.container(Translator.this.value(set, scope, moment));
+      return sets.container(Translator.this.value(set, scope, moment));
     }
 
     private Scope bind(Bound bound, Term element) {
-      return Translator.bind(scope, bound, element);
+      return Translator.this.bind(scope, bound, element);
     }
 
     /** The set of all that the bounds bind: of tuples, if they bind several names. */
@@ -327,7 +380,7 @@ final class Translator {
       for (Bound bound : apply.bounds()) {
         for (Symbol name : bound.isTuple() ? bound.names().subList(0, 1) : bound.names()) {
           Term value = sets.part(element, part++);
-          inner = bound.isTuple() ? Translator.bind(inner, bound, value) : Scope.with(inner, name, value);
+          inner = bound.isTuple() ? Translator.this.bind(inner, bound, value) : Scope.with(inner, name, value);
         }
       }
       return inner;
@@ -340,7 +393,7 @@ final class Translator {
       Bound bound = apply.bounds().get(from);
       Container set = boundSet(from);
       return bound.isTuple()
-          ? set.each().apply(element -> all(from + 1, Translator.bind(inner, bound, element), formula))
+          ? set.each().apply(element -> all(from + 1, Translator.this.bind(inner, bound, element), formula))
           : all(from, 0, set, inner, formula);
     }
 
@@ -365,27 +418,16 @@ final class Translator {
             clause.bounds().isEmpty() ? scope : bind(clause.bounds().get(0), former), moment);
       }
       Term key = Translator.this.value(path.get(0), scope, moment);
-      Term changed = updated(sets.apply(former, key), path.subList(1, path.size()), clause);
-      if (former instanceof Fields record) {
-        SortedMap<String, Field> fields = new TreeMap<>(record.fields());
-        fields.computeIfPresent(((Word) key).name(), (name, field) -> new Field(changed, field.present()));
-        return new Fields(fields);
-      } else if (former instanceof Mapping function) {
-        return new Mapping(function.domain(),
-            arg -> logic.either(logic.equal(arg, key), changed, function.at().apply(arg)));
-      }
-      Sequence sequence = logic.sequence(former);
-      return new Sequence(sequence.length(), sequence.element().or(logic.typeOf(changed)),
-          index -> logic.either(logic.equal(index, key), changed, sequence.at().apply(index)));
+      return sets.updated(former, key, updated(sets.apply(former, key), path.subList(1, path.size()), clause));
     }
   }
 
-  static Scope bind(Scope scope, Bound bound, Term element) {
+  Scope bind(Scope scope, Bound bound, Term element) {
     if (!bound.isTuple()) {
       return Scope.with(scope, bound.names().get(0), element);
     }
-    if (!(element instanceof Tuple tuple) || tuple.parts().size() != bound.names().size()) {
-      throw new Untranslatable("is no tuple of so many parts");
+    if (!(element.withoutName() instanceof Tuple tuple) || tuple.parts().size() != bound.names().size()) {
+      throw logic.unexpected(element, "a tuple of " + bound.names().size() + " elements");
     }
     Scope inner = scope;
     for (int i = 0; i < bound.names().size(); i++) {

@@ -1,74 +1,227 @@
 package dev.rollcall.conformance.prove;
 
 import dev.rollcall.conformance.prove.Term.Container;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** The kind of value that an expression has. TLA+ has no types: these follow from the sets that values are taken from. */
+/**
+ * The kind of value that an expression has. TLA+ has no types: these follow from the sets that values are taken from.
+ * Each prints as the TLA+ set of its values.
+ */
 sealed interface Type {
   enum Basic implements Type {
-    BOOLEAN, INTEGER,
+    BOOLEAN("BOOLEAN"), INTEGER("Int"),
     /** A string or a model value that has not met a set yet: it may be in any. */
-    WORD,
+    WORD(Logic.STRINGS),
     /** Of the elements of {}. */
-    ANY
+    ANY("{}");
+
+    private final String set;
+
+    Basic(String set) {
+      this.set = set;
+    }
+
+    @Override
+    public String toString() {
+      return set;
+    }
   }
 
   /** An element of a constant set, or a string; {@code sort} is the name of the set. */
-  record Atom(String sort) implements Type {}
+  record Atom(String sort) implements Type {
+    @Override
+    public String toString() {
+      return sort;
+    }
+  }
 
-  record Tuple(List<Type> parts) implements Type {}
+  record Tuple(List<Type> parts) implements Type {
+    @Override
+    public String toString() {
+      return parts.size() > 1 ? parts.stream().map(Type::toString).collect(Collectors.joining(" \\X ", "(", ")"))
+          : parts.isEmpty() ? "{<<>>}" : "[{1} -> " + parts.get(0) + "]";
+    }
+  }
 
   /** A record. Fields that only some records of this type have are optional. */
-  record Fields(SortedMap<String, Type> types, List<String> optional) implements Type {}
+  record Fields(SortedMap<String, Type> types, List<String> optional) implements Type {
+    @Override
+    public String toString() {
+      return types.entrySet().stream().map(field -> field.getKey() + " : " + field.getValue())
+          .collect(Collectors.joining(", ", "[", "]"));
+    }
+  }
 
-  record Sequence(Type element) implements Type {}
+  record Sequence(Type element) implements Type {
+    @Override
+    public String toString() {
+      return "Seq(" + element + ")";
+    }
+  }
 
-  record SetOf(Type element) implements Type {}
+  /** @param areFinite whether all sets of this type are known to be finite */
+  record SetOf(Type element, boolean areFinite) implements Type {
+    public SetOf {
+      areFinite |= element.isFinite();
+    }
+
+    @Override
+    public String toString() {
+      return "SUBSET " + element;
+    }
+  }
 
   /** @param domain null if functions of this type have different ones */
-  record Function(Type from, Type to, Container domain) implements Type {}
+  record Function(Type from, Type to, Container domain) implements Type {
+    @Override
+    public String toString() {
+      return "[" + from + " -> " + to + "]";
+    }
+  }
 
   /** Elements of several constant sets: of one sort, as soon as they are compared. */
-  record Mixed(Atom first, Atom second) implements Type {}
+  record Mixed(Atom first, Atom second) implements Type {
+    @Override
+    public String toString() {
+      return "(" + first + " \\cup " + second + ")";
+    }
+  }
+
+  /** A name or a value of another kind, as in {@code Nat \cup {None}}. TLC compares no other pair of kinds. */
+  record Union(Type name, Type other) implements Type {
+    @Override
+    public String toString() {
+      return "(" + other + " \\cup " + name + ")";
+    }
+  }
+
+  /** Returns whether its values are strings or model values. */
+  default boolean isName() {
+    return this == Basic.WORD || this instanceof Atom || this instanceof Mixed;
+  }
+
+  /** Returns whether it has finitely many values, if the constant sets are finite. */
+  default boolean isFinite() {
+    return !contains(part -> part == Basic.INTEGER || part instanceof Sequence);
+  }
+
+  /** Returns whether the test is true of this type, or of one that it is made of. */
+  default boolean contains(Predicate<Type> test) {
+    List<Type> parts = this instanceof Tuple tuple ? tuple.parts
+        : this instanceof Fields record ? List.copyOf(record.types.values())
+            : this instanceof Sequence sequence ? List.of(sequence.element)
+                : this instanceof SetOf set ? List.of(set.element)
+                    : this instanceof Function function ? List.of(function.from, function.to)
+                        : this instanceof Union union ? List.of(union.name, union.other) : List.of();
+    return test.test(this) || parts.stream().anyMatch(part -> part.contains(test));
+  }
+
+  /** Returns the type after a change to each type that it is made of, innermost first, and to itself. */
+  default Type map(UnaryOperator<Type> change) {
+    Type changed = this;
+    if (this instanceof Tuple tuple) {
+      changed = new Tuple(tuple.parts.stream().map(part -> part.map(change)).toList());
+    } else if (this instanceof Fields record) {
+      SortedMap<String, Type> types = new TreeMap<>(record.types);
+      types.replaceAll((name, of) -> of.map(change));
+      changed = new Fields(types, record.optional);
+    } else if (this instanceof Sequence sequence) {
+      changed = new Sequence(sequence.element.map(change));
+    } else if (this instanceof SetOf set) {
+      changed = new SetOf(set.element.map(change), set.areFinite);
+    } else if (this instanceof Function function) {
+      changed = new Function(function.from.map(change), function.to.map(change), function.domain);
+    } else if (this instanceof Union union) {
+      changed = new Union(union.name.map(change), union.other.map(change));
+    }
+    return change.apply(changed);
+  }
+
+  /** Returns the type without the domains of functions: they are those of one value of several. */
+  default Type general() {
+    return keepingDomains(domain -> false);
+  }
+
+  default Type keepingDomains(Predicate<Container> kept) {
+    return map(part -> part instanceof Function function && function.domain != null && !kept.test(function.domain)
+        ? isSequence(function) ? new Sequence(function.to) : new Function(function.from, function.to, null)
+        : part);
+  }
+
+  default Type withFiniteSets(boolean areFinite) {
+    return map(part -> part instanceof SetOf set ? new SetOf(set.element, areFinite) : part);
+  }
 
   /** Returns the type of values of which some have this type, some that one. */
   default Type or(Type other) {
-    if (equals(other) || other == Basic.ANY || this instanceof Atom && other == Basic.WORD) {
+    if (equals(other) || other == Basic.ANY) {
       return this;
-    } else if (this == Basic.ANY || this == Basic.WORD && other instanceof Atom) {
+    } else if (this == Basic.ANY) {
       return other;
-    } else if (this instanceof Atom mine && other instanceof Atom theirs) {
-      return new Mixed(mine, theirs);
-    } else if (this instanceof Mixed && (other instanceof Atom || other == Basic.WORD)) {
-      return this;
-    } else if (other instanceof Mixed) {
-      return other.or(this);
+    } else if (isName() && other.isName()) {
+      return names(this, other);
+    } else if (isName() || other.isName() || this instanceof Union || other instanceof Union) {
+      Union mine = asUnion(this);
+      Union theirs = asUnion(other);
+      return new Union(mine.name.or(theirs.name), mine.other.or(theirs.other));
     } else if (this instanceof SetOf mine && other instanceof SetOf theirs) {
-      return new SetOf(mine.element.or(theirs.element));
-    } else if (this instanceof Tuple mine && other instanceof Tuple theirs
-        && mine.parts.size() == theirs.parts.size()) {
-      List<Type> parts = new ArrayList<>();
-      for (int i = 0; i < mine.parts.size(); i++) {
-        parts.add(mine.parts.get(i).or(theirs.parts.get(i)));
-      }
-      return new Tuple(parts);
-    } else if (this instanceof Function mine && other instanceof Function theirs) {
-      return new Function(mine.from.or(theirs.from), mine.to.or(theirs.to),
-          mine.domain == theirs.domain ? mine.domain : null);
+      return new SetOf(mine.element.or(theirs.element), mine.areFinite && theirs.areFinite);
     } else if (this instanceof Fields mine && other instanceof Fields theirs) {
-      return joined(mine, theirs);
+      return records(mine, theirs);
     }
-    throw new Untranslatable("has values of different kinds, " + this + " and " + other);
+    return functions(this, other);
   }
 
-  private static Fields joined(Fields a, Fields b) {
+  private static Type names(Type a, Type b) {
+    if (a instanceof Atom first && b instanceof Atom second) {
+      return new Mixed(first, second);
+    }
+    return a instanceof Mixed || b == Basic.WORD ? a : b;
+  }
+
+  private static Union asUnion(Type type) {
+    return type instanceof Union union ? union
+        : type.isName() ? new Union(type, Basic.ANY) : new Union(Basic.ANY, type);
+  }
+
+  private static Fields records(Fields a, Fields b) {
     SortedMap<String, Type> types = new TreeMap<>(a.types);
     b.types.forEach((name, type) -> types.merge(name, type, Type::or));
     return new Fields(types,
         types.keySet().stream().filter(name -> !a.types.containsKey(name) || !b.types.containsKey(name)
             || a.optional.contains(name) || b.optional.contains(name)).toList());
+  }
+
+  /** Tuples and sequences are functions, too. */
+  private static Type functions(Type a, Type b) {
+    if (a instanceof Tuple x && b instanceof Tuple y && x.parts.size() == y.parts.size()) {
+      return new Tuple(IntStream.range(0, x.parts.size()).mapToObj(i -> x.parts.get(i).or(y.parts.get(i))).toList());
+    }
+    Function first = asFunction(a);
+    Function second = asFunction(b);
+    if (first == null || second == null) {
+      throw new Untranslatable("mixes values of " + a + " and of " + b);
+    }
+    boolean isSameDomain = first.domain != null && second.domain != null && first.domain.isSame(second.domain);
+    return !isSameDomain && isSequence(a) && isSequence(b) ? new Sequence(first.to.or(second.to))
+        : new Function(first.from.or(second.from), first.to.or(second.to), isSameDomain ? first.domain : null);
+  }
+
+  private static boolean isSequence(Type type) {
+    return type instanceof Function function ? function.domain != null && function.domain.isIndices()
+        : type instanceof Tuple || type instanceof Sequence;
+  }
+
+  private static Function asFunction(Type type) {
+    Type values = type instanceof Tuple tuple ? tuple.parts.stream().reduce(Basic.ANY, Type::or)
+        : type instanceof Sequence sequence ? sequence.element : null;
+    return type instanceof Function function ? function
+        : values == null ? null : new Function(values == Basic.ANY ? Basic.ANY : Basic.INTEGER, values, null);
   }
 }

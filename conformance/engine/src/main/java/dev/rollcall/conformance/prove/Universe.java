@@ -23,6 +23,10 @@ final class Universe {
         z3.mkEnumSort(sort, names.stream().map(name -> sort + SEPARATOR + name).toArray(String[]::new))));
   }
 
+  boolean isSmall() {
+    return !finite.isEmpty();
+  }
+
   Sort sort(String name) {
     return finite.containsKey(name) ? finite.get(name) : z3.mkUninterpretedSort(name);
   }
@@ -30,6 +34,11 @@ final class Universe {
   /** All elements of a sort, if they are few. */
   Optional<List<Expr<?>>> elements(String sort) {
     return Optional.ofNullable(finite.get(sort)).map(few -> List.of(few.getConsts()));
+  }
+
+  /** The same for a sort of Z3; none if there are many. */
+  List<Expr<?>> elements(Sort sort) {
+    return elements(sort.getName().toString()).orElse(List.of());
   }
 
   /** The element of this name. */

@@ -182,7 +182,9 @@ class ExpressionsTest {
       solver = z3.mkSolver();
       spec.constants()
           .forEach((constant, value) -> Comparison.add(solver, comparison.is(translator.constant(constant), value)));
-      Map<Symbol, Term> before = theory.anyState(Goal.conjuncts(spec.invariants().get(0).body(), null));
+      Map<Symbol, Term> before = new HashMap<>();
+      theory.declaredTypes(Goal.conjuncts(spec.invariants().get(0).body(), null)).forEach((variable, type) -> before
+          .put(variable, logic.named(variable.name(), type.withFiniteSets(true), List.of())));
       Map<Symbol, Term> after = new HashMap<>();
       before.forEach((variable, term) -> {
         Comparison.add(solver, comparison.is(term, step.before.get(variable.name())));

@@ -1,0 +1,168 @@
+package dev.rollcall.conformance.prove;
+
+import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.Context;
+import com.microsoft.z3.Expr;
+import com.microsoft.z3.IntSort;
+import com.microsoft.z3.Sort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The sort of the finite sets of one element type, and their laws. Each law is true of all finite sets, so it can only
+ * help to prove what is true; together they are not complete. Not thread-safe.
+ */
+final class SetSort {
+  /**
+   * Z3 counts how many steps lead from the formulas to each term, and applies a fact if that number and the fact's
+   * weight add up to no more than this.
+   */
+  static final int DEEPEST = Integer.getInteger("deep", 16);
+  /** The weight of a law that brings up new elements: it is not applied again to sets that are made of these. */
+  private static final int ONCE = Integer.getInteger("once", 9);
+
+  /** Each includes those before it. */
+  enum Laws {
+    /** Whether a set has no element, one or several. */
+    SIZES,
+    /** Size is monotone and adds up over disjoint sets, so two majorities of a set intersect. */
+    INCLUSION,
+    /** |a| - |a \ b| = |b| - |b \ a|, so an element that is added or removed changes the size by one. */
+    DIFFERENCES
+  }
+
+  final Type element;
+  final Sort sort;
+  private final Logic logic;
+  private final Context z3;
+  private final String name;
+  private boolean isCounted;
+  private boolean isArgument;
+
+  SetSort(Logic logic, Type element, String name) {
+    this.logic = logic;
+    this.z3 = logic.z3;
+    this.element = element;
+    this.name = name + "!";
+    this.sort = z3.mkUninterpretedSort(this.name);
+  }
+
+  BoolExpr contains(Expr<?> set, Term value) {
+    BoolExpr fits = logic.arguments.fits(value, element);
+    return fits.equals(logic.no) ? fits : logic.and(fits,
+        (BoolExpr) logic.symbol(name + "contains", z3.mkBoolSort(), logic.arguments.with(List.of(set), value, element)));
+  }
+
+  /** Returns the set of which the condition says no more than that it contains the value. */
+  Optional<Expr<?>> setIn(BoolExpr condition, Term value) {
+    return Optional.of(condition).filter(formula -> formula.isApp() && formula.getNumArgs() > 0)
+        .<Expr<?>>map(formula -> formula.getArgs()[0])
+        .filter(set -> set.isConst() && set.getSort().equals(sort) && contains(set, value).equals(condition));
+  }
+
+  /** @param isCompared whether the laws are to relate it to other sets; the work grows with the cube of their number */
+  Expr<IntSort> size(Expr<?> set, boolean isCompared) {
+    isCounted = true;
+    return isCompared ? compared(set) : size(set);
+  }
+
+  private Expr<IntSort> size(Expr<?> set) {
+    return logic.symbol(name + "size", z3.mkIntSort(), List.of(set));
+  }
+
+  private Expr<IntSort> compared(Expr<?> set) {
+    return logic.symbol(name + "compared", z3.mkIntSort(), List.of(set));
+  }
+
+  boolean isCounted() {
+    return isCounted;
+  }
+
+  /** Returns the same set, marked as one of which Z3 has to find out whether it equals another. */
+  Expr<?> asArgument(Expr<?> set) {
+    isArgument = true;
+    return logic.symbol(name + "argument", sort, List.of(set));
+  }
+
+  /** Returns those of the laws that the uses of this sort need. */
+  List<BoolExpr> laws(Laws wanted) {
+    Expr<?> a = z3.mkConst("a#0", sort);
+    Expr<?> b = z3.mkConst("b#0", sort);
+    Expr<?> c = z3.mkConst("c#0", sort);
+    List<BoolExpr> laws = new ArrayList<>();
+    if (isArgument && wanted != Laws.SIZES) {
+      Term x = witness("differs", List.of(a, b));
+      laws.add(logic.forAll(List.of(a, b), List.of(asArgument(a), asArgument(b)), ONCE,
+          logic.implies(logic.same(contains(a, x), contains(b, x)), logic.equal(a, b))));
+    }
+    if (!isCounted) {
+      return laws;
+    }
+    laws.add(law(List.of(a), 1, logic.equal(compared(a), size(a))));
+    laws.add(logic.forAll(List.of(a), List.of(size(a)), 1, z3.mkGe(size(a), z3.mkInt(0))));
+    laws.add(logic.forAll(List.of(a), List.of(size(a)), ONCE, counts(size(a), List.of(a), x -> contains(a, x))));
+    if (wanted != Laws.SIZES) {
+      laws.add(law(List.of(a, b), ONCE, inclusion(a, b)));
+      laws.add(law(List.of(a, b, c), ONCE, sums(a, b, c)));
+    }
+    if (wanted == Laws.DIFFERENCES) {
+      laws.add(law(List.of(a, b), ONCE, differences(a, b)));
+    }
+    return laws;
+  }
+
+  private BoolExpr law(List<Expr<?>> sets, int weight, BoolExpr formula) {
+    return logic.forAll(sets, sets.stream().<Expr<?>>map(this::compared).toList(), weight, formula);
+  }
+
+  private Term witness(String of, List<Expr<?>> sets) {
+    return logic.named(name + of, element, sets);
+  }
+
+  /** Returns that the number tells whether no value satisfies the condition, or one, or several. */
+  private BoolExpr counts(Expr<IntSort> number, List<Expr<?>> sets, Function<Term, BoolExpr> condition) {
+    Term first = witness("first", sets);
+    Term second = witness("second", sets);
+    BoolExpr some = z3.mkGe(number, z3.mkInt(1));
+    BoolExpr several = z3.mkGe(number, z3.mkInt(2));
+    return logic.and(z3.mkGe(number, z3.mkInt(0)), logic.implies(some, condition.apply(first)),
+        logic.implies(several, logic.and(condition.apply(second), logic.not(logic.equal(first, second)))),
+        logic.all(element,
+            x -> logic.implies(condition.apply(x), logic.and(some, logic.or(several, logic.equal(x, first))))));
+  }
+
+  private BoolExpr inclusion(Expr<?> a, Expr<?> b) {
+    Term x = witness("outside", List.of(a, b));
+    Term y = witness("common", List.of(a, b));
+    return logic.and(
+        logic.choose(exceeds(a, b), logic.and(contains(a, x), logic.not(contains(b, x))), z3.mkLe(size(a), size(b))),
+        logic.implies(meets(a, b), logic.and(contains(a, y), contains(b, y))));
+  }
+
+  /** Of two subsets of c, the sizes add up to at most |c| if they are disjoint, and to at least |c| if they cover it. */
+  private BoolExpr sums(Expr<?> a, Expr<?> b, Expr<?> c) {
+    Expr<IntSort> sum = z3.mkAdd(size(a), size(b));
+    Term x = witness("uncovered", List.of(a, b, c));
+    return logic.or(exceeds(a, c), exceeds(b, c), logic.and(logic.or(meets(a, b), z3.mkLe(sum, size(c))),
+        logic.or(z3.mkLe(size(c), sum),
+            logic.and(contains(c, x), logic.not(contains(a, x)), logic.not(contains(b, x))))));
+  }
+
+  /** a has an element outside b. Z3 first tries FALSE for this, and so brings up such an element only if it has to. */
+  private BoolExpr exceeds(Expr<?> a, Expr<?> b) {
+    return (BoolExpr) logic.symbol(name + "exceeds", z3.mkBoolSort(), List.of(a, b));
+  }
+
+  private BoolExpr meets(Expr<?> a, Expr<?> b) {
+    return (BoolExpr) logic.symbol(name + "meets", z3.mkBoolSort(), List.of(a, b));
+  }
+
+  private BoolExpr differences(Expr<?> a, Expr<?> b) {
+    Expr<IntSort> onlyInA = logic.symbol(name + "without", z3.mkIntSort(), List.of(a, b));
+    Expr<IntSort> onlyInB = logic.symbol(name + "without", z3.mkIntSort(), List.of(b, a));
+    return logic.and(logic.equal(z3.mkSub(size(a), onlyInA), z3.mkSub(size(b), onlyInB)),
+        counts(onlyInA, List.of(a, b), x -> logic.and(contains(a, x), logic.not(contains(b, x)))));
+  }
+}

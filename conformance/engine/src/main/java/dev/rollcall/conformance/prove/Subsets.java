@@ -1,0 +1,198 @@
+package dev.rollcall.conformance.prove;
+
+import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.Expr;
+import com.microsoft.z3.FuncDecl;
+import com.microsoft.z3.IntSort;
+import com.microsoft.z3.Sort;
+import dev.rollcall.conformance.prove.Logic.Variable;
+import dev.rollcall.conformance.prove.SetSort.Laws;
+import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Term.Extent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finite sets as values of Z3, for counting them, for quantifying over them, and as elements of other sets. Not
+ * thread-safe.
+ *
+ * <p>In general a set is a term of a sort that stands for all finite sets of its element type, and {@link #facts} say
+ * which elements it has. Where the type has few values, a set is one truth value for each, and no facts are needed.
+ */
+final class Subsets {
+  /** Of more values there are too many subsets to list. */
+  private static final int MOST_LISTED = 8;
+  /** Bound variables, and what {@link Logic#any} returns. */
+  private static final Pattern ARBITRARY = Pattern.compile("#\\d");
+
+  private final Logic logic;
+  private final Map<Type, SetSort> sorts = new LinkedHashMap<>();
+  private final Map<Shape, Definition> definitions = new LinkedHashMap<>();
+  /** A majority of {@code 1 .. N} is compared with N, so the size of such a set matters even if nothing counts it. */
+  private final Map<Extent, Container> intervals = new LinkedHashMap<>();
+  private int symbols;
+  private int uses;
+  /** How many sets are being defined. A size within the condition of a set is not compared with others. */
+  private int defining;
+
+  /** The condition for the elements of a set, with placeholders for the element and for all that is arbitrary. */
+  private record Shape(SetSort sort, Expr<?> condition) {}
+
+  private record Definition(FuncDecl<?> symbol, BoolExpr fact) {}
+
+  Subsets(Logic logic) {
+    this.logic = logic;
+  }
+
+  /** Returns a number that grows whenever a set is counted or used as a value. */
+  int uses() {
+    return uses;
+  }
+
+  private SetSort sort(Type element) {
+    // A word has the type of the sort in which it ends up.
+    return sorts.computeIfAbsent(logic.typeOf(logic.sample(element)).general(),
+        type -> new SetSort(logic, type, "set" + sorts.size()));
+  }
+
+  private Optional<List<Term>> few(Type element) {
+    uses++;
+    return logic.elements(element).filter(all -> all.size() <= MOST_LISTED);
+  }
+
+  /** Returns the set for which the variable of a quantifier stands. */
+  Container variable(String name, Type element) {
+    return few(element).map(all -> logic.sets.among(element, all, IntStream.range(0, all.size())
+        .mapToObj(i -> (BoolExpr) logic.symbol(name + "." + i, logic.z3.mkBoolSort(), List.of())).toList()))
+        .orElseGet(() -> {
+          SetSort sort = logic.outsideQuantifier(() -> sort(element));
+          Expr<?> set = logic.symbol(name, sort.sort, List.of());
+          return logic.set(element, true, value -> sort.contains(set, value));
+        });
+  }
+
+  /** Returns what stands for a set among the arguments of a function. */
+  List<Expr<?>> arguments(Container set, Type element) {
+    return few(element).map(all -> all.stream().<Expr<?>>map(set.contains()::apply).toList())
+        .orElseGet(() -> List.of(sort(element).asArgument(term(set, sort(element), "set"))));
+  }
+
+  void remember(Container interval) {
+    if (logic.depth() == 0) {
+      intervals.putIfAbsent(interval.extent(), interval);
+    }
+  }
+
+  /** @param name for a symbol, unless the size is known exactly */
+  Expr<IntSort> size(Container set, String name) {
+    uses++;
+    if (set.extent() instanceof Extent.Interval interval) {
+      return logic.atLeastZero(logic.z3.mkAdd(logic.z3.mkSub(interval.last(), interval.first()), logic.z3.mkInt(1)));
+    }
+    return listed(set).map(candidates -> count(set, candidates)).orElseGet(() -> {
+      SetSort sort = sort(set.element());
+      return SmallCount.of(logic, set, () -> sort.size(term(set, sort, name), defining == 0));
+    });
+  }
+
+  /** Returns values among which all elements are, if the set goes through them without a quantifier. */
+  private Optional<List<Term>> listed(Container set) {
+    int outside = logic.depth();
+    List<Term> candidates = new ArrayList<>();
+    set.each().apply(element -> {
+      candidates.add(logic.depth() == outside ? element : null);
+      return logic.yes;
+    });
+    return candidates.contains(null) ? Optional.empty() : Optional.of(candidates);
+  }
+
+  private Expr<IntSort> count(Container set, List<Term> candidates) {
+    return logic.count(IntStream.range(0, candidates.size()).mapToObj(i -> logic.and(
+        set.contains().apply(candidates.get(i)),
+        logic.and(candidates.stream().limit(i).map(earlier -> logic.not(logic.equal(earlier, candidates.get(i))))))));
+  }
+
+  static void requireFinite(Container set) {
+    if (!set.isFinite()) {
+      throw new Untranslatable(mayBeInfinite(set));
+    }
+  }
+
+  static String mayBeInfinite(Container set) {
+    return "needs a finite set, but a subset of " + set.element() + " may be infinite";
+  }
+
+  /** Sets that differ only in arbitrary values share a function symbol, so Z3 sees when they are equal. */
+  private Expr<?> term(Container set, SetSort sort, String name) {
+    requireFinite(set);
+    return logic.binding(sort.element, element -> {
+      defining++;
+      try {
+        BoolExpr condition = set.contains().apply(element.value());
+        return sort.setIn(condition, element.value()).orElseGet(() -> define(sort, element, condition, name));
+      } finally {
+        defining--;
+      }
+    });
+  }
+
+  private Expr<?> define(SetSort sort, Variable element, BoolExpr condition, String name) {
+    Set<Expr<?>> arbitrary = new LinkedHashSet<>(element.parts());
+    Connectives.applications(List.of(condition)).stream().filter(Expr::isConst)
+        .filter(constant -> ARBITRARY.matcher(constant.getFuncDecl().getName().toString()).find())
+        .forEach(arbitrary::add);
+    Expr<?>[] all = arbitrary.toArray(Expr[]::new);
+    Expr<?>[] placeholders = IntStream.range(0, all.length).mapToObj(i -> logic.z3.mkConst("%" + i, all[i].getSort()))
+        .toArray(Expr[]::new);
+    Expr<?>[] params = Stream.of(all).skip(element.parts().size()).toArray(Expr[]::new);
+    return definitions.computeIfAbsent(new Shape(sort, condition.substitute(all, placeholders)), shape -> {
+      FuncDecl<?> symbol =
+          logic.z3.mkFuncDecl(name + "!" + ++symbols, Stream.of(params).map(Expr::getSort).toArray(Sort[]::new),
+              sort.sort);
+      Expr<?> set = symbol.apply(params);
+      return new Definition(symbol, logic.forAll(List.of(params), List.of(set), 1,
+          logic.all(element, logic.same(sort.contains(set, element.value()), condition))));
+    }).symbol.apply(params);
+  }
+
+  /** Does work whose terms are dropped afterwards, and forgets the sets that it defines. */
+  <T> T trial(Supplier<T> work) {
+    Set<Shape> defined = Set.copyOf(definitions.keySet());
+    Set<Extent> remembered = Set.copyOf(intervals.keySet());
+    T result = work.get();
+    definitions.keySet().retainAll(defined);
+    intervals.keySet().retainAll(remembered);
+    return result;
+  }
+
+  /** Returns the laws that are worth trying, in order. */
+  List<Laws> usefulLaws() {
+    return sorts.values().stream().anyMatch(SetSort::isCounted) ? List.of(Laws.values())
+        : sorts.isEmpty() ? List.of() : List.of(Laws.INCLUSION);
+  }
+
+  /** Returns which elements the sets have, and these laws of finite sets. */
+  List<BoolExpr> facts(Laws laws) {
+    List<BoolExpr> facts = new ArrayList<>();
+    SetSort numbers = sorts.get(Type.Basic.INTEGER);
+    if (numbers != null && numbers.isCounted()) {
+      List.copyOf(intervals.values())
+          .forEach(interval -> facts.add(logic.equal(numbers.size(term(interval, numbers, "set"), true), size(interval, ""))));
+    }
+    // The laws of sets of sets bring up further sorts and sets.
+    for (int i = 0; i < sorts.size(); i++) {
+      facts.addAll(List.copyOf(sorts.values()).get(i).laws(laws));
+    }
+    definitions.values().forEach(definition -> facts.add(definition.fact));
+    return facts;
+  }
+}
