@@ -69,7 +69,7 @@ final class Formulas {
     List<Symbol> params = params(expression);
     try {
       for (Symbol param : params) {
-        scope = Scope.with(scope, param, encoding.logic.named("@" + params.indexOf(param), typeOf(param), List.of()));
+        scope = Scope.with(scope, param, encoding.logic.named("$" + params.indexOf(param), typeOf(param), List.of()));
       }
       encoding.translator.takeUnknown();
       Term value = encoding.translator.value(expression, scope, new Moment(encoding.before, null));
@@ -93,6 +93,9 @@ final class Formulas {
     } else if (type instanceof Type.SetOf set) {
       all.add(apply("\\in", any(set.element()), term));
       all.add(apply("=", term, apply("$SetEnumerate")));
+    } else if (type instanceof Type.Union union) {
+      suggest(term, union.name());
+      suggest(term, union.other());
     } else if (type instanceof Type.Sequence) {
       all.add(apply("=", term, apply("$Tuple")));
       suggest(apply("Len", term), Type.Basic.INTEGER);

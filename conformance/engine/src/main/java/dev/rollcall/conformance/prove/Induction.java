@@ -88,7 +88,7 @@ final class Induction implements AutoCloseable {
   }
 
   private List<Element> elements(Range range, int size, List<BoolExpr> bounds) {
-    Container set = Sets.container(encoding.translator.value(range.set(), null, null));
+    Container set = logic.sets.container(encoding.translator.value(range.set(), null, null));
     return logic.elements(set.element())
         .map(all -> all.stream().map(value -> new Element(value, set.contains().apply(value))).toList())
         .orElseGet(() -> {

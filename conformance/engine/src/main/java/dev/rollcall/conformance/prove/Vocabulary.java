@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
+import dev.rollcall.conformance.prove.Term.Container;
 import dev.rollcall.conformance.prove.Term.Truth;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Bound;
@@ -42,7 +43,11 @@ final class Vocabulary {
    * @param size in the configuration
    * @param variables what the specification calls its elements, the shortest first
    */
-  record Range(Expression set, String text, Type element, int size, List<String> variables) {}
+  record Range(Expression set, String text, Type element, int size, List<String> variables) {
+    boolean has(Type type) {
+      return element.general().withFiniteSets(true).equals(type.general().withFiniteSets(true));
+    }
+  }
 
   /**
    * An atomic formula.
@@ -79,7 +84,7 @@ final class Vocabulary {
           && formulas.value(formula).orElse(null) instanceof Truth truth && seen.add(truth.value())) {
         seen.add(encoding.logic.not(truth.value()));
         String negation = new Notation(names, params).negated(formula);
-        product(params.stream().map(param -> indices(ranges, range -> range.element.equals(formulas.typeOf(param))))
+        product(params.stream().map(param -> indices(ranges, range -> range.has(formulas.typeOf(param))))
             .toList()).forEach(sets -> atoms.add(new Atom(formula, params, sets, text.get(), negation)));
       }
     });
@@ -93,7 +98,7 @@ final class Vocabulary {
     Set<Term> seen = new HashSet<>();
     bounds.forEach((text, all) -> {
       Expression set = all.get(0).set();
-      Type element = Sets.container(formulas.value(set).orElseThrow()).element();
+      Type element = ((Container) formulas.value(set).orElseThrow()).element();
       if (ranges.size() < MOST_RANGES && values.get(text) instanceof Value.Set value && !value.elements().isEmpty()
           && value.elements().size() <= MOST_ELEMENTS && !(element instanceof Type.Tuple)
           && formulas.value(Formulas.apply("\\in", formulas.any(element), set)).filter(seen::add).isPresent()) {
