@@ -100,13 +100,19 @@ final class Vocabulary {
       Expression set = all.get(0).set();
       Type element = ((Container) formulas.value(set).orElseThrow()).element();
       if (ranges.size() < MOST_RANGES && values.get(text) instanceof Value.Set value && !value.elements().isEmpty()
-          && value.elements().size() <= MOST_ELEMENTS && !(element instanceof Type.Tuple)
+          && value.elements().size() <= MOST_ELEMENTS && isSimple(element)
           && formulas.value(Formulas.apply("\\in", formulas.any(element), set)).filter(seen::add).isPresent()) {
         ranges.add(new Range(set, text, element, value.elements().size(),
             all.stream().flatMap(bound -> bound.names().stream()).map(Symbol::name).distinct()
                 .sorted(Comparator.comparingInt(String::length)).toList()));
       }
     });
+  }
+
+  /** A tuple is a variable for each of its parts. Z3 cannot quantify over functions. */
+  private static boolean isSimple(Type element) {
+    return !(element instanceof Type.Tuple)
+        && !element.contains(part -> part instanceof Type.Function || part instanceof Type.Sequence);
   }
 
   private static boolean isConstant(Expression expression) {

@@ -136,6 +136,11 @@ class InferenceTest {
   }
 
   @Test
+  void when_a_step_chooses_a_function_then_no_lemma_ranges_over_functions() throws IOException {
+    assertThat(pasted(BATON.replace("Init ==", "Init == \\E any \\in [Runners -> BOOLEAN] :"), RUNNERS)).hasSize(4);
+  }
+
+  @Test
   void when_the_proof_holds_then_no_lemmas_are_needed() throws IOException {
     Inference inference = infer(BATON.replace("=> r = s", "=> holds[s]"), RUNNERS);
     assertThat(inference.result()).isEqualTo(Result.NOT_NEEDED);
