@@ -41,7 +41,7 @@ final class LemmaSearch implements AutoCloseable {
   /** Returns the simplest lemmas that suffice for sets of up to so many elements; empty if no candidates do. */
   Optional<SortedSet<Lemma>> run(int elements) {
     while (inductions.size() < elements) {
-      budget.check();
+      budget.report("translating for sets of size " + (inductions.size() + 1));
       inductions.add(inductionOfSize.apply(inductions.size() + 1));
     }
     int greatest = shapes.get(shapes.size() - 1).size();
