@@ -142,6 +142,8 @@ final class Encoding implements AutoCloseable {
     Solver solver = z3.mkSolver();
     Params params = z3.mkParams();
     params.add(limit, most);
+    // Otherwise Z3 handles Ctrl-C itself, and gives up only one formula.
+    params.add("ctrl_c", false);
     solver.setParameters(params);
     return solver;
   }

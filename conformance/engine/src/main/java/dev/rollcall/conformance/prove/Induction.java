@@ -161,7 +161,6 @@ final class Induction implements AutoCloseable {
     Solver solver = encoding.z3.mkSimpleSolver();
     Params params = encoding.z3.mkParams();
     params.add("rlimit", MOST_WORK);
-    // Otherwise Z3 handles Ctrl-C itself, and gives up only one formula.
     params.add("ctrl_c", false);
     solver.setParameters(params);
     return solver;

@@ -56,6 +56,7 @@ final class StepSolver {
     Solver solver = encoding.z3.mkSimpleSolver();
     Params params = encoding.z3.mkParams();
     params.add("rlimit", MOST_WORK_WITH_LAWS);
+    params.add("ctrl_c", false);
     // No finite model satisfies the laws for all sets, so Z3 only applies them to the sets that it meets.
     params.add("auto_config", false);
     params.add("mbqi", false);
