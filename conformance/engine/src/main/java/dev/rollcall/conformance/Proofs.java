@@ -50,7 +50,7 @@ public final class Proofs {
     Manifest.Proof entry = new Manifest.Proof(run.rootModule(), run.rootModule(), cfg.toString(), ModelSet.QUICK);
     if (!proof.holds()) {
       throw new AssertionError(Stream.concat(proof.crossCheck().problem(entry).stream(),
-          proof.gaps().stream().map(gap -> GapReport.text(entry, gap))).distinct().collect(Collectors.joining("\n\n")));
+          GapReport.texts(entry, proof.gaps()).stream()).collect(Collectors.joining("\n\n")));
     } else if (proof.properties().stream().noneMatch(property -> property.status() == Proof.Status.PROVED)) {
       throw new AssertionError(run.rootModule() + ": nothing is proved. " + proof.text());
     }

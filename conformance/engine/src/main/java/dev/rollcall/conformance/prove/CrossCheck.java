@@ -136,7 +136,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
       return start + "TLC finds that " + ModelCheck.describe(outcome);
     } else if (outcome instanceof Outcome.SpecError) {
       String error = ModelCheck.describe(outcome);
-      return start + "TLC fails on it: " + error + "\nTLC must be able to check the configuration of a proof."
+      return start + "TLC reports an error: " + error + "\nTLC must be able to check the configuration of a proof."
           + (!error.contains("enumera") ? "" : " If a set is infinite, make it a CONSTANT with a finite value in "
               + proof.cfg() + "; the proof still holds for any such set.");
     }

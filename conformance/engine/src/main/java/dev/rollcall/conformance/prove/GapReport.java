@@ -11,41 +11,89 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Explains a gap in a proof to a person: in a sentence, with the states around the step, and as a trace. Stateless. */
+/** Presents counterexamples to induction as text and as traces. Stateless. */
 public final class GapReport {
-  private static final String WEAK_INVARIANTS =
-      "If no run leads to the first state, the property may hold all the same: an invariant that excludes this state is "
-          + "missing then.";
-  private static final String UNDECIDED =
-      "Z3 neither proves this nor finds a counterexample with few elements: the property may hold all the same.";
+  /** Further counterexamples mostly have the same cause. */
+  private static final int MOST_SHOWN = 3;
+  private static final int MOST_LISTED = 10;
 
   private GapReport() {}
 
-  /** Returns which step may break which property, and where that stands, in one line. */
+  /** Returns which step may break which property, and where that property is defined, in one line. */
   public static String headline(Manifest.Configured proof, Gap gap) {
-    String when = gap.action().equals(TraceState.INIT) ? "in an initial state" : "after " + gap.action();
-    return proof.name() + " is not proved: " + when + ", " + gap.property() + " may not hold (" + gap.at() + ")";
+    return proof.name() + " is not proved: " + claim(gap);
   }
 
-  /** Returns a line for each property that is left to TLC but not listed so, or the other way round: an edit did it. */
+  private static String claim(Gap gap) {
+    String when = gap.action().equals(TraceState.INIT) ? "in an initial state" : "after " + gap.action();
+    return when + ", " + gap.property() + " may not hold (" + gap.at() + ")";
+  }
+
+  /** Returns a line for each property that is left to TLC but not listed so, or the other way round. */
   public static List<String> unlisted(Manifest.Proof entry, Proof proof) {
     return entry.left() == null || !proof.holds() ? List.of() : proof.properties().stream()
         .filter(property -> entry.left().contains(property.name()) != (property.status() == Proof.Status.LEFT))
         .map(property -> entry.name() + ": " + property.name() + (property.status() == Proof.Status.LEFT
-            ? " is not proved, as it " + property.reason() + "; mend that, or add it to \"left\" in " + Manifest.FILE
-            : " is proved now; take it out of \"left\" in " + Manifest.FILE))
+            ? " is not proved, because it " + property.reason() + "; rewrite it, or add it to \"left\" in "
+                + Manifest.FILE
+            : " is proved now; remove it from \"left\" in " + Manifest.FILE))
         .toList();
   }
 
-  /** Returns the headline, and below it what the step does and what that means. */
+  /** Returns the headline and the verdict, in two lines. */
+  public static String summary(Manifest.Configured proof, Gap gap) {
+    return headline(proof, gap) + "\n" + gap.explanation().lines().findFirst().orElse("");
+  }
+
+  /** Returns the headline, the counterexample and its explanation. */
   public static String text(Manifest.Configured proof, Gap gap) {
-    List<TraceState> states = gap.counterexample();
-    return headline(proof, gap) + "\n" + (states.isEmpty() ? UNDECIDED
-        : text(states) + (states.size() == 1 ? "" : "\n" + WEAK_INVARIANTS));
+    return headline(proof, gap) + "\n" + (gap.counterexample().isEmpty() ? "" : states(gap) + "\n") + gap.explanation();
+  }
+
+  /** Returns the texts of the first few distinct counterexamples, and a list of the other gaps. */
+  public static List<String> texts(Manifest.Configured proof, List<Gap> gaps) {
+    return abridged(gaps, gap -> text(proof, gap));
+  }
+
+  /** Does the same, and writes every counterexample as a trace. */
+  public static List<String> write(Manifest.Configured proof, List<Gap> gaps, Path directory, String command)
+      throws IOException {
+    Map<Gap, String> texts = new HashMap<>();
+    for (Gap gap : gaps) {
+      texts.put(gap, write(proof, gap, directory, command));
+    }
+    return abridged(gaps, texts::get);
+  }
+
+  private static List<String> abridged(List<Gap> gaps, Function<Gap, String> text) {
+    List<String> texts = new ArrayList<>();
+    List<String> others = new ArrayList<>();
+    Set<List<TraceState>> shown = new HashSet<>();
+    for (Gap gap : gaps) {
+      if (texts.size() < MOST_SHOWN && shown.add(gap.counterexample())) {
+        texts.add(text.apply(gap));
+      } else {
+        others.add("\n        " + claim(gap) + ": " + (gap.counterexample().isEmpty() ? "undecided" : verdict(gap)));
+      }
+    }
+    if (!others.isEmpty()) {
+      texts.add("also not proved:" + others.stream().limit(MOST_LISTED).collect(Collectors.joining())
+          + (others.size() > MOST_LISTED ? "\n        and " + (others.size() - MOST_LISTED) + " more" : ""));
+    }
+    return texts;
+  }
+
+  private static String verdict(Gap gap) {
+    return gap.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
   /**
@@ -61,22 +109,27 @@ public final class GapReport {
     TraceState first = gap.counterexample().get(0);
     TraceHeader header = TraceHeader.of(proof.module(), proof.name(), "Z3", List.copyOf(first.vars().keySet()))
         .withConstants(first.params())
-        .withNote("unproved", headline(proof, gap)).withNote("command", command);
-    boolean isInitial = gap.counterexample().size() == 1;
+        .withNote("unproved", headline(proof, gap)).withNote("command", command)
+        .withNote("evaluation", verdict(gap)).withNote("story", gap.explanation().replace('\n', ' '));
     List<TraceState> states = new ArrayList<>(gap.counterexample());
     states.set(0, new TraceState(0, TraceState.INIT, Map.of(), first.vars()));
-    Trace trace = new Trace(isInitial ? header : header.withNote("story", WEAK_INVARIANTS), states);
+    Trace trace = new Trace(header, states);
     Files.createDirectories(directory);
     Path file = directory.resolve(fileName(proof, gap));
     ItfWriter.write(trace, file, ItfWriter.Layout.READABLE);
     return text(proof, gap) + "\ncounterexample: " + file;
   }
 
-  /** All of the first state, which no run needs to explain, then what the step changes. */
-  private static String text(List<TraceState> states) {
+  /** The whole first state, since no trace leads to it, and then what the step changes. */
+  private static String states(Gap gap) {
+    List<TraceState> states = gap.counterexample();
     TraceState first = states.get(0);
     List<String> lines = new ArrayList<>();
-    lines.add(states.size() == 1 ? "an initial state:" : "a state in which all invariants hold:");
+    if (gap.verdict() == Proof.Verdict.CONFIRMED) {
+      lines.add(states.size() == 1 ? "an initial state:" : "a state in which all invariants hold:");
+    } else {
+      lines.add(states.size() == 1 ? "the state:" : "the first state:");
+    }
     first.vars().forEach((name, value) -> lines.add("        " + name + " = " + value));
     if (!first.params().isEmpty()) {
       lines.add("  where " + first.params().entrySet().stream().map(constant -> constant.getKey() + " = "

@@ -1,7 +1,13 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.Expr;
+import com.microsoft.z3.IntNum;
 import com.microsoft.z3.Model;
+import com.microsoft.z3.Params;
+import com.microsoft.z3.Quantifier;
+import com.microsoft.z3.Solver;
+import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Term.Atom;
 import dev.rollcall.conformance.prove.Term.Container;
 import dev.rollcall.conformance.prove.Term.Field;
@@ -17,19 +23,26 @@ import dev.rollcall.conformance.trace.Value;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Reads terms in a model of Z3, where constant sets have few elements. Not thread-safe. */
 final class ModelValues {
-  /** Elements of sets and arguments of functions are looked for among these numbers. */
+  /** The arguments for which an operator on numbers is listed. */
   private static final int LEAST = -1;
   private static final int GREATEST = 9;
+  /** The work that Z3 may do to evaluate a quantifier, in its own unit. */
+  private static final int MOST_WORK = 1_000_000;
   /** How many values are tried for an element of a set. */
   private static final int MOST = 5000;
   private static final int LONGEST = 100;
@@ -52,11 +65,34 @@ final class ModelValues {
     return new LinkedHashMap<>(values);
   }
 
+  /** Z3 leaves quantifiers over numbers unevaluated; those are decided by a solver. */
   private boolean isTrue(BoolExpr formula) {
-    return model.eval(formula, true).isTrue();
+    BoolExpr closed = (BoolExpr) model.eval(formula, true);
+    if (closed.isTrue() || closed.isFalse()) {
+      return closed.isTrue();
+    }
+    Solver solver = logic.z3.mkSolver();
+    Params limit = logic.z3.mkParams();
+    limit.add("rlimit", MOST_WORK);
+    solver.setParameters(limit);
+    solver.add(new BoolExpr[] {closed});
+    Status status = solver.check();
+    if (status == Status.UNKNOWN) {
+      throw new Untranslatable("cannot be evaluated");
+    }
+    return status == Status.SATISFIABLE;
   }
 
+  /** Returns the value, in which each part that cannot be read exactly is {@link Value.Unserializable}. */
   Value of(Term term) {
+    try {
+      return read(term);
+    } catch (Untranslatable | Untranslatable.SortsMeet e) {
+      return new Value.Unserializable("a value");
+    }
+  }
+
+  private Value read(Term term) {
     if (term instanceof Truth truth) {
       return Value.of(isTrue(truth.value()));
     } else if (term instanceof Whole number) {
@@ -93,51 +129,98 @@ final class ModelValues {
 
   /** The value of a constant; of an operator, for all arguments. */
   Value ofConstant(Term term, boolean isOperator) {
-    return isOperator && term instanceof Mapping operator ? all(operator.domain().element())
+    return isOperator && term instanceof Mapping operator ? all(operator.domain().element(), range(LEAST, GREATEST))
         .map(args -> function(operator, args)).orElseGet(() -> new Value.Unserializable("an operator")) : of(term);
   }
 
   private Value function(Mapping function, List<Term> args) {
     Map<Value, Value> entries = new LinkedHashMap<>();
     args.forEach(arg -> entries.put(of(arg), of(function.at().apply(arg))));
-    return Value.funOf(entries);
+    Value value = Value.funOf(entries);
+    Value sequence = Value.seqOf(List.copyOf(value.parts()));
+    return value.equals(sequence) ? sequence : value;
   }
 
   private BigInteger number(Whole number) {
-    return new BigInteger(model.eval(number.value(), true).toString());
+    Expr<?> value = model.eval(number.value(), true);
+    while (value.isITE()) {
+      value = value.getArgs()[isTrue((BoolExpr) value.getArgs()[0]) ? 1 : 2];
+    }
+    if (value instanceof IntNum numeral) {
+      return numeral.getBigInteger();
+    }
+    throw new Untranslatable("cannot be evaluated");
   }
 
+  /** Returns all elements of a set; empty if it has others than those that were tried. */
   private Optional<List<Term>> elements(Container set) {
     try {
-      return all(set.element())
+      return all(set.element(), numbers(set))
           .map(all -> all.stream().filter(element -> isTrue(set.contains().apply(element))).toList())
-          .filter(members -> members.stream()
-              .noneMatch(member -> member instanceof Whole last && number(last).equals(BigInteger.valueOf(GREATEST))));
+          .filter(members -> isTrue(set.each().apply(sets.of(members).contains())));
     } catch (Untranslatable | Untranslatable.SortsMeet e) {
       // Z3 knows nothing of a set of sets.
       return Optional.empty();
     }
   }
 
-  /** The values of a type, those of numbers only as far as they are small; empty if there are too many. */
-  private Optional<List<Term>> all(Type type) {
+  /** Returns the numbers to try for a set: those near the numerals that define it, and between them if they are few. */
+  private Set<BigInteger> numbers(Container set) {
+    SortedSet<BigInteger> numbers = set.element() == Type.Basic.ANY ? new TreeSet<>()
+        : nearNumerals(parts(List.of(model.eval(set.contains().apply(logic.sample(set.element())), false))));
+    BigInteger previous = null;
+    for (BigInteger next : List.copyOf(numbers)) {
+      if (previous != null && next.subtract(previous).compareTo(BigInteger.valueOf(LONGEST)) <= 0) {
+        range(1, next.subtract(previous).intValue()).stream().map(previous::add).forEach(numbers::add);
+      }
+      previous = next;
+    }
+    return numbers;
+  }
+
+  private static Set<BigInteger> range(int first, int last) {
+    return new TreeSet<>(IntStream.rangeClosed(first, last).mapToObj(BigInteger::valueOf).toList());
+  }
+
+  /** Returns the numerals among the expressions, each with its two neighbours. */
+  static SortedSet<BigInteger> nearNumerals(Set<Expr<?>> parts) {
+    return new TreeSet<>(parts.stream().filter(Expr::isIntNum).map(part -> ((IntNum) part).getBigInteger())
+        .flatMap(number -> range(-1, 1).stream().map(number::add)).toList());
+  }
+
+  /** Returns all applications and constants in the expressions. */
+  static Set<Expr<?>> parts(List<? extends Expr<?>> expressions) {
+    Set<Expr<?>> seen = new LinkedHashSet<>();
+    expressions.forEach(expression -> addParts(expression, seen));
+    return seen;
+  }
+
+  private static void addParts(Expr<?> expression, Set<Expr<?>> seen) {
+    if (expression instanceof Quantifier quantifier) {
+      addParts(quantifier.getBody(), seen);
+    } else if (!expression.isVar() && seen.add(expression)) {
+      Stream.of(expression.getArgs()).forEach(part -> addParts(part, seen));
+    }
+  }
+
+  /** The values of a type that contain only these numbers; empty if there are too many. */
+  private Optional<List<Term>> all(Type type, Set<BigInteger> numbers) {
     if (type == Type.Basic.INTEGER) {
-      return Optional
-          .of(IntStream.rangeClosed(LEAST, GREATEST).<Term>mapToObj(i -> new Whole(logic.z3.mkInt(i))).toList());
+      return Optional.of(numbers.stream().<Term>map(number -> new Whole(logic.z3.mkInt(number.toString()))).toList());
     } else if (type instanceof Type.Tuple tuple) {
-      List<Optional<List<Term>>> parts = tuple.parts().stream().map(this::all).toList();
+      List<Optional<List<Term>>> parts = tuple.parts().stream().map(part -> all(part, numbers)).toList();
       return product(parts).map(all -> all.stream().<Term>map(Tuple::new).toList());
     } else if (type instanceof Type.Fields record) {
-      return records(record);
+      return records(record, numbers);
     } else if (type instanceof Type.SetOf set) {
-      return all(set.element()).filter(all -> all.size() <= MOST_OF_POWER_SET).map(this::subsets);
+      return all(set.element(), numbers).filter(all -> all.size() <= MOST_OF_POWER_SET).map(this::subsets);
     }
     return logic.elements(type);
   }
 
-  private Optional<List<Term>> records(Type.Fields type) {
+  private Optional<List<Term>> records(Type.Fields type, Set<BigInteger> numbers) {
     List<String> names = List.copyOf(type.types().keySet());
-    return product(names.stream().map(name -> all(type.types().get(name)).map(values -> {
+    return product(names.stream().map(name -> all(type.types().get(name), numbers).map(values -> {
       List<Term> all = new ArrayList<>(values);
       if (type.optional().contains(name)) {
         all.add(null);

@@ -10,7 +10,6 @@ import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Expression.Use;
-import dev.rollcall.conformance.trace.TraceState;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -70,13 +69,13 @@ public final class MutantProof {
       Set<String> properties =
           mutant.properties().stream().filter(uses::in).map(Symbol::name).collect(Collectors.toSet());
       return encoding.initialAndSteps().stream().sorted(Comparator.comparing(step -> !uses.in(step.action())))
-          .flatMap(step -> gap(encoding, step, encoding.questions(step, goal -> isEverywhere || uses.in(step.action())
+          .flatMap(step -> gap(mutant, encoding, step, encoding.questions(step, goal -> isEverywhere || uses.in(step.action())
               || properties.contains(goal.property())), likely).stream())
           .findFirst();
     });
   }
 
-  private Optional<Gap> gap(Encoding encoding, Step step, List<Question> questions, String likely) {
+  private Optional<Gap> gap(Spec mutant, Encoding encoding, Step step, List<Question> questions, String likely) {
     List<Question> open = questions.stream().filter(question -> !encoding.isPlain(step, question)
         && !(isLeft(encoding, step, question) && left.contains(question.goal().formula().at())))
         .sorted(Comparator.comparing(question -> !question.goal().property().equals(likely))).toList();
@@ -87,7 +86,7 @@ public final class MutantProof {
     return open.stream()
         .filter(question -> isLeft(encoding, step, question) || !Prover.isProved(encoding, solver, question))
         .findFirst()
-        .map(question -> new Gap(encoding.isInitial(step) ? TraceState.INIT : step.name(), question.goal().property(),
+        .map(question -> new Gap(Gaps.action(mutant, encoding, step), question.goal().property(),
             question.goal().formula().at(), List.of()));
   }
 

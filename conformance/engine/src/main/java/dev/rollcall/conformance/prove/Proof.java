@@ -32,7 +32,7 @@ public record Proof(
     this(constants, properties, gaps, obligations, seconds, CrossCheck.NOT_RUN);
   }
 
-  /** Returns whether all holds that a proof by induction can show, and the cross-check has not failed. */
+  /** Returns whether every property is proved or left to TLC, and the cross-check has not failed. */
   public boolean holds() {
     return gaps.isEmpty() && !crossCheck.failed();
   }
@@ -48,7 +48,7 @@ public record Proof(
         .collect(Collectors.groupingBy(Property::reason, LinkedHashMap::new, Collectors.toList()))
         .forEach((reason, all) -> text.append("\nleft to TLC: ").append(all.size() <= MOST_NAMED
             ? all.stream().map(Property::name).collect(Collectors.joining(", ")) : all.size() + " others")
-            .append(", as ").append(all.size() == 1 ? "it " + reason : "each " + reason));
+            .append(", because ").append(all.size() == 1 ? "it " + reason : "each " + reason));
     return text + "\n" + crossCheck.text();
   }
 
@@ -57,7 +57,7 @@ public record Proof(
     PROVED,
     /** It does not follow from the invariants. */
     OPEN,
-    /** A model checker has to show it. */
+    /** It is left to TLC. */
     LEFT
   }
 
@@ -68,17 +68,40 @@ public record Proof(
    */
   public record Property(String name, Status status, String reason) {}
 
+  /** What TLC finds when it evaluates a counterexample to induction. */
+  public enum Verdict {
+    /** The assumptions and invariants hold, the specification allows the step, and it violates the property. */
+    CONFIRMED,
+    /** One of those is false. */
+    SPURIOUS,
+    /** There is no counterexample, or TLC cannot evaluate it. */
+    NOT_EVALUATED
+  }
+
   /**
-   * A step after which a property may not hold.
+   * A counterexample to induction: a step after which a property may not hold.
    *
    * @param action with its arguments where there is a counterexample; {@code Init} for an initial state
    * @param at where the part of the property stands
-   * @param counterexample the state before the step, which satisfies all invariants, and the one after it; the parameters of
-   *     the first are the constants. Empty if none was found
+   * @param counterexample the states before and after the step; the parameters of the first are the constants. Empty
+   *     if none was found
+   * @param explanation the verdict in words, in the first line, followed by its cause and by advice
    */
-  public record Gap(String action, String property, Place at, List<TraceState> counterexample) {
+  public record Gap(
+      String action, String property, Place at, List<TraceState> counterexample, Verdict verdict, String explanation) {
     public Gap {
       counterexample = List.copyOf(counterexample);
+    }
+
+    /** A gap that TLC has not evaluated. */
+    public Gap(String action, String property, Place at, List<TraceState> counterexample) {
+      this(action, property, at, counterexample, Verdict.NOT_EVALUATED,
+          counterexample.isEmpty() ? "There is no counterexample." : "TLC has not evaluated this counterexample.");
+    }
+
+    /** Returns whether the counterexample exists only because the prover approximates the specification. */
+    public boolean isSpurious() {
+      return verdict == Verdict.SPURIOUS;
     }
   }
 }

@@ -17,7 +17,6 @@ import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
-import dev.rollcall.conformance.trace.TraceState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -55,6 +54,7 @@ public final class Prover {
   private static final Set<String> LEFT_TO_TLC =
       Set.of("CHECK_DEADLOCK", "POSTCONDITION", "POSTCONDITIONS", "_POSSIBLE");
 
+  private final TlcRun run;
   private final Spec spec;
   private final int workers;
   private final BiConsumer<Integer, Integer> progress;
@@ -65,8 +65,9 @@ public final class Prover {
   /** Parts of invariants that were taken for granted, and turned out to be left to a model checker. */
   private final Set<Place> grantedAndLeft = ConcurrentHashMap.newKeySet();
 
-  private Prover(Spec spec, int workers, BiConsumer<Integer, Integer> progress) {
-    this.spec = spec;
+  private Prover(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
+    this.run = run;
+    this.spec = Tlc.read(run);
     this.workers = workers;
     this.progress = progress;
   }
@@ -90,7 +91,7 @@ public final class Prover {
    * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if it cannot be loaded
    */
   public static Proof prove(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
-    return new Prover(Tlc.read(run), workers, progress).prove(otherChecks(run));
+    return new Prover(run, workers, progress).prove(otherChecks(run));
   }
 
   /**
@@ -144,8 +145,7 @@ public final class Prover {
   }
 
   /** The result for a goal after a step. */
-  private record Result(int step, String action, Goal goal, Proof.Status status, String reason,
-      List<TraceState> counterexample) {
+  private record Result(int step, String action, Goal goal, Proof.Status status, String reason) {
     boolean isOpenInvariant() {
       return status == Proof.Status.OPEN && goal.kind() == Goal.Kind.INVARIANT;
     }
@@ -165,7 +165,7 @@ public final class Prover {
         List<Step> steps = encoding.initialAndSteps();
         List<Result> results = new ArrayList<>();
         for (int i = next.getAndIncrement(); i < steps.size(); i = next.getAndIncrement()) {
-          results.addAll(prove(encoding, known, steps.get(i), i));
+          results.addAll(prove(encoding, steps.get(i), i));
           progress.accept(done.incrementAndGet(), steps.size());
         }
         return results.stream();
@@ -183,27 +183,26 @@ public final class Prover {
     }
   }
 
-  private List<Result> prove(Encoding encoding, Map<String, String> known, Step step, int index) {
-    String action = encoding.isInitial(step) ? TraceState.INIT : step.name();
+  private List<Result> prove(Encoding encoding, Step step, int index) {
+    String action = Gaps.action(spec, encoding, step);
     List<Question> questions = encoding.questions(step);
     Solver solver = solver(encoding, step);
     List<Result> results = new ArrayList<>();
     for (Question question : questions) {
       Goal goal = question.goal();
       if (encoding.isPlain(step, question)) {
-        results.add(new Result(index, action, goal, Proof.Status.PROVED, "", List.of()));
+        results.add(new Result(index, action, goal, Proof.Status.PROVED, ""));
       } else if (!question.unknown().isEmpty()) {
         if (encoding.isGranted(goal)) {
           grantedAndLeft.add(goal.formula().at());
         }
         String reason = question.unknown().entrySet().stream().findFirst()
             .map(part -> part.getValue() + " (" + part.getKey() + ")").get();
-        results.add(new Result(index, action, goal, Proof.Status.LEFT, reason, List.of()));
+        results.add(new Result(index, action, goal, Proof.Status.LEFT, reason));
       } else if (isProved(encoding, solver, question)) {
-        results.add(new Result(index, action, goal, Proof.Status.PROVED, "", List.of()));
+        results.add(new Result(index, action, goal, Proof.Status.PROVED, ""));
       } else {
-        results.add(new Result(index, action, goal, Proof.Status.OPEN, "",
-            new SmallCase(spec, known, encoding.logic.words()).find(action, goal)));
+        results.add(new Result(index, action, goal, Proof.Status.OPEN, ""));
       }
     }
     return results;
@@ -239,18 +238,12 @@ public final class Prover {
 
   private Proof proof(List<Result> results, List<Property> otherChecks, long start) {
     Map<String, Property> properties = new TreeMap<>();
-    List<Gap> gaps = new ArrayList<>();
     for (Result result : results) {
       String name = result.goal.property();
       Property known = properties.get(name);
       if (known == null || result.status.compareTo(known.status()) > 0 && known.status() != Proof.Status.OPEN
           || result.status == Proof.Status.OPEN) {
         properties.put(name, new Property(name, result.status, result.reason));
-      }
-      if (result.status == Proof.Status.OPEN) {
-        gaps.add(new Gap(result.counterexample.size() < 2 ? result.action
-            : result.counterexample.get(result.counterexample.size() - 1).step(), name, result.goal.formula().at(),
-            result.counterexample));
       }
     }
     results.stream().filter(Result::isOpenInvariant).findFirst()
@@ -264,8 +257,16 @@ public final class Prover {
         .map(Theory::fixed).filter(Objects::nonNull).collect(Collectors.toSet());
     List<String> constants = spec.constantsInUse().stream().filter(constant -> !fixed.contains(constant))
         .flatMap(constant -> Theory.range(constant, spec).stream()).toList();
-    return new Proof(constants, Stream.concat(inOrder.stream(), otherChecks.stream()).toList(), gaps, proved,
+    return new Proof(constants, Stream.concat(inOrder.stream(), otherChecks.stream()).toList(), gaps(results), proved,
         (System.nanoTime() - start) / 1e9);
+  }
+
+  private List<Gap> gaps(List<Result> results) {
+    Map<String, String> left = new TreeMap<>();
+    results.stream().filter(result -> result.status == Proof.Status.LEFT && result.goal.kind() == Goal.Kind.INVARIANT)
+        .forEach(result -> left.putIfAbsent(result.goal.property(), result.reason));
+    return new Gaps(run, spec, sorts, left).of(results.stream().filter(result -> result.status == Proof.Status.OPEN)
+        .map(open -> new Gaps.Failure(open.action, open.goal.property(), open.goal.formula().at())).toList());
   }
 
   /** Returns whether any part of a property is one of liveness: then the proof of the other parts is not enough. */

@@ -1,22 +1,28 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.Context;
 import com.microsoft.z3.Expr;
-import com.microsoft.z3.Quantifier;
+import com.microsoft.z3.FuncDecl;
+import com.microsoft.z3.Model;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import com.microsoft.z3.enumerations.Z3_decl_kind;
 import dev.rollcall.conformance.prove.Encoding.Question;
 import dev.rollcall.conformance.prove.Steps.Step;
 import dev.rollcall.conformance.tlc.Expression.Spec;
+import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.tlc.GivenStep;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Looks for a step that breaks a property, where constant sets have few elements: a counterexample that can be read. */
@@ -24,7 +30,8 @@ final class SmallCase {
   static final int MOST = 3;
   /** Numbers up to here are tried first. */
   private static final int GREATEST = 4;
-  private static final int TIMEOUT_MILLIS = 10_000;
+  /** The work that Z3 may do for one check, in its own unit: some seconds, however busy the machine is. */
+  private static final int MOST_WORK = 20_000_000;
 
   private final Spec spec;
   private final Map<String, String> sorts;
@@ -35,29 +42,6 @@ final class SmallCase {
     this.spec = spec;
     this.sorts = sorts;
     this.words = words;
-  }
-
-  /** Returns the states around a step that breaks the goal, of as few elements as possible; empty if there is none. */
-  List<TraceState> find(String action, Goal goal) {
-    for (int size = 1; size <= MOST; size++) {
-      try (Encoding encoding = new Encoding(spec, sorts, universe(size))) {
-        for (Step step : (action.equals(TraceState.INIT) ? encoding.initial : encoding.steps)) {
-          if (!action.equals(TraceState.INIT) && !action.equals(step.name())) {
-            continue;
-          }
-          for (Question question : encoding.questions(step)) {
-            if (question.goal().property().equals(goal.property())
-                && question.goal().formula().at().equals(goal.formula().at())) {
-              List<TraceState> found = find(encoding, step, question);
-              if (!found.isEmpty()) {
-                return found;
-              }
-            }
-          }
-        }
-      }
-    }
-    return List.of();
   }
 
   /** The words of each sort, and so many elements, named like those of the configuration. */
@@ -83,49 +67,93 @@ final class SmallCase {
     return universe;
   }
 
-  private List<TraceState> find(Encoding encoding, Step step, Question question) {
-    Solver solver = encoding.solver("timeout", TIMEOUT_MILLIS);
+  /**
+   * Returns a step for which the answer to the question is no.
+   *
+   * @param encoding with a {@link #universe}
+   */
+  Optional<GivenStep> find(Encoding encoding, Step step, Question question) {
     List<BoolExpr> formulas = new ArrayList<>(encoding.known(step));
     formulas.add(encoding.logic.not(question.formula()));
-    solver.add(formulas.toArray(BoolExpr[]::new));
-    // Small numbers are easier to read, if there are any.
-    if (solver.check(smallNumbers(encoding, formulas)) != Status.SATISFIABLE && solver.check() != Status.SATISFIABLE) {
-      return List.of();
+    return model(encoding, formulas).map(model -> read(encoding, step, new ModelValues(encoding.translator, model)));
+  }
+
+  /** Prefers small numbers, and then those near the numbers of the spec. Otherwise sets may well be infinite. */
+  private static Optional<Model> model(Encoding encoding, List<BoolExpr> formulas) {
+    Solver any = solver(encoding, formulas);
+    Status status = any.check();
+    if (status == Status.UNSATISFIABLE) {
+      return Optional.empty();
     }
-    ModelValues values = new ModelValues(encoding.translator, solver.getModel());
-    Map<String, Value> constants = new LinkedHashMap<>();
-    spec.constantsInUse().stream().filter(constant -> encoding.translator.constant(constant) != null)
-        .forEach(constant -> constants.put(constant.name(), values.ofConstant(
-            encoding.translator.constant(constant), spec.constants().get(constant) == null)));
+    Set<Expr<?>> parts = ModelValues.parts(formulas);
+    for (Set<BigInteger> numbers : List.of(Set.<BigInteger>of(), ModelValues.nearNumerals(parts))) {
+      Solver small = solver(encoding, formulas);
+      small.add(parts.stream().map(Expr::getFuncDecl).distinct()
+          .filter(symbol -> symbol.getDeclKind() == Z3_decl_kind.Z3_OP_UNINTERPRETED)
+          .map(symbol -> isSmall(encoding.logic, symbol, numbers)).toArray(BoolExpr[]::new));
+      if (small.check() == Status.SATISFIABLE) {
+        return Optional.of(small.getModel());
+      }
+    }
+    return status == Status.SATISFIABLE ? Optional.of(any.getModel()) : Optional.empty();
+  }
+
+  private static Solver solver(Encoding encoding, List<BoolExpr> formulas) {
+    Solver solver = encoding.solver("rlimit", MOST_WORK);
+    solver.add(formulas.toArray(BoolExpr[]::new));
+    return solver;
+  }
+
+  /** Says that the values of a function, or the elements of a set, contain only small numbers or the given ones. */
+  private static BoolExpr isSmall(Logic logic, FuncDecl<?> symbol, Set<BigInteger> others) {
+    Context z3 = logic.z3;
+    Expr<?>[] args = Stream.of(symbol.getDomain()).map(sort -> z3.mkFreshConst("arg", sort)).toArray(Expr[]::new);
+    Expr<?> value = symbol.apply(args);
+    BoolExpr areSmall = logic.and((value.isBool() ? Stream.of(args) : Stream.<Expr<?>>of(value)).filter(Expr::isInt)
+        .map(Logic::number).map(number -> logic.or(
+            logic.and(z3.mkGe(number, z3.mkInt(-1)), z3.mkLe(number, z3.mkInt(GREATEST))),
+            logic.or(others.stream().map(other -> z3.mkEq(number, z3.mkInt(other.toString())))))));
+    BoolExpr formula = value.isBool() ? logic.implies((BoolExpr) value, areSmall) : areSmall;
+    return args.length == 0 || formula.equals(logic.yes) ? formula
+        : z3.mkForall(args, formula, 1, null, null, null, null);
+  }
+
+  private GivenStep read(Encoding encoding, Step step, ModelValues values) {
+    // An assumption may be about constants that nothing else uses.
+    Map<Symbol, Value> constants = new LinkedHashMap<>();
+    spec.constants().keySet().stream().filter(constant -> encoding.translator.constant(constant) != null)
+        .forEach(constant -> constants.put(constant,
+            values.ofConstant(encoding.translator.constant(constant), !constant.params().isEmpty())));
+    Map<String, Value> shown = new LinkedHashMap<>();
+    spec.constantsInUse().stream().filter(constants::containsKey)
+        .forEach(constant -> shown.put(constant.name(), constants.get(constant)));
     // What only names itself says nothing.
-    constants.entrySet().removeIf(constant -> constant.getValue().equals(Value.of(constant.getKey())));
+    shown.entrySet().removeIf(constant -> constant.getValue().equals(Value.of(constant.getKey())));
     if (encoding.isInitial(step)) {
-      return List.of(new TraceState(0, TraceState.INIT, constants, values.of(step.values())));
+      return new GivenStep(constants, modelValues(),
+          List.of(new TraceState(0, TraceState.INIT, shown, values.of(step.values()))));
     }
     Map<String, Value> args = new LinkedHashMap<>();
     for (int i = 0; i < step.args().size(); i++) {
       args.put(step.action().params().get(i).name(), values.of(step.args().get(i)));
     }
-    return List.of(new TraceState(0, TraceState.INIT, constants, values.of(encoding.before)),
-        new TraceState(1, step.name(), args, values.of(step.values())));
+    return new GivenStep(constants, modelValues(),
+        List.of(new TraceState(0, TraceState.INIT, shown, values.of(encoding.before)),
+            new TraceState(1, Gaps.action(spec, encoding, step), args, values.of(step.values()))));
   }
 
-  private static BoolExpr[] smallNumbers(Encoding encoding, List<BoolExpr> formulas) {
-    Set<Expr<?>> seen = new LinkedHashSet<>();
-    formulas.forEach(formula -> addParts(formula, seen));
-    return seen.stream().filter(part -> part.isInt() && !part.isNumeral()
-        && part.getFuncDecl().getDeclKind() == Z3_decl_kind.Z3_OP_UNINTERPRETED
-        && Stream.of(part.getArgs()).allMatch(arg -> arg.isApp() && arg.getNumArgs() == 0)).map(Logic::number)
-        .map(number -> encoding.logic.and(encoding.z3.mkGe(number, encoding.z3.mkInt(-1)),
-            encoding.z3.mkLe(number, encoding.z3.mkInt(GREATEST))))
-        .toArray(BoolExpr[]::new);
-  }
-
-  private static void addParts(Expr<?> expression, Set<Expr<?>> seen) {
-    if (expression instanceof Quantifier quantifier) {
-      addParts(quantifier.getBody(), seen);
-    } else if (expression.isApp() && seen.add(expression)) {
-      Stream.of(expression.getArgs()).forEach(part -> addParts(part, seen));
-    }
+  /** Those of the configuration, and the elements that {@link #universe} adds to sets of them. */
+  private Set<String> modelValues() {
+    Set<String> names = new TreeSet<>();
+    Map<String, List<String>> universe = universe(MOST);
+    spec.constants().forEach((constant, value) -> {
+      if (value instanceof Value.Set set
+          && set.elements().stream().anyMatch(element -> spec.modelValues().contains(element.toString()))) {
+        names.addAll(universe.getOrDefault(sorts.getOrDefault(constant.name(), constant.name()), List.of()));
+      }
+    });
+    words.values().forEach(strings -> strings.forEach(names::remove));
+    names.addAll(spec.modelValues());
+    return names;
   }
 }

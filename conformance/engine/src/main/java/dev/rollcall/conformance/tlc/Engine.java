@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.tlc;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -18,6 +19,9 @@ public interface Engine {
 
   /** Loads the spec, and lets the body take its steps. */
   <T> T evaluate(TlcRun run, Function<Evaluator, T> body, Path scratch);
+
+  /** Evaluates the spec's formulas on the step. */
+  List<GivenStep.Formula> evaluateStep(TlcRun run, GivenStep step, Path scratch);
 
   /** Returns the spec's expressions. */
   Expression.Spec read(TlcRun run, Path scratch);

@@ -76,7 +76,7 @@ public sealed interface Expression {
       this.kind = kind;
     }
 
-    /** Gives a definition its body, once. */
+    /** Gives a definition its parameters and body, once. A constant has no body. */
     public void define(List<Symbol> parameters, Expression definition) {
       params = List.copyOf(parameters);
       body = definition;

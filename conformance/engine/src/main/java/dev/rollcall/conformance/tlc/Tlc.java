@@ -71,6 +71,16 @@ public final class Tlc {
   }
 
   /**
+   * Evaluates the assumptions, the behaviour and the safety properties of a spec on one step or initial state.
+   * Constraints are ignored.
+   *
+   * @throws SpecErrorException if the spec cannot be loaded with the step's values
+   */
+  public static List<GivenStep.Formula> evaluateStep(TlcRun run, GivenStep step) {
+    return borrowing(run, (engine, scratch) -> engine.evaluateStep(run, step, scratch), false);
+  }
+
+  /**
    * Returns the expressions of a spec: its behaviour, what its configuration checks, and all that they use.
    *
    * @throws SpecErrorException if the spec cannot be loaded

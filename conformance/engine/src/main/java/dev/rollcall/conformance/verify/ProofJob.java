@@ -91,7 +91,7 @@ final class ProofJob {
     for (Gap gap : proof.gaps()) {
       String explained = GapReport.write(entry, gap, options.counterexamplesDir(), command);
       // The first has its picture; what comes after it mostly has the same cause.
-      problems.add(problems.isEmpty() ? explained + "\nto see it again: " + command : GapReport.headline(entry, gap));
+      problems.add(problems.isEmpty() ? explained + "\nto see it again: " + command : GapReport.summary(entry, gap));
     }
     List<Verdict.ProvedProperty> properties = proof.properties().stream().map(property -> new Verdict.ProvedProperty(
         property.name(), property.status().name().toLowerCase(Locale.ROOT), property.reason())).toList();

@@ -200,11 +200,11 @@ function createPlayer(label, onstep = () => {}) {
     trace = next;
     states = statesOf(trace);
     steps = trace.states.map(state => state.step);
-    const {tried, story: told, unproved} = trace.notes;
+    const {tried, story: told, unproved, evaluation} = trace.notes;
     if (tried) {
       steps.push(tried);
     } else if (unproved && steps.length > 1) {
-      steps[0] = "All invariants hold";
+      steps[0] = evaluation === "confirmed" ? "All invariants hold" : "First state";
     }
     failed = findingOf(trace.notes) ? steps.length - 1 : -1;
     story.replaceChildren(told ?? "");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.prove.Proof.Gap;
+import dev.rollcall.conformance.prove.Proof.Verdict;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.trace.ItfReader;
 import dev.rollcall.conformance.trace.Trace;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,35 +31,53 @@ class GapReportTest {
   private Path temp;
 
   private String write(String action, List<TraceState> counterexample) throws IOException {
-    return GapReport.write(LOCK, new Gap(action, "Safe", PLACE, counterexample), temp.resolve("new"), "rollcall prove");
+    return write(new Gap(action, "Safe", PLACE, counterexample));
+  }
+
+  private String write(Gap gap) throws IOException {
+    return GapReport.write(LOCK, gap, temp.resolve("new"), "rollcall prove");
   }
 
   @Test
   void when_a_step_may_break_a_property_then_its_states_are_shown_and_written() throws IOException {
     Path file = temp.resolve("new/Lock.Acquire.Safe.33.itf.json");
-    assertThat(write("Acquire(c = c2)", List.of(BEFORE, AFTER)).lines()).containsExactly(
+    Gap gap = new Gap("Acquire(c = c2)", "Safe", PLACE, List.of(BEFORE, AFTER), Verdict.CONFIRMED, "Verdict.\nAdvice.");
+    assertThat(write(gap).lines()).containsExactly(
         "Lock is not proved: after Acquire(c = c2), Safe may not hold (LockProperties.tla, line 33)",
         "a state in which all invariants hold:", "        holder = c1", "Acquire(c = c2):", "        holder: c1 -> c2",
-        "If no run leads to the first state, the property may hold all the same: an invariant that excludes this state is "
-            + "missing then.",
-        "counterexample: " + file);
+        "Verdict.", "Advice.", "counterexample: " + file);
     Trace trace = ItfReader.readAll(file);
     assertThat(trace.states()).containsExactly(BEFORE, AFTER);
-    assertThat(trace.header().notes()).containsEntry("command", "rollcall prove").containsKeys("unproved", "story");
+    assertThat(trace.header().notes()).containsEntry("command", "rollcall prove").containsKey("unproved")
+        .containsEntry("story", "Verdict. Advice.").containsEntry("evaluation", "confirmed");
   }
 
   @Test
-  void when_an_initial_state_breaks_a_property_then_no_invariant_is_missing() throws IOException {
+  void when_tlc_has_not_evaluated_a_state_then_it_is_not_called_initial() throws IOException {
     assertThat(write("Init", List.of(BEFORE)))
         .startsWith(
-            "Lock is not proved: in an initial state, Safe may not hold (LockProperties.tla, line 33)\nan initial state:")
-        .doesNotContain("missing");
+            "Lock is not proved: in an initial state, Safe may not hold (LockProperties.tla, line 33)\nthe state:")
+        .contains("TLC has not evaluated this counterexample.");
   }
 
   @Test
-  void when_there_is_no_counterexample_then_it_says_that_nothing_is_decided() throws IOException {
+  void when_there_is_no_counterexample_then_no_trace_is_written() throws IOException {
     assertThat(write("Acquire", List.of())).startsWith("Lock is not proved: after Acquire, Safe may not hold")
-        .contains("neither proves this nor finds a counterexample");
+        .contains("There is no counterexample.");
     assertThat(temp.resolve("new")).doesNotExist();
+  }
+
+  @Test
+  void when_there_are_dozens_of_gaps_then_a_few_distinct_ones_are_shown_and_all_are_written() throws IOException {
+    List<Gap> gaps = IntStream.range(0, 30).mapToObj(i -> new Gap("Acquire", "Safe" + i, PLACE,
+        List.of(BEFORE, new TraceState(1, "Acquire", Map.of(), Map.of("holder", Value.of(i / 2)))), Verdict.SPURIOUS,
+        "Spurious.")).toList();
+    List<String> texts = GapReport.write(LOCK, gaps, temp, "rollcall prove");
+    assertThat(texts).hasSize(4);
+    assertThat(texts.get(1)).contains("Safe2 may not hold", "the first state:");
+    assertThat(texts.get(3).lines()).hasSize(12).startsWith("also not proved:",
+        "        after Acquire, Safe1 may not hold (LockProperties.tla, line 33): spurious")
+        .endsWith("        and 17 more");
+    assertThat(temp.toFile().list()).hasSize(30);
   }
 }

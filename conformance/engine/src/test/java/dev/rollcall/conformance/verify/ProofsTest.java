@@ -171,7 +171,7 @@ class ProofsTest {
     assertThat(proof().problems()).isEmpty();
     write("models.json", manifest.formatted("\"TypeOK\""));
     assertThat(proof().problems()).hasSize(2).anySatisfy(problem -> assertThat(problem)
-        .startsWith("Safety: Few is not proved, as it counts")).anySatisfy(problem -> assertThat(problem)
+        .startsWith("Safety: Few is not proved, because it counts")).anySatisfy(problem -> assertThat(problem)
             .startsWith("Safety: TypeOK is proved now"));
   }
 

@@ -6,7 +6,6 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.prove.GapReport;
 import dev.rollcall.conformance.prove.Proof;
-import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Prover.UnprovableException;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
@@ -104,9 +103,7 @@ final class ProveCommand implements Callable<Integer> {
     Path traces = workspace.outDir().resolve("counterexamples");
     proof.crossCheck().write(entry, traces).ifPresent(problems::add);
     String again = Rollcall.COMMAND + " prove " + entry.name() + workspace.specOption();
-    for (Gap gap : proof.gaps()) {
-      problems.add(GapReport.write(entry, gap, traces, again));
-    }
+    problems.addAll(GapReport.write(entry, proof.gaps(), traces, again));
     problems.forEach(problem -> System.out.println("\n" + problem.indent(5).stripTrailing()));
     if (!problems.isEmpty()) {
       System.out.println("\n     to see it again: " + again);

@@ -73,7 +73,7 @@ class ProveCommandTest {
     CommandRun done = prove();
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).startsWith("ok   AnyClients: 2 of 3 properties proved for any Clients; ")
-        .contains("\n     left to TLC: FewHolders, as it counts (Lock.tla, line 16)\n")
+        .contains("\n     left to TLC: FewHolders, because it counts (Lock.tla, line 16)\n")
         .contains("\n     TLC cross-check: no violation in all 5 states and ");
   }
 
@@ -94,7 +94,7 @@ class ProveCommandTest {
     assertThat(done.out()).startsWith("FAIL AnyClients: 0 of 3 properties proved for any Clients; ")
         .contains("after Acquire(c = ", "OneHolder may not hold (Lock.tla, line 14)",
             "a state in which all invariants hold:\n             holders = {c", "holders: {c",
-            "an invariant that excludes this state is missing",
+            "TLC confirms this counterexample.",
             "to see it again: scripts/rollcall prove AnyClients --spec " + temp);
     String file = done.out().lines().filter(line -> line.contains("counterexample: ")).findFirst().orElseThrow()
         .replaceFirst(".*: ", "");

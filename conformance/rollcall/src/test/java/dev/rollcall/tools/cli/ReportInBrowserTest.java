@@ -78,7 +78,8 @@ class ReportInBrowserTest {
         new Manifest.Proof("ClusterMembership", "MCClusterMembership", "Quick.cfg", ModelSet.QUICK),
         new Proof.Gap("ElectPrimary(p = n2)", "NoSplitBrain", new Expression.Place("MembershipProperties", 33),
             List.of(new TraceState(0, TraceState.INIT, Map.of(), Map.of("primaryClaim", claims(1, 0))),
-                new TraceState(1, "ElectPrimary", Map.of("p", Value.of("n2")), Map.of("primaryClaim", claims(1, 1))))),
+                new TraceState(1, "ElectPrimary", Map.of("p", Value.of("n2")), Map.of("primaryClaim", claims(1, 1)))),
+            Proof.Verdict.CONFIRMED, "TLC confirms this counterexample."),
         runs.resolve("unproved").resolve("counterexamples"), "scripts/rollcall prove ClusterMembership")));
     ReplayStage replay = new ReplayStage(
         ProductionMutants.all().stream().filter(mutant -> mutant.name().equals("MarkNodeFailed.quorum")).findFirst()
@@ -287,7 +288,7 @@ class ReportInBrowserTest {
     open("unproved", "light", 1280, "#ClusterMembership.ElectPrimary.NoSplitBrain.33/0");
     assertThat(find("#failures article").getText()).contains(
         "ClusterMembership is not proved: after ElectPrimary(p = n2), NoSplitBrain may not hold",
-        "an invariant that excludes this state is missing", "scripts/rollcall prove ClusterMembership");
+        "TLC confirms this counterexample.", "scripts/rollcall prove ClusterMembership");
     WebElement slider = find("#traces input[type=range]");
     assertThat(slider.getDomAttribute("aria-valuetext")).isEqualTo("0 of 1: All invariants hold");
     slider.sendKeys(Keys.ARROW_RIGHT);

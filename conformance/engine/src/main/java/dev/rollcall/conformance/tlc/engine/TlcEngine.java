@@ -5,10 +5,12 @@ import dev.rollcall.conformance.tlc.Engine;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Expression;
+import dev.rollcall.conformance.tlc.GivenStep;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.WalkOptions;
 import dev.rollcall.conformance.tlc.WalkResult;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -27,6 +29,12 @@ public final class TlcEngine implements Engine {
   @Override
   public <T> T evaluate(TlcRun run, Function<Evaluator, T> body, Path scratch) {
     return body.apply(load(run, scratch, loaded -> new SpecEvaluator(loaded, run)));
+  }
+
+  @Override
+  public List<GivenStep.Formula> evaluateStep(TlcRun run, GivenStep step, Path scratch) {
+    StepEvaluator evaluator = new StepEvaluator(step);
+    return load(evaluator.write(run, scratch), scratch, loaded -> evaluator.evaluate(loaded.tool()));
   }
 
   @Override

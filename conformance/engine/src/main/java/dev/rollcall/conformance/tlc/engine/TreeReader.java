@@ -176,6 +176,8 @@ final class TreeReader {
       symbol.define(fact.getParams() == null ? List.of() : symbols(fact.getParams()), read(fact.getBody()));
     } else if (symbol.kind() == Symbol.Kind.DEFINITION) {
       define(symbol, node, new Unsupported(symbol.name()));
+    } else if (symbol.kind() == Symbol.Kind.CONSTANT) {
+      symbol.define(newParams(node), null);
     }
     return symbol;
   }
