@@ -184,7 +184,8 @@ final class ModelValues {
 
   /** Returns the numerals among the expressions, each with its two neighbours. */
   static SortedSet<BigInteger> nearNumerals(Set<Expr<?>> parts) {
-    return new TreeSet<>(parts.stream().filter(Expr::isIntNum).map(part -> ((IntNum) part).getBigInteger())
+    return new TreeSet<>(parts.stream().map(part -> part.isUMinus() ? part.simplify() : part).filter(Expr::isIntNum)
+        .map(part -> ((IntNum) part).getBigInteger())
         .flatMap(number -> range(-1, 1).stream().map(number::add)).toList());
   }
 

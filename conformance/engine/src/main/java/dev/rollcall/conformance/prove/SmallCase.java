@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.BoolSort;
 import com.microsoft.z3.Context;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.FuncDecl;
@@ -78,7 +79,7 @@ final class SmallCase {
     return model(encoding, formulas).map(model -> read(encoding, step, new ModelValues(encoding.translator, model)));
   }
 
-  /** Prefers small numbers, and then those near the numbers of the spec. Otherwise sets may well be infinite. */
+  /** Prefers small numbers, then those near the numerals of the spec, at least in sets: Z3 tends to infinite sets. */
   private static Optional<Model> model(Encoding encoding, List<BoolExpr> formulas) {
     Solver any = solver(encoding, formulas);
     Status status = any.check();
@@ -86,11 +87,14 @@ final class SmallCase {
       return Optional.empty();
     }
     Set<Expr<?>> parts = ModelValues.parts(formulas);
-    for (Set<BigInteger> numbers : List.of(Set.<BigInteger>of(), ModelValues.nearNumerals(parts))) {
-      Solver small = solver(encoding, formulas);
-      small.add(parts.stream().map(Expr::getFuncDecl).distinct()
-          .filter(symbol -> symbol.getDeclKind() == Z3_decl_kind.Z3_OP_UNINTERPRETED)
-          .map(symbol -> isSmall(encoding.logic, symbol, numbers)).toArray(BoolExpr[]::new));
+    Set<BigInteger> near = ModelValues.nearNumerals(parts);
+    List<FuncDecl<?>> symbols = parts.stream().<FuncDecl<?>>map(Expr::getFuncDecl).distinct()
+        .filter(symbol -> symbol.getDeclKind() == Z3_decl_kind.Z3_OP_UNINTERPRETED).toList();
+    for (Stream<BoolExpr> bounds : List.of(symbols.stream().map(symbol -> isSmall(encoding.logic, symbol, Set.of())),
+        symbols.stream().map(symbol -> isSmall(encoding.logic, symbol, near)),
+        symbols.stream().filter(symbol -> symbol.getRange() instanceof BoolSort)
+            .map(symbol -> isSmall(encoding.logic, symbol, near)))) {
+      Solver small = solver(encoding, Stream.concat(formulas.stream(), bounds).toList());
       if (small.check() == Status.SATISFIABLE) {
         return Optional.of(small.getModel());
       }

@@ -191,7 +191,7 @@ class CounterexamplesTest {
         Peek == x' = queue[1] /\\ UNCHANGED queue
         Spec == queue = <<0>> /\\ x = 0 /\\ [][Peek]_<<queue, x>>
         """, "INVARIANT Type").explanation()).startsWith("TLC cannot evaluate this counterexample")
-        .contains("in Peek: ", "out of bounds").doesNotContain("\n");
+        .contains("in Peek: ", "out of domain").doesNotContain("\n");
   }
 
   @Test
