@@ -102,7 +102,7 @@ public final class Prover {
     try {
       for (String keyword : ConfigFile.read(run.configFile()).keywords()) {
         if (LEFT_TO_TLC.contains(keyword)) {
-          checks.add(new Property(keyword, Proof.Status.LEFT, "is no invariant or action property"));
+          checks.add(new Property(keyword, Proof.Status.LEFT, "is not an invariant or an action property"));
         } else if (!TRANSLATED.contains(keyword) && !IGNORED.contains(keyword)) {
           throw new UnprovableException(
               "uses " + keyword + " (" + run.configFile().getFileName() + "): remove it from the configuration");
@@ -247,9 +247,9 @@ public final class Prover {
       }
     }
     results.stream().filter(Result::isOpenInvariant).findFirst()
-        .ifPresent(open -> leave(properties.keySet(), "rests on " + open.goal.property(), properties));
+        .ifPresent(open -> leave(properties.keySet(), "depends on " + open.goal.property(), properties));
     leave(spec.properties().stream().filter(Prover::speaksOfTheEnd).map(Symbol::name).toList(),
-        "speaks of what happens in the end", properties);
+        "has a liveness part", properties);
     List<Property> inOrder = Stream.concat(spec.invariants().stream(), spec.properties().stream()).map(Symbol::name)
         .map(name -> properties.getOrDefault(name, new Property(name, Proof.Status.PROVED, ""))).toList();
     int proved = (int) results.stream().filter(result -> result.status == Proof.Status.PROVED).count();
