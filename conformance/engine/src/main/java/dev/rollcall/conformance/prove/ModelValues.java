@@ -103,6 +103,8 @@ final class ModelValues {
       return Value.of(Universe.nameOf(model.eval(atom.value(), true)));
     } else if (term instanceof Term.Choice choice) {
       return of(isTrue(choice.condition()) ? choice.yes() : choice.no());
+    } else if (term instanceof Term.Union union) {
+      return of(isTrue(union.hasName()) ? union.name() : union.other());
     } else if (term instanceof Tuple tuple) {
       return Value.seqOf(tuple.parts().stream().map(this::of).toList());
     } else if (term instanceof Sequence sequence) {
@@ -213,6 +215,9 @@ final class ModelValues {
       return product(parts).map(all -> all.stream().<Term>map(Tuple::new).toList());
     } else if (type instanceof Type.Fields record) {
       return records(record, numbers);
+    } else if (type instanceof Type.Union union) {
+      return all(union.name(), numbers)
+          .flatMap(names -> all(union.other(), numbers).map(others -> Stream.concat(names.stream(), others.stream()).toList()));
     } else if (type instanceof Type.SetOf set) {
       return all(set.element(), numbers).filter(all -> all.size() <= MOST_OF_POWER_SET).map(this::subsets);
     }
