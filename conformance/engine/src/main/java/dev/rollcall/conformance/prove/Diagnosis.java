@@ -129,7 +129,8 @@ final class Diagnosis {
   private static Gap confirmed(Failure failure, GivenStep step) {
     return gap(failure, step, Verdict.CONFIRMED, "TLC confirms this counterexample.\n" + (step.states().size() == 1
         ? "Correct the initial predicate or the property, or exclude these constants with an ASSUME."
-        : "If the first state is reachable, the specification has a bug. Otherwise, add an invariant that excludes it."));
+        : "If the first state is reachable, the specification has a bug. "
+            + "Otherwise, add an invariant that excludes it."));
   }
 
   private static Gap spurious(Failure failure, GivenStep step, String why) {

@@ -1,6 +1,5 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Encoding.Question;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Verdict;
 import dev.rollcall.conformance.prove.Steps.Step;
@@ -13,6 +12,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Finds a counterexample for each failed part of a proof. It tries larger sets and the other branches of the action
@@ -58,6 +60,8 @@ final class Gaps {
     SmallCase small;
     try (Encoding general = new Encoding(spec, sorts, Map.of())) {
       failures.forEach(failure -> gaps.computeIfAbsent(failure, key -> undecided(general, failure)));
+      // This brings up the strings and model values that a counterexample may contain.
+      failures.stream().flatMap(failure -> steps(general, failure).stream()).distinct().forEach(general::questions);
       small = new SmallCase(spec, sorts, general.logic.words());
     }
     for (int size = 1; size <= SmallCase.MOST && !gaps.values().stream().allMatch(Gaps::isConfirmed); size++) {
@@ -79,41 +83,50 @@ final class Gaps {
 
   private Gap undecided(Encoding general, Failure failure) {
     Map<Place, String> abstractions = new LinkedHashMap<>();
-    for (Step step : steps(general, failure)) {
-      // All questions are asked: they bring up the strings and model values that a counterexample may contain.
-      general.questions(step).stream().filter(question -> failure.isAbout(question.goal()))
-          .forEach(question -> abstractions.putAll(abstractions(general, step, question)));
-    }
+    steps(general, failure).forEach(step -> abstractions.putAll(abstractions(general, step, failure::isAbout)));
     return diagnosis.undecided(failure, abstractions);
   }
 
   private void search(SmallCase small, int size) {
     try (Encoding few = new Encoding(spec, sorts, small.universe(size))) {
-      for (Failure failure : List.copyOf(gaps.keySet())) {
+      gaps.replaceAll((failure, known) -> {
+        Gap best = known;
         for (Step step : steps(few, failure)) {
-          for (Question question : few.questions(step, failure::isAbout)) {
-            Gap known = gaps.get(failure);
-            if (!isConfirmed(known)) {
-              small.find(few, step, question)
-                  .map(found -> diagnosis.of(failure, found, property -> abstractions(few, step, property)))
-                  .filter(gap -> isConfirmed(gap) || known.counterexample().isEmpty())
-                  .ifPresent(gap -> gaps.put(failure, gap));
-            }
+          if (!isConfirmed(best)) {
+            best = better(best, few.logic.trial(() -> search(small, few, step, failure)));
           }
         }
-      }
+        return best;
+      });
     }
   }
 
-  /** Returns what is approximated in a step and in a property. */
-  private static Map<Place, String> abstractions(Encoding encoding, Step step, String property) {
-    Map<Place, String> all = new LinkedHashMap<>();
-    encoding.questions(step, goal -> goal.property().equals(property))
-        .forEach(question -> all.putAll(abstractions(encoding, step, question)));
-    return all;
+  private Optional<Gap> search(SmallCase small, Encoding few, Step step, Failure failure) {
+    return few.questions(step, failure::isAbout).stream().flatMap(question -> small.find(few, step, question).stream())
+        .map(found -> diagnosis.of(failure, found,
+            name -> abstractions(few, step, goal -> goal.property().equals(name))))
+        .reduce((first, next) -> better(first, Optional.of(next)));
   }
 
-  private static Map<Place, String> abstractions(Encoding encoding, Step step, Question question) {
-    return Map.of();
+  private static Gap better(Gap known, Optional<Gap> found) {
+    return found.filter(gap -> known.counterexample().isEmpty() || (isConfirmed(gap) && !isConfirmed(known)))
+        .orElse(known);
+  }
+
+  /**
+   * Returns what is approximated in the guards of a step, in its next state and in these goals.
+   */
+  private static Map<Place, String> abstractions(Encoding encoding, Step step, Predicate<Goal> goals) {
+    Map<Place, String> all = new TreeMap<>(Comparator.comparing(Place::module).thenComparing(Place::line));
+    encoding.questions(step, goals).forEach(question -> all.putAll(encoding.abstractions(step, question)));
+    step.values().forEach((variable, value) -> {
+      try {
+        all.putAll(encoding.translator
+            .abstractionsIn(List.of(encoding.logic.equal(value, encoding.before.get(variable)))));
+      } catch (Untranslatable | Untranslatable.SortsMeet e) {
+        // A value of another kind than the variable's is a violation by itself.
+      }
+    });
+    return all;
   }
 }

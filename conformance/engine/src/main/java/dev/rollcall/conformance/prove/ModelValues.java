@@ -5,7 +5,6 @@ import com.microsoft.z3.Expr;
 import com.microsoft.z3.IntNum;
 import com.microsoft.z3.Model;
 import com.microsoft.z3.Params;
-import com.microsoft.z3.Quantifier;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Term.Atom;
@@ -23,9 +22,9 @@ import dev.rollcall.conformance.trace.Value;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -87,7 +86,8 @@ final class ModelValues {
   Value of(Term term) {
     try {
       return read(term);
-    } catch (Untranslatable | Untranslatable.SortsMeet e) {
+    } catch (Untranslatable | Untranslatable.SortsMeet | NoSuchElementException e) {
+      // The last is for a string that the universe lacks, because no formula has compared it.
       return new Value.Unserializable("a value");
     }
   }
@@ -156,20 +156,26 @@ final class ModelValues {
 
   /** Returns all elements of a set; empty if it has others than those that were tried. */
   private Optional<List<Term>> elements(Container set) {
-    try {
-      return all(set.element(), numbers(set))
-          .map(all -> all.stream().filter(element -> isTrue(set.contains().apply(element))).toList())
-          .filter(members -> isTrue(set.each().apply(sets.of(members).contains())));
-    } catch (Untranslatable | Untranslatable.SortsMeet e) {
-      // Z3 knows nothing of a set of sets.
-      return Optional.empty();
+    // Elements that are written out may be of any kind. Others are met only within a quantifier.
+    List<Term> written = new ArrayList<>();
+    BoolExpr hasNoOthers =
+        set.each().apply(element -> logic.depth() == 0 && written.add(element) ? logic.yes : logic.no);
+    if (isTrue(hasNoOthers)) {
+      return Optional.of(members(set, written));
     }
+    return all(set.element(), numbers(set))
+        .map(all -> members(set, Stream.concat(written.stream(), all.stream()).toList()))
+        .filter(members -> isTrue(set.each().apply(sets.of(members).contains())));
+  }
+
+  private List<Term> members(Container set, List<Term> candidates) {
+    return candidates.stream().filter(element -> isTrue(set.contains().apply(element))).toList();
   }
 
   /** Returns the numbers to try for a set: those near the numerals that define it, and between them if they are few. */
   private Set<BigInteger> numbers(Container set) {
     SortedSet<BigInteger> numbers = set.element() == Type.Basic.ANY ? new TreeSet<>()
-        : nearNumerals(parts(List.of(model.eval(set.contains().apply(logic.sample(set.element())), false))));
+        : nearNumerals(List.of(model.eval(set.contains().apply(logic.sample(set.element())), false)));
     BigInteger previous = null;
     for (BigInteger next : List.copyOf(numbers)) {
       if (previous != null && next.subtract(previous).compareTo(BigInteger.valueOf(LONGEST)) <= 0) {
@@ -184,26 +190,12 @@ final class ModelValues {
     return new TreeSet<>(IntStream.rangeClosed(first, last).mapToObj(BigInteger::valueOf).toList());
   }
 
-  /** Returns the numerals among the expressions, each with its two neighbours. */
-  static SortedSet<BigInteger> nearNumerals(Set<Expr<?>> parts) {
-    return new TreeSet<>(parts.stream().map(part -> part.isUMinus() ? part.simplify() : part).filter(Expr::isIntNum)
+  /** Returns the numerals in the formulas, each with its two neighbours. */
+  static SortedSet<BigInteger> nearNumerals(List<? extends Expr<?>> formulas) {
+    return new TreeSet<>(Connectives.applications(formulas).stream().flatMap(part -> Stream.of(part.getArgs()))
+        .map(part -> part.isUMinus() ? part.simplify() : part).filter(Expr::isIntNum)
         .map(part -> ((IntNum) part).getBigInteger())
         .flatMap(number -> range(-1, 1).stream().map(number::add)).toList());
-  }
-
-  /** Returns all applications and constants in the expressions. */
-  static Set<Expr<?>> parts(List<? extends Expr<?>> expressions) {
-    Set<Expr<?>> seen = new LinkedHashSet<>();
-    expressions.forEach(expression -> addParts(expression, seen));
-    return seen;
-  }
-
-  private static void addParts(Expr<?> expression, Set<Expr<?>> seen) {
-    if (expression instanceof Quantifier quantifier) {
-      addParts(quantifier.getBody(), seen);
-    } else if (!expression.isVar() && seen.add(expression)) {
-      Stream.of(expression.getArgs()).forEach(part -> addParts(part, seen));
-    }
   }
 
   /** The values of a type that contain only these numbers; empty if there are too many. */
@@ -217,7 +209,8 @@ final class ModelValues {
       return records(record, numbers);
     } else if (type instanceof Type.Union union) {
       return all(union.name(), numbers)
-          .flatMap(names -> all(union.other(), numbers).map(others -> Stream.concat(names.stream(), others.stream()).toList()));
+          .flatMap(names -> all(union.other(), numbers)
+              .map(others -> Stream.concat(names.stream(), others.stream()).toList()));
     } else if (type instanceof Type.SetOf set) {
       return all(set.element(), numbers).filter(all -> all.size() <= MOST_OF_POWER_SET).map(this::subsets);
     }

@@ -68,8 +68,10 @@ public final class MutantProof {
       Set<String> properties =
           mutant.properties().stream().filter(uses::in).map(Symbol::name).collect(Collectors.toSet());
       return encoding.initialAndSteps().stream().sorted(Comparator.comparing(step -> !uses.in(step.action())))
-          .flatMap(step -> gap(mutant, encoding, step, encoding.questions(step, goal -> isEverywhere || uses.in(step.action())
-              || properties.contains(goal.property())), likely).stream())
+          .flatMap(step -> gap(mutant, encoding, step,
+              encoding.questions(step, goal -> isEverywhere || uses.in(step.action())
+                  || properties.contains(goal.property())),
+              likely).stream())
           .findFirst();
     });
   }

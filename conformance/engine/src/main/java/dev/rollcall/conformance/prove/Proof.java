@@ -47,7 +47,7 @@ public record Proof(
     properties.stream().filter(property -> property.status() == Status.LEFT)
         .collect(Collectors.groupingBy(Property::reason, LinkedHashMap::new, Collectors.toList()))
         .forEach((reason, all) -> text.append("\nleft to TLC: ").append(all.size() <= MOST_NAMED
-            ? all.stream().map(Property::name).collect(Collectors.joining(", ")) : all.size() + " others")
+            ? all.stream().map(Property::name).collect(Collectors.joining(", ")) : all.size() + " properties")
             .append(", because ").append(all.size() == 1 ? "it " + reason : "each " + reason));
     return text + "\n" + crossCheck.text();
   }

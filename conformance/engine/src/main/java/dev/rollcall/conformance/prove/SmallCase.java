@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Looks for a step that breaks a property, where constant sets have few elements: a counterexample that can be read. */
+/** Looks for a step that violates a property where the constant sets are small, so that it can be read. */
 final class SmallCase {
   static final int MOST = 3;
   /** Numbers up to here are tried first. */
@@ -88,10 +88,10 @@ final class SmallCase {
     if (status == Status.UNSATISFIABLE) {
       return Optional.empty();
     }
-    Set<Expr<?>> parts = ModelValues.parts(formulas);
-    Set<BigInteger> near = ModelValues.nearNumerals(parts);
-    List<FuncDecl<?>> symbols = parts.stream().<FuncDecl<?>>map(Expr::getFuncDecl).distinct()
-        .filter(symbol -> symbol.getDeclKind() == Z3_decl_kind.Z3_OP_UNINTERPRETED).toList();
+    Set<BigInteger> near = ModelValues.nearNumerals(formulas);
+    List<FuncDecl<?>> symbols =
+        Connectives.applications(formulas).stream().<FuncDecl<?>>map(Expr::getFuncDecl).distinct()
+            .filter(symbol -> symbol.getDeclKind() == Z3_decl_kind.Z3_OP_UNINTERPRETED).toList();
     for (Stream<BoolExpr> bounds : List.of(symbols.stream().map(symbol -> isSmall(encoding.logic, symbol, Set.of())),
         symbols.stream().map(symbol -> isSmall(encoding.logic, symbol, near)),
         symbols.stream().filter(symbol -> symbol.getRange() instanceof BoolSort)

@@ -161,6 +161,18 @@ class CounterexamplesTest {
   }
 
   @Test
+  void when_choose_gives_the_next_value_then_the_step_is_spurious() throws IOException {
+    assertThat(gap(Verdict.SPURIOUS, """
+        VARIABLES x, y
+        Type == x \\in Int /\\ y \\in Int
+        Some == CHOOSE n \\in {1, 2} : TRUE
+        Pick == x' = Some /\\ y' = 1 /\\ \\E n \\in {2} : x' = n
+        Spec == x = 0 /\\ y = 0 /\\ [][Pick]_<<x, y>>
+        Safe == y = 0
+        """, "INVARIANTS Type Safe").explanation()).contains("does not allow this step", "uses CHOOSE (M.tla, line 5)");
+  }
+
+  @Test
   void when_the_constants_violate_an_assumption_that_is_not_translated_then_it_is_spurious() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, DOUBLE + """
         CONSTANT Limit
@@ -218,6 +230,19 @@ class CounterexamplesTest {
         """, "CONSTANT N = 12\nINVARIANTS Type Safe");
     assertThat(gap.counterexample().get(0).vars().get("s").parts()).contains(Value.of(-40), Value.of(499));
     assertThat(gap.counterexample().get(1).vars().get("f")).hasToString("<<1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1>>");
+  }
+
+  @Test
+  void when_values_are_unions_or_sets_of_sets_or_have_no_type_invariant_then_they_are_read() throws IOException {
+    gap(Verdict.CONFIRMED, """
+        CONSTANTS Nodes, Quorums, None
+        ASSUME Quorums \\subseteq SUBSET Nodes
+        VARIABLES used, term, log
+        Type == used \\subseteq Quorums /\\ term \\in Nat \\cup {None}
+        Use(q) == term = None /\\ used' = used \\cup {q} /\\ term' = 7 /\\ log' = log \\cup {"used"}
+        Spec == used = {} /\\ term = None /\\ log = {} /\\ [][\\E q \\in Quorums : Use(q)]_<<used, term, log>>
+        One == \\A p, q \\in used : p = q
+        """, "CONSTANTS Nodes = {n1, n2} Quorums = {{n1}, {n1, n2}} None = None\nINVARIANTS Type One");
   }
 
   @Test
