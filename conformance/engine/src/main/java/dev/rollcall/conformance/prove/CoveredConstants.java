@@ -65,7 +65,7 @@ final class CoveredConstants {
     for (Map.Entry<Symbol, Value> constant : proof.constants().entrySet()) {
       Value value = values.get(constant.getKey());
       Spec source = undeclared.contains(constant.getKey()) ? proof : model;
-      for (Kind kind : kinds(constant.getValue(), source)) {
+      for (Kind kind : kinds(constant.getKey(), source)) {
         if (!kind.includes.test(value)) {
           return Optional.of("the proof takes " + constant.getKey() + " to be " + kind.name + ", but it "
               + (value == null ? "has no finite value" : "is " + text(value, source)));
@@ -76,7 +76,8 @@ final class CoveredConstants {
   }
 
   /** Returns none for a value of which the proof knows only what is ASSUMEd. */
-  private List<Kind> kinds(Value example, Spec source) {
+  private List<Kind> kinds(Symbol constant, Spec source) {
+    Value example = proof.constants().get(constant);
     if (example instanceof Value.Int number) {
       return List.of(number.value().signum() < 0 ? new Kind("an integer", Value.Int.class::isInstance)
           : new Kind("a natural number", value -> value instanceof Value.Int n && n.value().signum() >= 0));
@@ -85,7 +86,10 @@ final class CoveredConstants {
     } else if (example instanceof Value.Str) {
       return kindsOfName(example, source);
     }
-    return example instanceof Value.Set set && !set.elements().isEmpty() ? kindsOfSet(set, source) : List.of();
+    List<Kind> kinds =
+        example instanceof Value.Set set && !set.elements().isEmpty() ? kindsOfSet(set, source) : List.of();
+    return !kinds.isEmpty() ? kinds : Theory.shape(constant, proof).map(type -> new Kind("an element of " + type,
+        value -> Theory.shape(value).filter(type::includes).isPresent())).stream().toList();
   }
 
   private List<Kind> kindsOfName(Value example, Spec source) {

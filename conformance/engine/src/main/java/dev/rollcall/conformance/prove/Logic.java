@@ -362,18 +362,10 @@ final class Logic extends Connectives {
   BoolExpr hasType(Term term, Type type) {
     if (term instanceof Mapping function && type instanceof Type.Function of) {
       return and(of.domain() == null ? yes : equal(function.domain(), of.domain()),
-          isPartOf(function.domain().element(), of.from()) ? yes : no,
+          of.from().includes(function.domain().element()) ? yes : no,
           function.domain().each().apply(arg -> hasType(function.at().apply(arg), of.to())));
     }
-    return isPartOf(typeOf(term), type) ? yes : no;
-  }
-
-  private static boolean isPartOf(Type type, Type of) {
-    try {
-      return of.withFiniteSets(false).or(type).equals(of.withFiniteSets(false));
-    } catch (Untranslatable e) {
-      return false;
-    }
+    return type.includes(typeOf(term)) ? yes : no;
   }
 
   Expr<IntSort> number(Term term) {
@@ -385,6 +377,12 @@ final class Logic extends Connectives {
 
   Untranslatable unexpected(Term term, String expected) {
     return new Untranslatable("uses a value of " + typeOf(term) + " as " + expected);
+  }
+
+  /** Returns of how many of the values the condition is true. One that occurs twice counts once. */
+  Expr<IntSort> count(List<Term> values, Function<Term, BoolExpr> condition) {
+    return count(IntStream.range(0, values.size()).mapToObj(i -> and(condition.apply(values.get(i)),
+        and(values.stream().limit(i).map(earlier -> not(equal(earlier, values.get(i))))))));
   }
 
   /** Returns any value as a union, with null for the kind that it never has. */

@@ -8,7 +8,8 @@ import com.microsoft.z3.Sort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The sort of the finite sets of one element type, and their laws. Each law is true of all finite sets, so it can only
@@ -16,21 +17,21 @@ import java.util.function.Function;
  */
 final class SetSort {
   /**
-   * Z3 counts how many steps lead from the formulas to each term, and applies a fact if that number and the fact's
-   * weight add up to no more than this.
+   * Z3 applies a fact at once if its weight and the number of steps that led to its terms add up to at most 10, and
+   * otherwise as a last resort. So a law of this weight is not applied eagerly to the elements that it brings up.
    */
-  static final int DEEPEST = Integer.getInteger("deep", 16);
-  /** The weight of a law that brings up new elements: it is not applied again to sets that are made of these. */
-  private static final int ONCE = Integer.getInteger("once", 9);
+  private static final int ONCE = 9;
+  /** How many elements all sets together have in {@link #fewElements}. */
+  private static final int FEW = 3;
 
-  /** Each includes those before it. */
+  /** Groups of laws. Each slows Z3 down, and few formulas need both of the last two. */
   enum Laws {
     /** Whether a set has no element, one or several. */
     SIZES,
     /** Size is monotone and adds up over disjoint sets, so two majorities of a set intersect. */
-    INCLUSION,
-    /** |a| - |a \ b| = |b| - |b \ a|, so an element that is added or removed changes the size by one. */
-    DIFFERENCES
+    SUMS,
+    /** Size is monotone, and an element that is added or removed changes it by one. */
+    STEPS, ALL
   }
 
   final Type element;
@@ -102,15 +103,29 @@ final class SetSort {
     }
     laws.add(law(List.of(a), 1, logic.equal(compared(a), size(a))));
     laws.add(logic.forAll(List.of(a), List.of(size(a)), 1, z3.mkGe(size(a), z3.mkInt(0))));
-    laws.add(logic.forAll(List.of(a), List.of(size(a)), ONCE, counts(size(a), List.of(a), x -> contains(a, x))));
+    laws.add(logic.forAll(List.of(a), List.of(size(a)), ONCE, noneOneOrSeveral(a)));
     if (wanted != Laws.SIZES) {
-      laws.add(law(List.of(a, b), ONCE, inclusion(a, b)));
+      laws.add(law(List.of(a, b), ONCE, monotone(a, b)));
+    }
+    if (wanted == Laws.SUMS || wanted == Laws.ALL) {
+      laws.add(law(List.of(a, b), ONCE, common(a, b)));
       laws.add(law(List.of(a, b, c), ONCE, sums(a, b, c)));
     }
-    if (wanted == Laws.DIFFERENCES) {
-      laws.add(law(List.of(a, b), ONCE, differences(a, b)));
+    if (wanted == Laws.STEPS || wanted == Laws.ALL) {
+      laws.add(law(List.of(a, b), ONCE, step(a, b)));
     }
     return laws;
+  }
+
+  /** Returns that all sets consist of the same few elements, and have their true sizes. It is no law. */
+  BoolExpr fewElements() {
+    Expr<?> a = z3.mkConst("a#0", sort);
+    List<Term> few = IntStream.range(0, FEW).mapToObj(i -> witness("few" + i, List.of())).toList();
+    Expr<IntSort> size = logic.count(few, x -> contains(a, x));
+    return !isCounted ? logic.yes : z3.mkForall(new Expr<?>[] {a}, logic.and(logic.equal(size(a), size),
+        logic.equal(compared(a), size),
+        logic.all(element, x -> logic.implies(contains(a, x), logic.sets.of(few).contains().apply(x)))), 1, null, null,
+        null, null);
   }
 
   private BoolExpr law(List<Expr<?>> sets, int weight, BoolExpr formula) {
@@ -121,24 +136,28 @@ final class SetSort {
     return logic.named(name + of, element, sets);
   }
 
-  /** Returns that the number tells whether no value satisfies the condition, or one, or several. */
-  private BoolExpr counts(Expr<IntSort> number, List<Expr<?>> sets, Function<Term, BoolExpr> condition) {
-    Term first = witness("first", sets);
-    Term second = witness("second", sets);
-    BoolExpr some = z3.mkGe(number, z3.mkInt(1));
-    BoolExpr several = z3.mkGe(number, z3.mkInt(2));
-    return logic.and(z3.mkGe(number, z3.mkInt(0)), logic.implies(some, condition.apply(first)),
-        logic.implies(several, logic.and(condition.apply(second), logic.not(logic.equal(first, second)))),
+  private BoolExpr noneOneOrSeveral(Expr<?> a) {
+    Term first = witness("first", List.of(a));
+    Term second = witness("second", List.of(a));
+    BoolExpr some = z3.mkGe(size(a), z3.mkInt(1));
+    BoolExpr several = z3.mkGe(size(a), z3.mkInt(2));
+    return logic.and(logic.implies(some, contains(a, first)),
+        logic.implies(several, logic.and(contains(a, second), logic.not(logic.equal(first, second)))),
         logic.all(element,
-            x -> logic.implies(condition.apply(x), logic.and(some, logic.or(several, logic.equal(x, first))))));
+            x -> logic.implies(contains(a, x), logic.and(some, logic.or(several, logic.equal(x, first))))));
   }
 
-  private BoolExpr inclusion(Expr<?> a, Expr<?> b) {
-    Term x = witness("outside", List.of(a, b));
-    Term y = witness("common", List.of(a, b));
-    return logic.and(
-        logic.choose(exceeds(a, b), logic.and(contains(a, x), logic.not(contains(b, x))), z3.mkLe(size(a), size(b))),
-        logic.implies(meets(a, b), logic.and(contains(a, y), contains(b, y))));
+  private BoolExpr isOutside(Term x, Expr<?> a, Expr<?> b) {
+    return logic.and(contains(a, x), logic.not(contains(b, x)));
+  }
+
+  private BoolExpr monotone(Expr<?> a, Expr<?> b) {
+    return logic.choose(exceeds(a, b), isOutside(witness("outside", List.of(a, b)), a, b), z3.mkLe(size(a), size(b)));
+  }
+
+  private BoolExpr common(Expr<?> a, Expr<?> b) {
+    Term x = witness("common", List.of(a, b));
+    return logic.implies(meets(a, b), logic.and(contains(a, x), contains(b, x)));
   }
 
   /** Of two subsets of c, the sizes add up to at most |c| if they are disjoint, and to at least |c| if they cover it. */
@@ -159,10 +178,14 @@ final class SetSort {
     return (BoolExpr) logic.symbol(name + "meets", z3.mkBoolSort(), List.of(a, b));
   }
 
-  private BoolExpr differences(Expr<?> a, Expr<?> b) {
-    Expr<IntSort> onlyInA = logic.symbol(name + "without", z3.mkIntSort(), List.of(a, b));
-    Expr<IntSort> onlyInB = logic.symbol(name + "without", z3.mkIntSort(), List.of(b, a));
-    return logic.and(logic.equal(z3.mkSub(size(a), onlyInA), z3.mkSub(size(b), onlyInB)),
-        counts(onlyInA, List.of(a, b), x -> logic.and(contains(a, x), logic.not(contains(b, x)))));
+  /** Unless a has two elements outside b, it is at most one larger, and less so if b has an element outside a. */
+  private BoolExpr step(Expr<?> a, Expr<?> b) {
+    Term second = witness("another", List.of(a, b));
+    Expr<IntSort> most = z3.mkAdd(size(b), logic.count(Stream.of(exceeds(a, b))));
+    return logic.choose((BoolExpr) logic.symbol(name + "exceedsTwice", z3.mkBoolSort(), List.of(a, b)),
+        logic.and(exceeds(a, b), isOutside(second, a, b),
+            logic.not(logic.equal(second, witness("outside", List.of(a, b))))),
+        logic.and(z3.mkLe(size(a), most),
+            logic.or(z3.mkLt(size(a), most), logic.all(element, x -> logic.not(isOutside(x, b, a))))));
   }
 }

@@ -191,10 +191,8 @@ final class Sets {
     }
     Container numbers = logic.set(Basic.INTEGER, true, value -> value instanceof Whole number
         ? logic.and(logic.z3.mkGe(number.value(), first), logic.z3.mkLe(number.value(), last)) : logic.no);
-    Container interval = new Container(Basic.INTEGER, new Extent.Interval(first, last), numbers.contains(),
-        numbers.each(), numbers.some());
-    logic.subsets.remember(interval);
-    return interval;
+    return new Container(Basic.INTEGER, new Extent.Interval(first, last), numbers.contains(), numbers.each(),
+        numbers.some());
   }
 
   Container domain(Term value) {

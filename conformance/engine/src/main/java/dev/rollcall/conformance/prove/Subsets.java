@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -87,7 +88,7 @@ final class Subsets {
   }
 
   void remember(Container interval) {
-    if (logic.depth() == 0) {
+    if (logic.depth() == 0 && interval.extent() instanceof Extent.Interval) {
       intervals.putIfAbsent(interval.extent(), interval);
     }
   }
@@ -98,7 +99,7 @@ final class Subsets {
     if (set.extent() instanceof Extent.Interval interval) {
       return logic.atLeastZero(logic.z3.mkAdd(logic.z3.mkSub(interval.last(), interval.first()), logic.z3.mkInt(1)));
     }
-    return listed(set).map(candidates -> count(set, candidates)).orElseGet(() -> {
+    return listed(set).map(candidates -> logic.count(candidates, set.contains())).orElseGet(() -> {
       SetSort sort = sort(set.element());
       return SmallCount.of(logic, set, () -> sort.size(term(set, sort, name), defining == 0));
     });
@@ -113,12 +114,6 @@ final class Subsets {
       return logic.yes;
     });
     return candidates.contains(null) ? Optional.empty() : Optional.of(candidates);
-  }
-
-  private Expr<IntSort> count(Container set, List<Term> candidates) {
-    return logic.count(IntStream.range(0, candidates.size()).mapToObj(i -> logic.and(
-        set.contains().apply(candidates.get(i)),
-        logic.and(candidates.stream().limit(i).map(earlier -> logic.not(logic.equal(earlier, candidates.get(i))))))));
   }
 
   static void requireFinite(Container set) {
@@ -176,12 +171,21 @@ final class Subsets {
 
   /** Returns the laws that are worth trying, in order. */
   List<Laws> usefulLaws() {
-    return sorts.values().stream().anyMatch(SetSort::isCounted) ? List.of(Laws.values())
-        : sorts.isEmpty() ? List.of() : List.of(Laws.INCLUSION);
+    return sorts.values().stream().anyMatch(SetSort::isCounted) ? List.of(Laws.SUMS, Laws.STEPS, Laws.ALL)
+        : sorts.isEmpty() ? List.of() : List.of(Laws.SUMS);
   }
 
   /** Returns which elements the sets have, and these laws of finite sets. */
   List<BoolExpr> facts(Laws laws) {
+    return facts(sort -> sort.laws(laws));
+  }
+
+  /** Returns which elements the sets have, if there are few in all. A counterexample with these has true sizes. */
+  List<BoolExpr> fewElements() {
+    return facts(sort -> List.of(sort.fewElements()));
+  }
+
+  private List<BoolExpr> facts(Function<SetSort, List<BoolExpr>> ofSort) {
     List<BoolExpr> facts = new ArrayList<>();
     SetSort numbers = sorts.get(Type.Basic.INTEGER);
     if (numbers != null && numbers.isCounted()) {
@@ -190,7 +194,7 @@ final class Subsets {
     }
     // The laws of sets of sets bring up further sorts and sets.
     for (int i = 0; i < sorts.size(); i++) {
-      facts.addAll(List.copyOf(sorts.values()).get(i).laws(laws));
+      facts.addAll(ofSort.apply(List.copyOf(sorts.values()).get(i)));
     }
     definitions.values().forEach(definition -> facts.add(definition.fact));
     return facts;

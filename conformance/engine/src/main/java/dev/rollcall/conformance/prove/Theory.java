@@ -43,6 +43,9 @@ final class Theory {
     spec.constants().forEach((constant, value) -> defineAtoms(constant, value));
     spec.constants().forEach((constant, value) -> defineSimple(constant, value));
     assumptions.forEach(this::defineTyped);
+    spec.constants().keySet().stream().filter(constant -> translator.constant(constant) == null)
+        .forEach(constant -> shape(constant, spec)
+            .ifPresent(type -> translator.define(constant, logic.named(constant.name(), type, List.of()))));
     assumptions.forEach(assumption -> facts.add(translator.truth(assumption, null, null)));
     translator.takeUnknown();
   }
@@ -160,6 +163,23 @@ final class Theory {
     }
   }
 
+  /** Returns the type of a constant's value in the configuration, unless an ASSUME names a set for the constant. */
+  static Optional<Type> shape(Symbol constant, Spec spec) {
+    boolean isAssumed = spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
+        .anyMatch(assumption -> constant.equals(typed(assumption)));
+    return isAssumed ? Optional.empty()
+        : shape(spec.constants().get(constant)).filter(type -> !type.contains(part -> part == Basic.ANY));
+  }
+
+  /** Empty if there is no value, or it has no type. */
+  static Optional<Type> shape(Value value) {
+    try {
+      return Optional.ofNullable(value).map(Type::of);
+    } catch (Untranslatable e) {
+      return Optional.empty();
+    }
+  }
+
   /** Returns the type of what stands on the left of {@code \in} or {@code \subseteq}. */
   private Type typeIn(Apply typing) {
     Container set = logic.sets.container(translator.value(typing.args().get(1), null, null));
@@ -168,9 +188,14 @@ final class Theory {
 
   /** Returns the variable of which a formula says of which set it is; null if it is no such formula. */
   static Symbol typedVariable(Expression formula) {
+    Symbol symbol = typed(formula);
+    return symbol != null && symbol.kind() == Kind.VARIABLE ? symbol : null;
+  }
+
+  private static Symbol typed(Expression formula) {
     return formula instanceof Apply typing
         && (typing.operator().equals("\\in") || typing.operator().equals("\\subseteq"))
-        && typing.args().get(0) instanceof Use use && use.symbol().kind() == Kind.VARIABLE ? use.symbol() : null;
+        && typing.args().get(0) instanceof Use use ? use.symbol() : null;
   }
 
   /** Returns the types that conjuncts of invariants give to variables, as far as they depend on constants alone. */

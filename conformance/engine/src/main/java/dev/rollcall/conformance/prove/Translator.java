@@ -44,6 +44,7 @@ final class Translator {
 
   final Logic logic;
   final Sets sets;
+  private final Search variables = Search.forVariables();
   private final Map<Symbol, Term> constants = new HashMap<>();
   private final Map<Place, String> unknown = new LinkedHashMap<>();
   /** What symbols stand for that may have other values than in TLA+; {@link #abstraction} names them by position. */
@@ -245,7 +246,13 @@ final class Translator {
         case "BOOLEAN" -> logic.set(Basic.BOOLEAN, true, element -> element instanceof Truth ? logic.yes : logic.no);
         case "Int" -> logic.set(Basic.INTEGER, false, element -> element instanceof Whole ? logic.yes : logic.no);
         case "Nat" -> sets.naturals();
-        case ".." -> sets.interval(number(0), number(1));
+        case ".." -> {
+          Container interval = sets.interval(number(0), number(1));
+          if (!variables.in(apply, scope)) {
+            logic.subsets.remember(interval);
+          }
+          yield interval;
+        }
         case "Cardinality" -> size(set(0));
         case "IsFiniteSet" -> {
           Subsets.requireFinite(set(0));

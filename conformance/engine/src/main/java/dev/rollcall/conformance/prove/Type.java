@@ -1,6 +1,8 @@
 package dev.rollcall.conformance.prove;
 
 import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.trace.Value;
+import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -98,6 +100,41 @@ sealed interface Type {
     @Override
     public String toString() {
       return "(" + other + " \\cup " + name + ")";
+    }
+  }
+
+  /** @throws Untranslatable if the value has no type */
+  static Type of(Value value) {
+    if (value instanceof Value.Int) {
+      return Basic.INTEGER;
+    } else if (value instanceof Value.Bool) {
+      return Basic.BOOLEAN;
+    } else if (value instanceof Value.Str) {
+      return Basic.WORD;
+    } else if (value instanceof Value.Set set) {
+      return new SetOf(ofAll(set.elements()), true);
+    } else if (value instanceof Value.Seq sequence) {
+      return new Tuple(sequence.elements().stream().map(Type::of).toList());
+    } else if (value instanceof Value.Rec) {
+      SortedMap<String, Type> types = new TreeMap<>();
+      value.asFunction().forEach((name, field) -> types.put(name.toString(), of(field)));
+      return new Fields(types, List.of());
+    } else if (value instanceof Value.Fun) {
+      return new Function(ofAll(value.asFunction().keySet()), ofAll(value.asFunction().values()), null);
+    }
+    throw new Untranslatable("uses the value " + value);
+  }
+
+  private static Type ofAll(Collection<Value> values) {
+    return values.stream().map(Type::of).reduce(Basic.ANY, Type::or);
+  }
+
+  /** Returns whether all values of the other type are of this one, whether or not their sets are finite. */
+  default boolean includes(Type other) {
+    try {
+      return withFiniteSets(false).or(other).equals(withFiniteSets(false));
+    } catch (Untranslatable e) {
+      return false;
     }
   }
 
