@@ -54,7 +54,7 @@ public final class Proofs {
     Manifest.Proof entry = new Manifest.Proof(run.rootModule(), run.rootModule(), cfg.toString(), ModelSet.QUICK);
     if (!proof.holds()) {
       throw new AssertionError(Stream.concat(proof.crossCheck().problem(entry).stream(),
-          proof.gaps().stream().map(gap -> GapReport.text(entry, gap))).distinct().collect(Collectors.joining("\n\n"))
+          GapReport.texts(entry, proof.gaps()).stream()).collect(Collectors.joining("\n\n"))
           + (Inference.mayHelp(proof)
               ? "\nTo search for the missing invariants, call Proofs.infer instead of Proofs.prove." : ""));
     } else if (proof.properties().stream().noneMatch(property -> property.status() == Proof.Status.PROVED)) {

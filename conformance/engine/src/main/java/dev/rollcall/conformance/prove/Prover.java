@@ -13,7 +13,6 @@ import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
-import dev.rollcall.conformance.trace.TraceState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -49,6 +48,7 @@ public final class Prover {
   private static final Set<String> LEFT_TO_TLC =
       Set.of("CHECK_DEADLOCK", "POSTCONDITION", "POSTCONDITIONS", "_POSSIBLE");
 
+  private final TlcRun run;
   private final Spec spec;
   private final int workers;
   private final BiConsumer<Integer, Integer> progress;
@@ -59,8 +59,9 @@ public final class Prover {
   /** Parts of invariants that were taken for granted, and turned out to be left to a model checker. */
   private final Set<Place> grantedAndLeft = ConcurrentHashMap.newKeySet();
 
-  private Prover(Spec spec, int workers, BiConsumer<Integer, Integer> progress) {
-    this.spec = spec;
+  private Prover(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
+    this.run = run;
+    this.spec = Tlc.read(run);
     this.workers = workers;
     this.progress = progress;
   }
@@ -84,7 +85,7 @@ public final class Prover {
    * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if it cannot be loaded
    */
   public static Proof prove(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
-    return new Prover(Tlc.read(run), workers, progress).prove(otherChecks(run));
+    return new Prover(run, workers, progress).prove(otherChecks(run));
   }
 
   /**
@@ -95,7 +96,7 @@ public final class Prover {
     try {
       for (String keyword : ConfigFile.read(run.configFile()).keywords()) {
         if (LEFT_TO_TLC.contains(keyword)) {
-          checks.add(new Property(keyword, Proof.Status.LEFT, "is no invariant or action property"));
+          checks.add(new Property(keyword, Proof.Status.LEFT, "is not an invariant or an action property"));
         } else if (!TRANSLATED.contains(keyword) && !IGNORED.contains(keyword)) {
           throw new UnprovableException(
               "uses " + keyword + " (" + run.configFile().getFileName() + "): remove it from the configuration");
@@ -138,8 +139,7 @@ public final class Prover {
   }
 
   /** The result for a goal after a step. */
-  private record Result(int step, String action, Goal goal, Proof.Status status, String reason,
-      List<TraceState> counterexample) {
+  private record Result(int step, String action, Goal goal, Proof.Status status, String reason) {
     boolean isOpenInvariant() {
       return status == Proof.Status.OPEN && goal.kind() == Goal.Kind.INVARIANT;
     }
@@ -161,7 +161,7 @@ public final class Prover {
         for (int i = next.getAndIncrement(); i < steps.size(); i = next.getAndIncrement()) {
           int index = i;
           // What is known of one step must not depend on which others this worker has had.
-          results.addAll(encoding.logic.trial(() -> prove(encoding, known, steps.get(index), index)));
+          results.addAll(encoding.logic.trial(() -> prove(encoding, steps.get(index), index)));
           progress.accept(done.incrementAndGet(), steps.size());
         }
         return results.stream();
@@ -179,27 +179,26 @@ public final class Prover {
     }
   }
 
-  private List<Result> prove(Encoding encoding, Map<String, String> known, Step step, int index) {
-    String action = encoding.isInitial(step) ? TraceState.INIT : step.name();
+  private List<Result> prove(Encoding encoding, Step step, int index) {
+    String action = Gaps.action(spec, encoding, step);
     List<Question> questions = encoding.questions(step);
     StepSolver solver = new StepSolver(encoding, encoding.known(step));
     List<Result> results = new ArrayList<>();
     for (Question question : questions) {
       Goal goal = question.goal();
       if (encoding.isPlain(step, question)) {
-        results.add(new Result(index, action, goal, Proof.Status.PROVED, "", List.of()));
+        results.add(new Result(index, action, goal, Proof.Status.PROVED, ""));
       } else if (!question.unknown().isEmpty()) {
         if (encoding.isGranted(goal)) {
           grantedAndLeft.add(goal.formula().at());
         }
         String reason = question.unknown().entrySet().stream().findFirst()
             .map(part -> part.getValue() + " (" + part.getKey() + ")").get();
-        results.add(new Result(index, action, goal, Proof.Status.LEFT, reason, List.of()));
+        results.add(new Result(index, action, goal, Proof.Status.LEFT, reason));
       } else if (solver.proves(question)) {
-        results.add(new Result(index, action, goal, Proof.Status.PROVED, "", List.of()));
+        results.add(new Result(index, action, goal, Proof.Status.PROVED, ""));
       } else {
-        results.add(new Result(index, action, goal, Proof.Status.OPEN, "",
-            new SmallCase(spec, known, encoding.logic.words()).find(action, goal)));
+        results.add(new Result(index, action, goal, Proof.Status.OPEN, ""));
       }
     }
     return results;
@@ -207,7 +206,6 @@ public final class Prover {
 
   private Proof proof(List<Result> results, List<Property> otherChecks, long start) {
     Map<String, Property> properties = new TreeMap<>();
-    List<Gap> gaps = new ArrayList<>();
     for (Result result : results) {
       String name = result.goal.property();
       Property known = properties.get(name);
@@ -215,16 +213,11 @@ public final class Prover {
           || result.status == Proof.Status.OPEN) {
         properties.put(name, new Property(name, result.status, result.reason));
       }
-      if (result.status == Proof.Status.OPEN) {
-        gaps.add(new Gap(result.counterexample.size() < 2 ? result.action
-            : result.counterexample.get(result.counterexample.size() - 1).step(), name, result.goal.formula().at(),
-            result.counterexample));
-      }
     }
     results.stream().filter(Result::isOpenInvariant).findFirst()
-        .ifPresent(open -> leave(properties.keySet(), "rests on " + open.goal.property(), properties));
+        .ifPresent(open -> leave(properties.keySet(), "depends on " + open.goal.property(), properties));
     leave(spec.properties().stream().filter(Prover::speaksOfTheEnd).map(Symbol::name).toList(),
-        "speaks of what happens in the end", properties);
+        "has a liveness part", properties);
     List<Property> inOrder = Stream.concat(spec.invariants().stream(), spec.properties().stream()).map(Symbol::name)
         .map(name -> properties.getOrDefault(name, new Property(name, Proof.Status.PROVED, ""))).toList();
     int proved = (int) results.stream().filter(result -> result.status == Proof.Status.PROVED).count();
@@ -232,8 +225,16 @@ public final class Prover {
         .map(Theory::fixed).filter(Objects::nonNull).collect(Collectors.toSet());
     List<String> constants = spec.constantsInUse().stream().filter(constant -> !fixed.contains(constant))
         .flatMap(constant -> Theory.range(constant, spec).stream()).toList();
-    return new Proof(constants, Stream.concat(inOrder.stream(), otherChecks.stream()).toList(), gaps, proved,
+    return new Proof(constants, Stream.concat(inOrder.stream(), otherChecks.stream()).toList(), gaps(results), proved,
         (System.nanoTime() - start) / 1e9);
+  }
+
+  private List<Gap> gaps(List<Result> results) {
+    Map<String, String> left = new TreeMap<>();
+    results.stream().filter(result -> result.status == Proof.Status.LEFT && result.goal.kind() == Goal.Kind.INVARIANT)
+        .forEach(result -> left.putIfAbsent(result.goal.property(), result.reason));
+    return new Gaps(run, spec, sorts, left).of(results.stream().filter(result -> result.status == Proof.Status.OPEN)
+        .map(open -> new Gaps.Failure(open.action, open.goal.property(), open.goal.formula().at())).toList());
   }
 
   /** Returns whether any part of a property is one of liveness: then the proof of the other parts is not enough. */
