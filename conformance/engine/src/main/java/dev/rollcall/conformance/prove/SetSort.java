@@ -24,14 +24,16 @@ final class SetSort {
   /** How many elements all sets together have in {@link #fewElements}. */
   private static final int FEW = 3;
 
-  /** Groups of laws. Each slows Z3 down, and few formulas need both of the last two. */
+  /** Groups of laws, each with the first. All slow Z3 down, and few formulas need all. */
   enum Laws {
     /** Whether a set has no element, one or several. */
     SIZES,
     /** Size is monotone and adds up over disjoint sets, so two majorities of a set intersect. */
     SUMS,
     /** Size is monotone, and an element that is added or removed changes it by one. */
-    STEPS, ALL
+    STEPS,
+    /** Both. */
+    ALL
   }
 
   final Type element;

@@ -7,9 +7,7 @@ import com.microsoft.z3.Status;
 import com.microsoft.z3.Z3Exception;
 import dev.rollcall.conformance.prove.Encoding.Question;
 import dev.rollcall.conformance.prove.SetSort.Laws;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -21,22 +19,35 @@ import java.util.stream.Stream;
 final class StepSolver {
   /** The work that Z3 may do for one formula, in its own unit: some seconds, however busy the machine is. */
   private static final int MOST_WORK = 20_000_000;
-  /** The same for one group of laws, where a unit takes longer. */
-  private static final int MOST_WORK_WITH_LAWS = Integer.getInteger("rl", 3_000_000);
-  private static final int LITTLE_WORK = Integer.getInteger("little", 200_000);
+  /** The same for one of several attempts: about a second. */
+  private static final int SOME_WORK = 1_500_000;
+  private static final int LITTLE_WORK = 200_000;
+  /** Z3's name for deciding first what the formula to refute depends on. With the laws, its default is erratic. */
+  private static final int GOAL_DIRECTED = 3;
 
   private final Encoding encoding;
   private final Subsets subsets;
   private final List<BoolExpr> known;
-  private final Solver plain;
-  private final Map<Laws, Solver> withLaws = new EnumMap<>(Laws.class);
+  /** Takes in what is known once for all formulas. */
+  private final Solver shared;
+  private boolean isSharedStuck;
+
+  /** How Z3 finds the values for a quantifier. */
+  private enum Instances {
+    /** From candidates for a counterexample. That ends where terms would lead to ever more terms. */
+    MODELS,
+    /** From the terms that it has. It finds no counterexamples then. */
+    TERMS,
+    /** From either. */
+    BOTH
+  }
 
   StepSolver(Encoding encoding, List<BoolExpr> known) {
     this.encoding = encoding;
     this.subsets = encoding.logic.subsets;
     this.known = known;
-    this.plain = encoding.solver("rlimit", MOST_WORK);
-    plain.add(known.toArray(BoolExpr[]::new));
+    this.shared = encoding.solver("rlimit", SOME_WORK);
+    shared.add(known.toArray(BoolExpr[]::new));
   }
 
   boolean proves(Question question) {
@@ -47,62 +58,67 @@ final class StepSolver {
     return provesAny(List.of(formula));
   }
 
-  /** @param formulas each implies those after it */
   private boolean provesAny(List<BoolExpr> formulas) {
-    if (formulas.stream().anyMatch(formula -> refute(plain, formula) == Status.UNSATISFIABLE)) {
-      return true;
+    try {
+      return formulas.stream().anyMatch(this::provesWithoutLaws) || provesWithLaws(formulas);
+    } catch (Z3Exception e) {
+      throw new IllegalStateException("Z3 failed: " + e.getMessage(), e);
     }
+  }
+
+  private boolean provesWithoutLaws(BoolExpr formula) {
+    Status status = isSharedStuck ? Status.UNKNOWN : canBeFalse(formula);
+    if (status == Status.UNKNOWN) {
+      isSharedStuck = true;
+      status = canBeFalse(formula, List.of(), Instances.MODELS, SOME_WORK);
+    }
+    if (status == Status.UNKNOWN) {
+      status = canBeFalse(formula, List.of(), Instances.BOTH, MOST_WORK);
+    }
+    return status == Status.UNSATISFIABLE;
+  }
+
+  private boolean provesWithLaws(List<BoolExpr> formulas) {
     List<Laws> useful = subsets.usefulLaws();
     if (useful.isEmpty()) {
       return false;
-    } else if (proves(Laws.SIZES, LITTLE_WORK, formulas.get(0))) {
+    } else if (proves(formulas.get(0), Laws.SIZES, LITTLE_WORK)) {
       return true;
     }
-    Solver small = solver(subsets.fewElements(), true);
-    limit(small, MOST_WORK_WITH_LAWS / 3);
-    tag = "few"; //DEBUG
-    List<BoolExpr> open = formulas.stream().filter(formula -> refute(small, formula) != Status.SATISFIABLE).toList();
-    return useful.stream()
-        .anyMatch(laws -> open.stream().anyMatch(formula -> proves(laws, MOST_WORK_WITH_LAWS, formula)));
+    List<BoolExpr> few = subsets.fewElements();
+    List<BoolExpr> open = formulas.stream()
+        .filter(formula -> canBeFalse(formula, few, Instances.BOTH, SOME_WORK) != Status.SATISFIABLE).toList();
+    return useful.stream().anyMatch(laws -> open.stream()
+        .anyMatch(formula -> proves(formula, laws, laws == Laws.ALL ? 3 * SOME_WORK : SOME_WORK)));
   }
 
-  private String tag; //DEBUG
-  private boolean proves(Laws laws, int work, BoolExpr formula) {
-    Solver solver = withLaws.computeIfAbsent(laws, any -> solver(subsets.facts(laws), false));
-    limit(solver, work);
-    tag = laws.name(); //DEBUG
-    return refute(solver, formula) == Status.UNSATISFIABLE;
+  private boolean proves(BoolExpr formula, Laws laws, int work) {
+    return canBeFalse(formula, subsets.facts(laws), Instances.TERMS, work) == Status.UNSATISFIABLE;
   }
 
-  private Solver solver(List<BoolExpr> facts, boolean findsCounterexamples) {
-    Solver solver = encoding.z3.mkSimpleSolver();
-    Params params = encoding.z3.mkParams();
-    params.add("auto_config", false);
-    params.add("mbqi", findsCounterexamples);
-    solver.setParameters(params);
-    solver.add(known.toArray(BoolExpr[]::new));
-    solver.add(facts.toArray(BoolExpr[]::new));
-    return solver;
+  /** Unlike push, an assumption leaves all work to the check, where it is limited. */
+  private Status canBeFalse(BoolExpr formula) {
+    Logic logic = encoding.logic;
+    BoolExpr isAsked = (BoolExpr) encoding.z3.mkFreshConst("asked", encoding.z3.mkBoolSort());
+    shared.add(new BoolExpr[] {logic.implies(isAsked, logic.not(formula))});
+    Status status = shared.check(new BoolExpr[] {isAsked});
+    shared.add(new BoolExpr[] {logic.not(isAsked)});
+    return status;
   }
 
-  private void limit(Solver solver, int work) {
+  private Status canBeFalse(BoolExpr formula, List<BoolExpr> facts, Instances instances, int work) {
     Params params = encoding.z3.mkParams();
     params.add("rlimit", work);
-    solver.setParameters(params);
-  }
-
-  /** Returns whether the formula can be false. */
-  private Status refute(Solver solver, BoolExpr formula) {
-    solver.push();
-    long t = System.nanoTime(); Status r = null; //DEBUG
-    try {
-      solver.add(new BoolExpr[] {encoding.logic.not(formula)});
-      return r = solver.check();
-    } catch (Z3Exception e) {
-      throw new IllegalStateException("Z3 failed: " + e.getMessage(), e);
-    } finally {
-      if (Boolean.getBoolean("times")) System.err.println("T " + (solver == plain ? "plain" : tag) + " " + r + " " + (System.nanoTime() - t) / 1000000); //DEBUG
-      solver.pop();
+    params.add("auto_config", false);
+    params.add("mbqi", instances != Instances.TERMS);
+    params.add("ematching", instances != Instances.MODELS);
+    if (instances == Instances.TERMS) {
+      params.add("case_split", GOAL_DIRECTED);
     }
+    Solver solver = encoding.z3.mkSimpleSolver();
+    solver.setParameters(params);
+    solver.add(Stream.of(known, facts, List.of(encoding.logic.not(formula))).flatMap(List::stream)
+        .toArray(BoolExpr[]::new));
+    return solver.check();
   }
 }

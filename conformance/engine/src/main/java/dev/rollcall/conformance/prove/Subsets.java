@@ -88,7 +88,8 @@ final class Subsets {
   }
 
   void remember(Container interval) {
-    if (logic.depth() == 0 && interval.extent() instanceof Extent.Interval) {
+    if (logic.depth() == 0 && interval.extent() instanceof Extent.Interval ends
+        && arbitrary(List.of(ends.first(), ends.last())).isEmpty()) {
       intervals.putIfAbsent(interval.extent(), interval);
     }
   }
@@ -140,11 +141,14 @@ final class Subsets {
     });
   }
 
+  private static List<Expr<?>> arbitrary(List<Expr<?>> terms) {
+    return Connectives.applications(terms).stream()
+        .filter(part -> part.isConst() && ARBITRARY.matcher(part.getFuncDecl().getName().toString()).find()).toList();
+  }
+
   private Expr<?> define(SetSort sort, Variable element, BoolExpr condition, String name) {
     Set<Expr<?>> arbitrary = new LinkedHashSet<>(element.parts());
-    Connectives.applications(List.of(condition)).stream().filter(Expr::isConst)
-        .filter(constant -> ARBITRARY.matcher(constant.getFuncDecl().getName().toString()).find())
-        .forEach(arbitrary::add);
+    arbitrary.addAll(arbitrary(List.of(condition)));
     Expr<?>[] all = arbitrary.toArray(Expr[]::new);
     Expr<?>[] placeholders = IntStream.range(0, all.length).mapToObj(i -> logic.z3.mkConst("%" + i, all[i].getSort()))
         .toArray(Expr[]::new);
