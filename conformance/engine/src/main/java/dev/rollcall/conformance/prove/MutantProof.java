@@ -11,12 +11,14 @@ import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Expression.Use;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,15 +28,24 @@ import java.util.stream.Stream;
  */
 public final class MutantProof {
   /** The places of those parts of properties that the proof of the original leaves to a model checker. */
-  private final Set<Place> left;
+  private final Set<Place> left = new HashSet<>();
+  /** The names of the properties that count. */
+  private final Set<String> counting = new HashSet<>();
 
   /**
    * @throws UnprovableException if the original cannot be said to Z3
    */
   public MutantProof(Spec original) {
-    this.left = encoding(original, encoding -> encoding.initialAndSteps().stream()
-        .flatMap(step -> encoding.questions(step).stream().filter(question -> isLeft(encoding, step, question)))
-        .map(question -> question.goal().formula().at()).collect(Collectors.toSet()));
+    encoding(original, encoding -> {
+      encoding.initialAndSteps().forEach(step -> encoding.questions(step).forEach(question -> {
+        if (isLeft(encoding, step, question)) {
+          left.add(question.goal().formula().at());
+        } else if (question.counts()) {
+          counting.add(question.goal().property());
+        }
+      }));
+      return left;
+    });
   }
 
   private static <T> T encoding(Spec spec, Function<Encoding, T> work) {
@@ -67,12 +78,22 @@ public final class MutantProof {
           || mutant.invariants().stream().anyMatch(uses::in) || mutant.assumptions().stream().anyMatch(uses::in);
       Set<String> properties =
           mutant.properties().stream().filter(uses::in).map(Symbol::name).collect(Collectors.toSet());
-      return encoding.initialAndSteps().stream().sorted(Comparator.comparing(step -> !uses.in(step.action())))
-          .flatMap(step -> gap(mutant, encoding, step,
-              encoding.questions(step, goal -> isEverywhere || uses.in(step.action())
-                  || properties.contains(goal.property())),
-              likely).stream())
-          .findFirst();
+      List<Step> steps =
+          encoding.initialAndSteps().stream().sorted(Comparator.comparing(step -> !uses.in(step.action()))).toList();
+      // A property that counts takes longest to prove, so it comes last unless it is the likely one.
+      Predicate<Goal> isLate = goal -> counting.contains(goal.property()) && !goal.property().equals(likely);
+      for (Predicate<Goal> turn : List.of(isLate.negate(), isLate)) {
+        for (Step step : steps) {
+          Predicate<Goal> wanted =
+              turn.and(goal -> isEverywhere || uses.in(step.action()) || properties.contains(goal.property()));
+          Optional<Gap> gap =
+              encoding.logic.trial(() -> gap(mutant, encoding, step, encoding.questions(step, wanted), likely));
+          if (gap.isPresent()) {
+            return gap;
+          }
+        }
+      }
+      return Optional.empty();
     });
   }
 

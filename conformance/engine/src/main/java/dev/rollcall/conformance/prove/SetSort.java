@@ -21,8 +21,6 @@ final class SetSort {
    * otherwise as a last resort. So a law of this weight is not applied eagerly to the elements that it brings up.
    */
   private static final int ONCE = 9;
-  /** How many elements all sets together have in {@link #fewElements}. */
-  private static final int FEW = 3;
 
   /** Groups of laws, each with the first. All slow Z3 down, and few formulas need all. */
   enum Laws {
@@ -120,9 +118,9 @@ final class SetSort {
   }
 
   /** Returns that all sets consist of the same few elements, and have their true sizes. It is no law. */
-  BoolExpr fewElements() {
+  BoolExpr fewElements(int most) {
     Expr<?> a = z3.mkConst("a#0", sort);
-    List<Term> few = IntStream.range(0, FEW).mapToObj(i -> witness("few" + i, List.of())).toList();
+    List<Term> few = IntStream.range(0, most).mapToObj(i -> witness("few" + i, List.of())).toList();
     Expr<IntSort> size = logic.count(few, x -> contains(a, x));
     return !isCounted ? logic.yes : z3.mkForall(new Expr<?>[] {a}, logic.and(logic.equal(size(a), size),
         logic.equal(compared(a), size),

@@ -22,6 +22,8 @@ final class StepSolver {
   /** The same for one of several attempts: about a second. */
   private static final int SOME_WORK = 1_500_000;
   private static final int LITTLE_WORK = 200_000;
+  /** With so many elements in all sets together, a counterexample is looked for. */
+  private static final List<Integer> FEW = List.of(3, 4);
   /** Z3's name for deciding first what the formula to refute depends on. With the laws, its default is erratic. */
   private static final int GOAL_DIRECTED = 3;
 
@@ -51,16 +53,17 @@ final class StepSolver {
   }
 
   boolean proves(Question question) {
-    return provesAny(Stream.of(question.stronger(), question.formula()).filter(Objects::nonNull).toList());
+    return provesAny(Stream.of(question.stronger(), question.formula()).filter(Objects::nonNull).toList(),
+        question.counts());
   }
 
   boolean proves(BoolExpr formula) {
-    return provesAny(List.of(formula));
+    return provesAny(List.of(formula), false);
   }
 
-  private boolean provesAny(List<BoolExpr> formulas) {
+  private boolean provesAny(List<BoolExpr> formulas, boolean counts) {
     try {
-      return formulas.stream().anyMatch(this::provesWithoutLaws) || provesWithLaws(formulas);
+      return formulas.stream().anyMatch(this::provesWithoutLaws) || provesWithLaws(formulas, counts);
     } catch (Z3Exception e) {
       throw new IllegalStateException("Z3 failed: " + e.getMessage(), e);
     }
@@ -78,22 +81,25 @@ final class StepSolver {
     return status == Status.UNSATISFIABLE;
   }
 
-  private boolean provesWithLaws(List<BoolExpr> formulas) {
+  private boolean provesWithLaws(List<BoolExpr> formulas, boolean counts) {
     List<Laws> useful = subsets.usefulLaws();
     if (useful.isEmpty()) {
       return false;
-    } else if (proves(formulas.get(0), Laws.SIZES, LITTLE_WORK)) {
+    } else if (proves(formulas.get(0), counts ? Laws.SUMS : Laws.SIZES, counts ? SOME_WORK / 3 : LITTLE_WORK)) {
       return true;
     }
-    List<BoolExpr> few = subsets.fewElements();
-    List<BoolExpr> open = formulas.stream()
-        .filter(formula -> canBeFalse(formula, few, Instances.BOTH, SOME_WORK) != Status.SATISFIABLE).toList();
+    List<BoolExpr> open = formulas.stream().filter(formula -> FEW.stream().noneMatch(most -> canBeFalse(formula,
+        subsets.fewElements(withKnown(formula), most), Instances.BOTH, SOME_WORK) == Status.SATISFIABLE)).toList();
     return useful.stream().anyMatch(laws -> open.stream()
         .anyMatch(formula -> proves(formula, laws, laws == Laws.ALL ? 3 * SOME_WORK : SOME_WORK)));
   }
 
   private boolean proves(BoolExpr formula, Laws laws, int work) {
-    return canBeFalse(formula, subsets.facts(laws), Instances.TERMS, work) == Status.UNSATISFIABLE;
+    return canBeFalse(formula, subsets.facts(withKnown(formula), laws), Instances.TERMS, work) == Status.UNSATISFIABLE;
+  }
+
+  private List<BoolExpr> withKnown(BoolExpr formula) {
+    return Stream.concat(known.stream(), Stream.of(formula)).toList();
   }
 
   /** Unlike push, an assumption leaves all work to the check, where it is limited. */

@@ -10,6 +10,9 @@ import dev.rollcall.conformance.prove.SetSort.Laws;
 import dev.rollcall.conformance.prove.Term.Container;
 import dev.rollcall.conformance.prove.Term.Extent;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,6 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -40,6 +44,7 @@ final class Subsets {
   private final Map<Shape, Definition> definitions = new LinkedHashMap<>();
   /** A majority of {@code 1 .. N} is compared with N, so the size of such a set matters even if nothing counts it. */
   private final Map<Extent, Container> intervals = new LinkedHashMap<>();
+  private final Map<BoolExpr, Set<FuncDecl<?>>> symbolsIn = new HashMap<>();
   private int symbols;
   private int uses;
   /** How many sets are being defined. A size within the condition of a set is not compared with others. */
@@ -179,17 +184,17 @@ final class Subsets {
         : sorts.isEmpty() ? List.of() : List.of(Laws.SUMS);
   }
 
-  /** Returns which elements the sets have, and these laws of finite sets. */
-  List<BoolExpr> facts(Laws laws) {
-    return facts(sort -> sort.laws(laws));
+  /** Returns which elements the sets in the formulas have, and these laws of finite sets. */
+  List<BoolExpr> facts(List<BoolExpr> formulas, Laws laws) {
+    return facts(formulas, sort -> sort.laws(laws));
   }
 
-  /** Returns which elements the sets have, if there are few in all. A counterexample with these has true sizes. */
-  List<BoolExpr> fewElements() {
-    return facts(sort -> List.of(sort.fewElements()));
+  /** The same if all sets together have at most so many elements. A counterexample with these has true sizes. */
+  List<BoolExpr> fewElements(List<BoolExpr> formulas, int most) {
+    return facts(formulas, sort -> List.of(sort.fewElements(most)));
   }
 
-  private List<BoolExpr> facts(Function<SetSort, List<BoolExpr>> ofSort) {
+  private List<BoolExpr> facts(List<BoolExpr> formulas, Function<SetSort, List<BoolExpr>> ofSort) {
     List<BoolExpr> facts = new ArrayList<>();
     SetSort numbers = sorts.get(Type.Basic.INTEGER);
     if (numbers != null && numbers.isCounted()) {
@@ -200,7 +205,22 @@ final class Subsets {
     for (int i = 0; i < sorts.size(); i++) {
       facts.addAll(ofSort.apply(List.copyOf(sorts.values()).get(i)));
     }
-    definitions.values().forEach(definition -> facts.add(definition.fact));
+    Set<FuncDecl<?>> used = new HashSet<>();
+    Stream.concat(formulas.stream(), facts.stream()).forEach(formula -> used.addAll(symbolsIn(formula)));
+    // A set is defined after those that occur in its condition.
+    List<Definition> all = new ArrayList<>(definitions.values());
+    Collections.reverse(all);
+    for (Definition definition : all) {
+      if (used.contains(definition.symbol)) {
+        facts.add(definition.fact);
+        used.addAll(symbolsIn(definition.fact));
+      }
+    }
     return facts;
+  }
+
+  private Set<FuncDecl<?>> symbolsIn(BoolExpr formula) {
+    return symbolsIn.computeIfAbsent(formula,
+        any -> Connectives.applications(List.of(formula)).stream().map(Expr::getFuncDecl).collect(Collectors.toSet()));
   }
 }
