@@ -71,7 +71,8 @@ public record CrossCheck(Result result, long states, long transitions, double se
     CrossCheck check = run(run, bound);
     List<Property> properties = check.failed() ? proof.properties().stream().map(check::withdrawn).toList()
         : proof.properties();
-    return new Proof(proof.constants(), properties, proof.gaps(), proof.obligations(), proof.seconds(), check);
+    return new Proof(proof.constants(), properties, proof.gaps(), proof.obligations(), proof.seconds(), check,
+        proof.optional(), proof.leftGaps());
   }
 
   static CrossCheck run(TlcRun run, long bound) {

@@ -32,6 +32,7 @@ final class Encoding implements AutoCloseable {
   /** Any state that satisfies the invariants. */
   final Map<Symbol, Term> before;
   private final Theory theory;
+  private final Set<Goal> unproved;
   private final List<BoolExpr> hypotheses = new ArrayList<>();
   private final List<Goal> granted = new ArrayList<>();
 
@@ -52,8 +53,9 @@ final class Encoding implements AutoCloseable {
     this(spec, sorts, universe, Set.of());
   }
 
-  /** @param unproved where parts of invariants stand that are not taken for granted */
-  Encoding(Spec spec, Map<String, String> sorts, Map<String, List<String>> universe, Set<Place> unproved) {
+  /** @param unproved goals that are left to TLC in every step, and so are not assumed */
+  Encoding(Spec spec, Map<String, String> sorts, Map<String, List<String>> universe, Set<Goal> unproved) {
+    this.unproved = Set.copyOf(unproved);
     this.logic = new Logic(z3, sorts, universe);
     this.theory = new Theory(logic, spec);
     this.translator = theory.translator;
@@ -69,7 +71,7 @@ final class Encoding implements AutoCloseable {
       if (goal.kind() == Kind.INVARIANT) {
         BoolExpr formula = translator.truth(goal.formula(), null, new Moment(before, null));
         // What is not proved is not taken for granted either.
-        if (translator.takeUnknown().isEmpty() && !unproved.contains(goal.formula().at())) {
+        if (translator.takeUnknown().isEmpty() && !unproved.contains(goal)) {
           hypotheses.add(formula);
           granted.add(goal);
         }
@@ -163,6 +165,9 @@ final class Encoding implements AutoCloseable {
               ? logic.or(translator.truth(goal.formula(), null, both), isUnchanged(goal, both))
               : translator.truth(goal.formula(), null, after);
           Map<Place, String> unknown = translator.takeUnknown();
+          if (unproved.contains(goal)) {
+            unknown = Map.of(goal.formula().at(), "is left to TLC");
+          }
           Question question =
               new Question(goal, formula, goal.kind() == Kind.STEP ? witnessed(goal, both, step) : null, unknown, logic.subsets.uses() > uses);
           Symbol variable = question.unknown.isEmpty() || goal.kind() != Kind.INVARIANT ? null

@@ -25,6 +25,7 @@ public final class GapReport {
   /** Further counterexamples mostly have the same cause. */
   private static final int MOST_SHOWN = 3;
   private static final int MOST_LISTED = 10;
+  private static final String PROVED_NOW = " is proved now; remove it from \"left\" in " + Manifest.FILE;
 
   private GapReport() {}
 
@@ -42,11 +43,26 @@ public final class GapReport {
   public static List<String> unlisted(Manifest.Proof entry, Proof proof) {
     return entry.left() == null || !proof.holds() ? List.of() : proof.properties().stream()
         .filter(property -> entry.left().contains(property.name()) != (property.status() == Proof.Status.LEFT))
+        .filter(property -> property.status() == Proof.Status.LEFT || !proof.optional().contains(property.name()))
         .map(property -> entry.name() + ": " + property.name() + (property.status() == Proof.Status.LEFT
             ? " is not proved, because it " + property.reason() + "; rewrite it, or add it to \"left\" in "
                 + Manifest.FILE
-            : " is proved now; remove it from \"left\" in " + Manifest.FILE))
+            : PROVED_NOW))
         .toList();
+  }
+
+  /** Returns a line for each optional property that is listed as left to TLC but proved, which is not a failure. */
+  public static List<String> notes(Manifest.Proof entry, Proof proof) {
+    return entry.left() == null || !proof.holds() ? List.of() : proof.properties().stream()
+        .filter(property -> property.status() == Proof.Status.PROVED).map(Proof.Property::name)
+        .filter(name -> entry.left().contains(name) && proof.optional().contains(name))
+        .map(name -> entry.name() + ": " + name + PROVED_NOW).toList();
+  }
+
+  /** Returns the gaps of a failed proof, or else those of the properties that are left to TLC but not listed so. */
+  public static List<Gap> shown(Manifest.Proof entry, Proof proof) {
+    return !proof.holds() ? proof.gaps() : proof.leftGaps().stream()
+        .filter(gap -> entry.left() == null || !entry.left().contains(gap.property())).toList();
   }
 
   /** Returns the headline and the verdict, in two lines. */

@@ -5,7 +5,9 @@ import dev.rollcall.conformance.trace.TraceState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What is proved of a spec, whatever the values of its constants are. Immutable.
@@ -15,16 +17,27 @@ import java.util.stream.Collectors;
  * @param gaps where the proof fails; empty if it is complete
  * @param obligations how many formulas were proved
  * @param crossCheck what TLC found with the same module and configuration
+ * @param optional the properties that count, quantify over sets or have the form {@code \A n : [][A]_v}. Where only
+ *     such parts do not follow from the invariants, they are left to TLC and the proof holds
+ * @param leftGaps the counterexamples to induction of the properties that are left to TLC for that reason
  */
 public record Proof(
     List<String> constants, List<Property> properties, List<Gap> gaps, int obligations, double seconds,
-    CrossCheck crossCheck) {
+    CrossCheck crossCheck, Set<String> optional, List<Gap> leftGaps) {
   private static final int MOST_NAMED = 3;
 
   public Proof {
     constants = List.copyOf(constants);
     properties = List.copyOf(properties);
     gaps = List.copyOf(gaps);
+    optional = Set.copyOf(optional);
+    leftGaps = List.copyOf(leftGaps);
+  }
+
+  /** A proof without optional properties. */
+  public Proof(List<String> constants, List<Property> properties, List<Gap> gaps, int obligations, double seconds,
+      CrossCheck crossCheck) {
+    this(constants, properties, gaps, obligations, seconds, crossCheck, Set.of(), List.of());
   }
 
   /** A proof that is not cross-checked yet. */
@@ -35,6 +48,11 @@ public record Proof(
   /** Returns whether every property is proved or left to TLC, and the cross-check has not failed. */
   public boolean holds() {
     return gaps.isEmpty() && !crossCheck.failed();
+  }
+
+  /** Returns the counterexamples to induction that keep a property from being proved, whether or not it is left. */
+  public List<Gap> allGaps() {
+    return Stream.concat(gaps.stream(), leftGaps.stream()).toList();
   }
 
   /** Returns how much is proved and for which constants, what is left to TLC and why, and how far TLC got. */

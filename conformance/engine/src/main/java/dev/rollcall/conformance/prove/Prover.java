@@ -8,11 +8,11 @@ import dev.rollcall.conformance.prove.Steps.Assertion;
 import dev.rollcall.conformance.prove.Steps.Step;
 import dev.rollcall.conformance.prove.Untranslatable.SortsMeet;
 import dev.rollcall.conformance.tlc.ConfigFile;
-import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.TraceState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -23,11 +23,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,10 +55,10 @@ public final class Prover {
   private final BiConsumer<Integer, Integer> progress;
   /** Constant sets that turned out to have elements in common, each with one that stands for all of them. */
   private final Map<String, String> sorts = new HashMap<>();
-  /** The places of those parts of invariants that are left to a model checker, so that nothing may rest on them. */
-  private final Set<Place> unproved = new HashSet<>();
-  /** Parts of invariants that were taken for granted, and turned out to be left to a model checker. */
-  private final Set<Place> grantedAndLeft = ConcurrentHashMap.newKeySet();
+  /** Goals that are left to TLC, so that nothing may rest on them. */
+  private final Set<Goal> unproved = new HashSet<>();
+  /** Why they are left, by property. */
+  private final Map<String, String> reasons = new HashMap<>();
 
   private Prover(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
     this.run = run;
@@ -111,13 +112,46 @@ public final class Prover {
   private Proof prove(List<Property> otherChecks) {
     long start = System.nanoTime();
     return translating(sorts, () -> {
-      List<Result> results = results();
-      // What a step leaves to a model checker was taken for granted before others: so again without it.
-      while (results.stream().noneMatch(Result::isOpenInvariant) && unproved.addAll(grantedAndLeft)) {
-        results = results();
-      }
-      return proof(results, otherChecks, start);
+      unproved.clear();
+      reasons.clear();
+      List<Result> first = settledResults();
+      Set<Goal> optional = first.stream().filter(Result::isOptional).map(Result::goal).collect(Collectors.toSet());
+      List<Result> last = withoutOpen(optional, first);
+      // If the proof fails even so, the counterexamples of the first round show the cause.
+      return proof(last.stream().anyMatch(Result::isOpen) ? first : last, gaps(first), optional, otherChecks, start);
     });
+  }
+
+  /** A goal that one step leaves to TLC was assumed before the others, so those are proved again without it. */
+  private List<Result> settledResults() {
+    List<Result> results = results();
+    while (results.stream().noneMatch(Result::isOpenInvariant) && giveUp(
+        results.stream().filter(result -> result.status == Proof.Status.LEFT && result.isAssumed), Result::reason)) {
+      results = results();
+    }
+    return results;
+  }
+
+  /** Leaves the open goals to TLC and proves the rest again, for as long as all open goals are optional. */
+  private List<Result> withoutOpen(Set<Goal> optional, List<Result> first) {
+    List<Result> results = first;
+    Function<Result, String> reason = Result::whyOpen;
+    while (results.stream().filter(Result::isOpen).allMatch(open -> optional.contains(open.goal))
+        && giveUp(results.stream().filter(Result::isOpen), reason)) {
+      Optional<Result> cause = results.stream().filter(Result::isOpenInvariant).findFirst();
+      if (cause.isPresent()) {
+        reason = open -> "depends on " + cause.get().goal.property();
+      }
+      results = settledResults();
+    }
+    return results;
+  }
+
+  /** Returns whether any of these goals was not left to TLC before. */
+  private boolean giveUp(Stream<Result> results, Function<Result, String> reason) {
+    List<Result> left = results.toList();
+    left.forEach(result -> reasons.putIfAbsent(result.goal.property(), reason.apply(result)));
+    return unproved.addAll(left.stream().map(Result::goal).toList());
   }
 
   /**
@@ -139,9 +173,26 @@ public final class Prover {
   }
 
   /** The result for a goal after a step. */
-  private record Result(int step, String action, Goal goal, Proof.Status status, String reason) {
+  private record Result(
+      int step, String action, Goal goal, boolean counts, boolean isAssumed, Proof.Status status, String reason) {
+    boolean isOpen() {
+      return status == Proof.Status.OPEN;
+    }
+
     boolean isOpenInvariant() {
-      return status == Proof.Status.OPEN && goal.kind() == Goal.Kind.INVARIANT;
+      return isOpen() && goal.kind() == Goal.Kind.INVARIANT;
+    }
+
+    /** Returns whether TLC may check the goal if it is not proved: existing proofs rely on that for these forms. */
+    boolean isOptional() {
+      return counts || (goal.kind() == Goal.Kind.STEP && goal.unchanged() == null);
+    }
+
+    String whyOpen() {
+      return (counts ? "counts or quantifies over sets, and " : "")
+          + (action.equals(TraceState.INIT) ? "does not follow from the initial predicate"
+              : "does not follow from the invariants after " + action)
+          + " (" + goal.formula().at() + ")";
     }
   }
 
@@ -186,25 +237,19 @@ public final class Prover {
     List<Result> results = new ArrayList<>();
     for (Question question : questions) {
       Goal goal = question.goal();
-      if (encoding.isPlain(step, question)) {
-        results.add(new Result(index, action, goal, Proof.Status.PROVED, ""));
-      } else if (!question.unknown().isEmpty()) {
-        if (encoding.isGranted(goal)) {
-          grantedAndLeft.add(goal.formula().at());
-        }
-        String reason = question.unknown().entrySet().stream().findFirst()
-            .map(part -> part.getValue() + " (" + part.getKey() + ")").get();
-        results.add(new Result(index, action, goal, Proof.Status.LEFT, reason));
-      } else if (solver.proves(question)) {
-        results.add(new Result(index, action, goal, Proof.Status.PROVED, ""));
-      } else {
-        results.add(new Result(index, action, goal, Proof.Status.OPEN, ""));
-      }
+      Proof.Status status = encoding.isPlain(step, question) ? Proof.Status.PROVED
+          : !question.unknown().isEmpty() ? Proof.Status.LEFT
+              : solver.proves(question) ? Proof.Status.PROVED : Proof.Status.OPEN;
+      String reason = status != Proof.Status.LEFT ? ""
+          : reasons.getOrDefault(goal.property(), question.unknown().entrySet().stream().findFirst()
+              .map(part -> part.getValue() + " (" + part.getKey() + ")").orElseThrow());
+      results.add(new Result(index, action, goal, question.counts(), encoding.isGranted(goal), status, reason));
     }
     return results;
   }
 
-  private Proof proof(List<Result> results, List<Property> otherChecks, long start) {
+  private Proof proof(
+      List<Result> results, List<Gap> gaps, Set<Goal> optional, List<Property> otherChecks, long start) {
     Map<String, Property> properties = new TreeMap<>();
     for (Result result : results) {
       String name = result.goal.property();
@@ -225,15 +270,17 @@ public final class Prover {
         .map(Theory::fixed).filter(Objects::nonNull).collect(Collectors.toSet());
     List<String> constants = spec.constantsInUse().stream().filter(constant -> !fixed.contains(constant))
         .flatMap(constant -> Theory.range(constant, spec).stream()).toList();
-    return new Proof(constants, Stream.concat(inOrder.stream(), otherChecks.stream()).toList(), gaps(results), proved,
-        (System.nanoTime() - start) / 1e9);
+    boolean fails = results.stream().anyMatch(Result::isOpen);
+    return new Proof(constants, Stream.concat(inOrder.stream(), otherChecks.stream()).toList(),
+        fails ? gaps : List.of(), proved, (System.nanoTime() - start) / 1e9, CrossCheck.NOT_RUN,
+        optional.stream().map(Goal::property).collect(Collectors.toSet()), fails ? List.of() : gaps);
   }
 
   private List<Gap> gaps(List<Result> results) {
     Map<String, String> left = new TreeMap<>();
     results.stream().filter(result -> result.status == Proof.Status.LEFT && result.goal.kind() == Goal.Kind.INVARIANT)
         .forEach(result -> left.putIfAbsent(result.goal.property(), result.reason));
-    return new Gaps(run, spec, sorts, left).of(results.stream().filter(result -> result.status == Proof.Status.OPEN)
+    return new Gaps(run, spec, sorts, left).of(results.stream().filter(Result::isOpen)
         .map(open -> new Gaps.Failure(open.action, open.goal.property(), open.goal.formula().at())).toList());
   }
 

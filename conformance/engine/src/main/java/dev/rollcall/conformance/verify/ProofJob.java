@@ -88,10 +88,12 @@ final class ProofJob {
     CrossCheck check = proof.crossCheck();
     check.write(entry, options.counterexamplesDir())
         .ifPresent(problem -> problems.add(problem + "\nto see it again: " + command));
-    for (Gap gap : proof.gaps()) {
+    // Without a list of what may be left to TLC, the gaps of a proof that holds are only advice.
+    List<Gap> gaps = entry.left() == null ? proof.gaps() : GapReport.shown(entry, proof);
+    for (Gap gap : gaps) {
       String explained = GapReport.write(entry, gap, options.counterexamplesDir(), command);
       // The first has its picture; what comes after it mostly has the same cause.
-      problems.add(problems.isEmpty() ? explained + "\nto see it again: " + command : GapReport.summary(entry, gap));
+      problems.add(!check.failed() && gap.equals(gaps.get(0)) ? explained + "\nto see it again: " + command : GapReport.summary(entry, gap));
     }
     List<Verdict.ProvedProperty> properties = proof.properties().stream().map(property -> new Verdict.ProvedProperty(
         property.name(), property.status().name().toLowerCase(Locale.ROOT), property.reason())).toList();

@@ -59,7 +59,9 @@ public record LoadedSpec(FastTool tool, Path scratch) {
   public static LoadedSpec load(TlcRun run, Path scratch, Optional<String> onlyProperty) {
     SpecFiles files = prepare(run, scratch, onlyProperty);
     String root = run.sets().isEmpty() ? run.rootModule() : RunSets.MODULE;
-    return new LoadedSpec(new FastTool("", root, SpecFiles.CONFIGURATION, files), scratch);
+    LoadedSpec spec = new LoadedSpec(new FastTool("", root, SpecFiles.CONFIGURATION, files), scratch);
+    new QuantifiedSteps(spec.tool).split(spec.properties());
+    return spec;
   }
 
   /** Does what {@link #load} does before it parses: sets TLC up, and finds the files. */

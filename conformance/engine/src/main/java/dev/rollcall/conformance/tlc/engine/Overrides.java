@@ -2,6 +2,7 @@ package dev.rollcall.conformance.tlc.engine;
 
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,8 @@ final class Overrides {
   private final ModuleNode root;
   /** By constant or definition of the root module, and by the body of a definition that is overridden in its module. */
   private final IdentityHashMap<SemanticNode, Replacement> replacements = new IdentityHashMap<>();
+  /** The operator constants that are applied to a primed argument; by name, which an instance keeps by default. */
+  private final Set<String> actions = new HashSet<>();
 
   sealed interface Replacement {}
 
@@ -51,9 +54,11 @@ final class Overrides {
     this.tool = tool;
     this.root = tool.getSpecProcessor().getRootModule();
     ModelConfig config = tool.getModelConfig();
+    Set<SemanticNode> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     for (ModuleNode module : tool.getSpecProcessor().getModuleTbl().getModuleNodes()) {
       String name = module.getName().toString();
       for (OpDefNode definition : module.getOpDefs()) {
+        findActions(definition.getBody(), seen);
         find(definition, name + "!", (Map<?, ?>) config.getModOverrides().get(name),
             (Vect<?>) config.getModConstants().get(name))
             .ifPresent(replacement -> replacements.put(definition.getBody(), replacement));
@@ -66,6 +71,16 @@ final class Overrides {
     for (SymbolNode constant : root.getConstantDecls()) {
       find(constant, "", config.getOverrides(), null).ifPresent(replacement -> replacements.put(constant, replacement));
     }
+  }
+
+  private void findActions(SemanticNode node, Set<SemanticNode> seen) {
+    if (node == null || !seen.add(node)) {
+      return;
+    } else if (node instanceof OpApplNode use && use.getOperator().getKind() == ASTConstants.ConstantDeclKind
+        && use.getLevel() == LevelConstants.ActionLevel) {
+      actions.add(use.getOperator().getName().toString());
+    }
+    Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream).forEach(part -> findActions(part, seen));
   }
 
   /** @param lines of the configuration: each is a name and its value, and may have arguments in between */
@@ -92,12 +107,13 @@ final class Overrides {
   }
 
   /**
-   * Returns what stands in the place of a name. A constant is replaced only by what depends on the state: any other
-   * value is one of those that a proof for any value of the constant covers.
+   * Returns what stands in the place of a name. A constant is replaced only by what depends on the state, or may
+   * determine the next state through its arguments: any other value is one of those that a proof for any value of the
+   * constant covers.
    */
   Optional<Replacement> of(SymbolNode node) {
     Replacement replacement = configured(node);
-    if (node.getKind() == ASTConstants.ConstantDeclKind
+    if (node.getKind() == ASTConstants.ConstantDeclKind && !actions.contains(node.getName().toString())
         && !dependsOnState(node, Collections.newSetFromMap(new IdentityHashMap<>()))) {
       return Optional.empty();
     } else if (replacement instanceof ByName name) {

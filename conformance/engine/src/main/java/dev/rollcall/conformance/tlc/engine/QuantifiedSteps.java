@@ -1,0 +1,143 @@
+package dev.rollcall.conformance.tlc.engine;
+
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import tla2sany.semantic.LevelConstants;
+import tla2sany.semantic.LevelNode;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpDefNode;
+import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.Subst;
+import tla2sany.semantic.SubstInNode;
+import tlc2.tool.Action;
+import tlc2.tool.EvalControl;
+import tlc2.tool.IContextEnumerator;
+import tlc2.tool.Specs;
+import tlc2.tool.TLCState;
+import tlc2.tool.impl.FastTool;
+import tlc2.tool.impl.SpecProcessor;
+import tlc2.util.Context;
+
+/**
+ * Makes TLC check {@code \A n \in S : [][A(n)]_v} as one action property for each element of a constant set. By itself
+ * TLC takes it for a liveness property, and then rejects it. For one use.
+ */
+final class QuantifiedSteps {
+  private final FastTool tool;
+  private final List<Action> steps = new ArrayList<>();
+  private final List<String> stepNames = new ArrayList<>();
+  private final List<Action> temporals = new ArrayList<>();
+  private final List<String> temporalNames = new ArrayList<>();
+  /** The conjuncts that TLC has taken for action properties or for liveness properties. */
+  private int conjuncts;
+
+  QuantifiedSteps(FastTool tool) {
+    this.tool = tool;
+  }
+
+  /** Replaces TLC's lists of formulas, which stay in the order of the properties, if any has that form. */
+  void split(List<String> properties) {
+    if (tool.livenessIsTrue()) {
+      return;
+    }
+    for (String name : properties) {
+      OpDefNode named = tool.getSpecProcessor().getRootModule().getOpDef(name);
+      if (named != null && tool.lookup(named) instanceof OpDefNode property) {
+        parts(new Action(property.getBody(), Context.Empty), false).forEach(conjunct -> add(name, conjunct));
+      }
+    }
+    int known = tool.getImpliedActions().length;
+    // If TLC has read the properties in another way, a formula might get lost.
+    if (steps.size() > known && conjuncts == known + tool.getImpliedTemporals().length) {
+      set("impliedActions", steps.toArray(Action[]::new));
+      set("impliedActNames", stepNames.toArray(String[]::new));
+      set("impliedTemporals", temporals.toArray(Action[]::new));
+      set("impliedTemporalNames", temporalNames.toArray(String[]::new));
+    }
+  }
+
+  private void add(String name, Action conjunct) {
+    if (level(always(conjunct), conjunct.con) <= LevelConstants.VariableLevel) {
+      return;
+    }
+    conjuncts++;
+    List<Action> parts = parts(conjunct, true).toList();
+    for (Action part : parts.stream().anyMatch(QuantifiedSteps::isStep) ? parts : List.of(conjunct)) {
+      (isStep(part) ? steps : temporals).add(isStep(part) ? new Action(always(part), part.con) : part);
+      (isStep(part) ? stepNames : temporalNames).add(name);
+    }
+  }
+
+  /** @param isDeep whether to go on where TLC stops: at quantifiers, and at definitions with parameters */
+  private Stream<Action> parts(Action formula, boolean isDeep) {
+    Context context = formula.con;
+    if (formula.pred instanceof SubstInNode instance) {
+      Context inner = context;
+      for (Subst substitute : instance.getSubsts()) {
+        inner = inner.cons(substitute.getOp(), tool.getVal(substitute.getExpr(), context, false));
+      }
+      return parts(new Action(instance.getBody(), inner), isDeep);
+    } else if (formula.pred instanceof OpApplNode use && level(use, context) == LevelConstants.TemporalLevel) {
+      if (is(use, "$ConjList") || is(use, "\\land")) {
+        return Arrays.stream(use.getArgs()).flatMap(part -> parts(new Action(part, context), isDeep));
+      } else if (isDeep && is(use, "$BoundedForall")) {
+        return instances(use, context).stream().flatMap(part -> part.pred == use ? Stream.of(part) : parts(part, true));
+      } else if ((isDeep || use.getArgs().length == 0)
+          && tool.lookup(use.getOperator(), context, false) instanceof OpDefNode definition
+          && definition.getBody() != null && !definition.getInRecursive()) {
+        Context inner = context;
+        for (int i = 0; i < use.getArgs().length; i++) {
+          inner = inner.cons(definition.getParams()[i], tool.getVal(use.getArgs()[i], context, false));
+        }
+        return parts(new Action(definition.getBody(), inner), isDeep);
+      }
+    }
+    return Stream.of(formula);
+  }
+
+  /** Returns the body of a quantifier for each element, or the quantifier if its sets are not finite constants. */
+  private List<Action> instances(OpApplNode all, Context context) {
+    List<Action> whole = List.of(new Action(all, context));
+    if (Arrays.stream(all.getBdedQuantBounds()).anyMatch(set -> level(set, context) > LevelConstants.ConstantLevel)) {
+      return whole;
+    }
+    try {
+      IContextEnumerator elements = tool.contexts(all, context, TLCState.Empty, TLCState.Empty, EvalControl.Clear);
+      return Stream.iterate(elements.nextElement(), element -> element != null, element -> elements.nextElement())
+          .map(element -> new Action(all.getArgs()[0], element)).toList();
+    } catch (RuntimeException e) {
+      // TLC reports the error when it checks the property.
+      return whole;
+    }
+  }
+
+  /** Returns the F of {@code []F}, and any other formula as it is. */
+  private static SemanticNode always(Action formula) {
+    return formula.pred instanceof OpApplNode use && is(use, "[]") ? use.getArgs()[0] : formula.pred;
+  }
+
+  private static boolean isStep(Action formula) {
+    return always(formula) != formula.pred && always(formula) instanceof OpApplNode use && is(use, "$SquareAct");
+  }
+
+  private static boolean is(OpApplNode use, String operator) {
+    return use.getOperator().getName().toString().equals(operator);
+  }
+
+  private static int level(SemanticNode node, Context context) {
+    return Specs.getLevel((LevelNode) node, context);
+  }
+
+  private void set(String name, Object value) {
+    try {
+      Field field = SpecProcessor.class.getDeclaredField(name);
+      field.setAccessible(true);
+      field.set(tool.getSpecProcessor(), value);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this TLC cannot check a quantified action property", e);
+    }
+  }
+}
