@@ -47,7 +47,9 @@ class ProofsTest {
       Spec == Init /\\ [][Next]_vars
       TypeOK == holder \\in Clients \\cup {None} /\\ inside \\subseteq Clients
       HolderIsInside == \\A c \\in inside : c = holder
-      Few == Cardinality(inside) <= 1
+      RECURSIVE Size(_)
+      Size(S) == IF S = {} THEN 0 ELSE 1 + Size(S \\ {CHOOSE c \\in S : TRUE})
+      Few == Size(inside) <= 1
       ====
       """;
   private static final String CONFIGURATION = """
@@ -171,8 +173,26 @@ class ProofsTest {
     assertThat(proof().problems()).isEmpty();
     write("models.json", manifest.formatted("\"TypeOK\""));
     assertThat(proof().problems()).hasSize(2).anySatisfy(problem -> assertThat(problem)
-        .startsWith("Safety: Few is not proved, because it counts")).anySatisfy(problem -> assertThat(problem)
+        .startsWith("Safety: Few is not proved, because it uses RECURSIVE Size")).anySatisfy(problem -> assertThat(problem)
             .startsWith("Safety: TypeOK is proved now"));
+  }
+
+  @Test
+  void when_a_property_that_counts_is_not_inductive_then_it_is_a_problem_only_if_left_omits_it() throws IOException {
+    String manifest = "{\"proofs\": [{\"name\": \"Safety\", \"module\": \"Room\", \"cfg\": \"Room.cfg\", "
+        + "\"set\": \"quick\", \"left\": [%s]}]}";
+    write("Room.tla", ROOM.replace("Few == Size", "Few == Cardinality"));
+    write("Room.cfg", CONFIGURATION.replace("HolderIsInside", ""));
+    assertThat(proof().problems()).isEmpty();
+    write("models.json", manifest.formatted(""));
+    assertThat(proof().problems()).satisfiesExactly(
+        problem -> assertThat(problem).startsWith("Safety: Few is not proved, because it counts"),
+        problem -> assertThat(problem).contains("after Enter(c = ", "TLC confirms this counterexample."));
+    write("models.json", manifest.formatted("\"Few\""));
+    assertThat(proof().problems()).isEmpty();
+    write("Room.cfg", CONFIGURATION);
+    assertThat(proof().problems()).isEmpty();
+    assertThat(proof().row().proved()).contains("Few");
   }
 
   @Test
@@ -209,11 +229,11 @@ class ProofsTest {
 
   @Test
   void when_the_prover_cannot_read_the_spec_then_that_is_a_problem() throws IOException {
-    write("Room.tla", ROOM.replace(" /\\ inside \\subseteq Clients", ""));
+    write("Room.tla", ROOM.replace("inside \\cup {c}", "{Size(inside)}"));
     SpecFindings.Proof proof = proof();
     assertThat(proof.row().passed()).isFalse();
     assertThat(proof.problems()).singleElement().asString()
-        .startsWith("Safety cannot be proved: ").contains("inside \\in ...");
+        .startsWith("Safety cannot be proved: ").contains("RECURSIVE Size");
   }
 
   @Test

@@ -30,7 +30,9 @@ class ProveCommandTest {
       Next == \\E c \\in Clients : Acquire(c) \\/ Release(c)
       TypeOK == holders \\subseteq Clients /\\ latest \\in Clients \\union {None}
       OneHolder == \\A c, d \\in holders : c = d
-      FewHolders == Cardinality(holders) < 2
+      RECURSIVE Size(_)
+      Size(S) == IF S = {} THEN 0 ELSE 1 + Size(S \\ {CHOOSE c \\in S : TRUE})
+      FewHolders == Size(holders) < 2
       Bounds == Cardinality(holders) <= Most
       ====
       """;
@@ -73,7 +75,7 @@ class ProveCommandTest {
     CommandRun done = prove();
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).startsWith("ok   AnyClients: 2 of 3 properties proved for any Clients; ")
-        .contains("\n     left to TLC: FewHolders, because it counts (Lock.tla, line 16)\n")
+        .contains("\n     left to TLC: FewHolders, because it uses RECURSIVE Size (Lock.tla, line 18)\n")
         .contains("\n     TLC cross-check: no violation in all 5 states and ");
   }
 
@@ -130,12 +132,47 @@ class ProveCommandTest {
   }
 
   @Test
-  void when_no_invariant_names_the_set_of_a_variable_then_it_says_what_is_missing() throws IOException {
-    write("Lock.cfg", CONFIG.replace("TypeOK ", ""));
+  void when_a_next_value_cannot_be_translated_then_the_construct_is_named() throws IOException {
+    write("Lock.tla", SPEC.replace("latest' = c", "latest' = LET RECURSIVE Same(_) Same(d) == Same(d) IN Same(c)"));
     CommandRun done = prove();
     assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
-    assertThat(done.err()).contains("error: AnyClients cannot be proved: no invariant says of which set holders is")
+    assertThat(done.err()).contains("error: AnyClients cannot be proved: ", "RECURSIVE Same", "Lock.tla, line 9")
         .doesNotContain("\tat ");
+  }
+
+  @Test
+  void when_no_invariant_names_the_set_of_a_variable_then_its_type_is_inferred() throws IOException {
+    write("Lock.cfg", CONFIG.replace("TypeOK ", ""));
+    assertThat(prove().out()).startsWith("ok   AnyClients: 1 of 2 properties proved");
+  }
+
+  @Test
+  void when_a_property_that_counts_is_not_inductive_then_left_decides_what_its_counterexample_means()
+      throws IOException {
+    String counted = SPEC.replace("FewHolders == Size", "FewHolders == Cardinality");
+    write("Lock.tla", counted.replace("/\\ holders = {}\n", "/\\ latest \\notin holders\n"));
+    write("Lock.cfg", CONFIG.replace("OneHolder ", ""));
+    String counterexample = "FewHolders may not hold (Lock.tla, line 18)";
+    CommandRun advised = prove();
+    assertThat(advised.exit()).as(advised.out()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(advised.out()).contains("left to TLC: FewHolders, because it counts", counterexample, "--infer");
+    assertThat(prove("--infer").out()).startsWith("ok   AnyClients: the proof holds with 1 lemma")
+        .contains("3 of 3 properties proved");
+
+    write("models.json", MODELS.replace("}]", ", \"left\": []}]"));
+    CommandRun failed = prove();
+    assertThat(failed.exit()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(failed.out()).contains(counterexample, "FAIL AnyClients: FewHolders is not proved");
+
+    write("models.json", MODELS.replace("}]", ", \"left\": [\"FewHolders\"]}]"));
+    CommandRun listed = prove();
+    assertThat(listed.exit()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(listed.out()).doesNotContain(counterexample, "--infer");
+
+    write("Lock.tla", counted);
+    CommandRun proved = prove();
+    assertThat(proved.exit()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(proved.out()).contains("note: AnyClients: FewHolders is proved now");
   }
 
   @Test

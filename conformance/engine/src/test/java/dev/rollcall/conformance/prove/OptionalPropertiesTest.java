@@ -1,0 +1,103 @@
+package dev.rollcall.conformance.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.Proofs;
+import dev.rollcall.conformance.prove.Proof.Gap;
+import dev.rollcall.conformance.prove.Proof.Property;
+import dev.rollcall.conformance.prove.Proof.Status;
+import dev.rollcall.conformance.prove.Proof.Verdict;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Without HolderIsInside, a client may be inside a room that is free, and nothing else here is inductive. */
+class OptionalPropertiesTest {
+  private static final String ROOM = """
+      ---- MODULE Room ----
+      EXTENDS FiniteSets, Naturals
+      CONSTANTS Clients, None
+      VARIABLES holder, inside
+      Init == holder = None /\\ inside = {}
+      Enter(c) == holder = None /\\ holder' = c /\\ inside' = inside \\cup {c}
+      Leave(c) == holder = c /\\ holder' = None /\\ inside' = inside \\ {c}
+      Spec == Init /\\ [][\\E c \\in Clients : Enter(c) \\/ Leave(c)]_<<holder, inside>>
+      TypeOK == holder \\in Clients \\cup {None} /\\ inside \\subseteq Clients
+      HolderIsInside == \\A c \\in inside : c = holder
+      Few == Cardinality(inside) <= 1
+      Fewer == Cardinality(inside) < 1
+      NotMany == Cardinality(inside) <= 2
+      AtMostTwo == \\A a, b, c \\in inside : a = b \\/ b = c \\/ a = c
+      Both == (holder # None => holder \\in inside) /\\ Cardinality(inside) <= 1
+      Held == [][holder # None => holder \\in inside]_holder
+      Alone(c) == [][c \\in inside' => inside' = {c}]_inside
+      EntersAlone == \\A c \\in Clients : Alone(c)
+      Stays == \\A c \\in Clients : [][c \\in inside => c \\in inside']_inside
+      Moves == [][holder' # holder]_inside
+      Mixed == Moves /\\ \\A c \\in Clients : c \\notin inside /\\ Alone(c) /\\ <>(c \\in inside)
+      ====
+      """;
+
+  @TempDir
+  private Path temp;
+
+  private TlcRun run(String checked) throws IOException {
+    return TlcRun.of(Files.writeString(temp.resolve("Room.tla"), ROOM), Files.writeString(temp.resolve("Room.cfg"),
+        "SPECIFICATION Spec CONSTANTS Clients = {c1, c2} None = None INVARIANTS TypeOK " + checked));
+  }
+
+  private Proof prove(String checked) throws IOException {
+    return Proofs.prove(run(checked), 1, (done, all) -> {});
+  }
+
+  @Test
+  void when_only_a_property_that_counts_is_open_then_it_is_left_with_what_depends_on_it() throws IOException {
+    Proof proof = prove("Few NotMany");
+    assertThat(proof.holds()).isTrue();
+    assertThat(proof.properties()).containsExactly(new Property("TypeOK", Status.PROVED, ""),
+        new Property("Few", Status.LEFT,
+            "counts or quantifies over sets, and does not follow from the invariants after Enter (Room.tla, line 11)"),
+        new Property("NotMany", Status.LEFT, "depends on Few"));
+    assertThat(proof.leftGaps()).singleElement().extracting(Gap::property, Gap::verdict)
+        .containsExactly("Few", Verdict.CONFIRMED);
+  }
+
+  @Test
+  void when_another_property_needs_the_open_one_then_the_proof_fails_with_the_first_cause() throws IOException {
+    Proof proof = prove("Few AtMostTwo");
+    assertThat(proof.holds()).isFalse();
+    assertThat(proof.gaps()).extracting(Gap::property).containsExactly("Few");
+    assertThat(proof.leftGaps()).isEmpty();
+  }
+
+  @Test
+  void when_a_conjunct_is_left_then_another_on_its_line_is_still_assumed() throws IOException {
+    assertThat(prove("Both PROPERTY Held").properties()).extracting(Property::status)
+        .containsExactly(Status.PROVED, Status.LEFT, Status.PROVED);
+  }
+
+  @Test
+  void when_a_quantified_action_property_is_open_then_tlc_confirms_the_counterexample_and_checks_it()
+      throws IOException {
+    Proof proof = prove("PROPERTY EntersAlone");
+    assertThat(proof.holds()).isTrue();
+    assertThat(proof.crossCheck().result()).isEqualTo(CrossCheck.Result.COMPLETE);
+    assertThat(proof.leftGaps()).isNotEmpty().allMatch(gap -> gap.verdict() == Verdict.CONFIRMED);
+    assertThat(prove("HolderIsInside PROPERTY EntersAlone").properties()).extracting(Property::status)
+        .containsOnly(Status.PROVED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Fewer", "PROPERTIES Moves EntersAlone Stays Held", "PROPERTIES EntersAlone Mixed"})
+  void when_a_property_that_is_left_is_false_then_the_cross_check_names_it(String checked) throws IOException {
+    TlcRun run = run(checked);
+    assertThatThrownBy(() -> Proofs.prove(temp.resolve("Room.tla"), run.configFile()))
+        .hasMessageFindingMatch("TLC finds that (Fewer|Stays|Mixed) is violated");
+  }
+}
