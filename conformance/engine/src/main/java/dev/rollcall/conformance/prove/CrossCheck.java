@@ -79,8 +79,8 @@ public record CrossCheck(Result result, long states, long transitions, double se
     Budget budget = new Budget(bound);
     CheckResult found = Tlc.check(run.withWorkers(1).withTransitions(budget)
         .withTimeLimit(run.timeLimit().orElse(TIME_LIMIT)), ended -> ended);
-    // TLC reports the exception that stops it as an error of the specification.
-    boolean isAtBound = found.outcome() instanceof Outcome.SpecError error && error.message().contains(Budget.SPENT);
+    // TLC reports the exception that stops it as an error of the specification, and not always with its message.
+    boolean isAtBound = found.outcome() instanceof Outcome.SpecError && budget.isSpent;
     if (found.outcome() instanceof Outcome.Cancelled) {
       throw new CancellationException(run.model());
     }
@@ -149,12 +149,11 @@ public record CrossCheck(Result result, long states, long transitions, double se
 
   /** Counts what TLC has checked, and stops it at the bound. */
   private static final class Budget implements TransitionListener {
-    static final String SPENT = "the bound of the cross-check is reached";
-
     private final long bound;
     private final AtomicLong initial = new AtomicLong();
     private final AtomicLong states = new AtomicLong();
     private final AtomicLong transitions = new AtomicLong();
+    private volatile boolean isSpent;
 
     Budget(long bound) {
       this.bound = bound;
@@ -177,7 +176,8 @@ public record CrossCheck(Result result, long states, long transitions, double se
 
     private void stopIfSpent() {
       if (initial.get() + transitions.get() >= bound) {
-        throw new IllegalStateException(SPENT);
+        isSpent = true;
+        throw new IllegalStateException("the bound of the cross-check is reached");
       }
     }
   }

@@ -21,7 +21,7 @@ class ActionConstantTest {
         CONSTANT Put(_, _)
         VARIABLE x
         Init == x = 0
-        Next == %s
+        Next == x < 9 /\\ %s
         Safe == x \\in Nat
         MCPut(old, new) == %s
         ====

@@ -36,9 +36,9 @@ class OptionalPropertiesTest {
       AtMostTwo == \\A a, b, c \\in inside : a = b \\/ b = c \\/ a = c
       Both == (holder # None => holder \\in inside) /\\ Cardinality(inside) <= 1
       Held == [][holder # None => holder \\in inside]_holder
-      Alone(c) == [][c \\in inside' => inside' = {c}]_inside
+      Alone(c) == [][(c \\in inside') => inside' = {c}]_inside
       EntersAlone == \\A c \\in Clients : Alone(c)
-      Stays == \\A c \\in Clients : [][c \\in inside => c \\in inside']_inside
+      Stays == \\A c \\in Clients : [][(c \\in inside) => c \\in inside']_inside
       Moves == [][holder' # holder]_inside
       Mixed == Moves /\\ \\A c \\in Clients : c \\notin inside /\\ Alone(c) /\\ <>(c \\in inside)
       ====

@@ -229,11 +229,11 @@ class ProofsTest {
 
   @Test
   void when_the_prover_cannot_read_the_spec_then_that_is_a_problem() throws IOException {
-    write("Room.tla", ROOM.replace("inside \\cup {c}", "{Size(inside)}"));
+    write("Room.tla", ROOM.replace("inside \\cup {c}", "LET RECURSIVE Same(_) Same(S) == Same(S) IN Same(inside)"));
     SpecFindings.Proof proof = proof();
     assertThat(proof.row().passed()).isFalse();
     assertThat(proof.problems()).singleElement().asString()
-        .startsWith("Safety cannot be proved: ").contains("RECURSIVE Size");
+        .startsWith("Safety cannot be proved: ").contains("RECURSIVE Same");
   }
 
   @Test
