@@ -108,6 +108,7 @@ final class StepSolver {
 
   private Status canBeFalse(BoolExpr formula, List<BoolExpr> facts, Instances instances, int work) {
     Params params = encoding.z3.mkParams();
+    params.add("ctrl_c", false);
     params.add("rlimit", work);
     params.add("auto_config", false);
     params.add("mbqi", instances != Instances.TERMS);
