@@ -12,6 +12,7 @@ import dev.rollcall.conformance.prove.Z3Library;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -39,7 +40,7 @@ public final class Proofs {
 
   /**
    * Proves the INVARIANTS and PROPERTIES of a configuration, and prints which are proved, which are left to TLC, and
-   * how far TLC got.
+   * how far TLC got. If one of {@link Proof#optional} is left to TLC, it also prints its counterexample to induction.
    *
    * @param spec the root module, {@code Name.tla}
    * @param cfg the TLC configuration; its bounds apply only to the cross-check
@@ -52,15 +53,19 @@ public final class Proofs {
     TlcRun run = TlcRun.of(spec, cfg);
     Proof proof = prove(run, Runtime.getRuntime().availableProcessors(), (done, all) -> {});
     Manifest.Proof entry = new Manifest.Proof(run.rootModule(), run.rootModule(), cfg.toString(), ModelSet.QUICK);
+    List<Proof.Gap> gaps = GapReport.shown(entry, proof);
+    String problems = Stream.concat(proof.crossCheck().problem(entry).stream(), GapReport.texts(entry, gaps).stream())
+        .collect(Collectors.joining("\n\n"))
+        + (Inference.mayHelp(proof)
+            ? "\nTo search for the missing invariants, call Proofs.infer instead of Proofs.prove." : "");
     if (!proof.holds()) {
-      throw new AssertionError(Stream.concat(proof.crossCheck().problem(entry).stream(),
-          GapReport.texts(entry, proof.gaps()).stream()).collect(Collectors.joining("\n\n"))
-          + (Inference.mayHelp(proof)
-              ? "\nTo search for the missing invariants, call Proofs.infer instead of Proofs.prove." : ""));
-    } else if (proof.properties().stream().noneMatch(property -> property.status() == Proof.Status.PROVED)) {
-      throw new AssertionError(run.rootModule() + ": nothing is proved. " + proof.text());
+      throw new AssertionError(problems);
     }
-    System.out.println(run.rootModule() + ": " + proof.text());
+    String text = proof.text() + (gaps.isEmpty() ? "" : "\n\n" + problems);
+    if (proof.properties().stream().noneMatch(property -> property.status() == Proof.Status.PROVED)) {
+      throw new AssertionError(run.rootModule() + ": nothing is proved. " + text);
+    }
+    System.out.println(run.rootModule() + ": " + text);
     return proof;
   }
 

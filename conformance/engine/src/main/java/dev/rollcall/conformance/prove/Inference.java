@@ -31,14 +31,14 @@ public record Inference(Result result, List<String> definitions, String entry, P
     definitions = List.copyOf(definitions);
   }
 
-  /** Returns whether a proof has failed in a way that further invariants might correct. */
+  /** Returns whether a proof has counterexamples to induction that further invariants might exclude. */
   public static boolean mayHelp(Proof proof) {
-    return !proof.holds() && !proof.crossCheck().failed()
-        && proof.gaps().stream().noneMatch(gap -> gap.action().equals(TraceState.INIT));
+    return !proof.allGaps().isEmpty() && !proof.crossCheck().failed()
+        && proof.allGaps().stream().noneMatch(gap -> gap.action().equals(TraceState.INIT));
   }
 
   /** Returns whether the properties are proved, with the lemmas if there are any. */
   public boolean holds() {
-    return proof.holds();
+    return proof.holds() && proof.leftGaps().isEmpty();
   }
 }

@@ -61,7 +61,7 @@ public final class Inferrer {
 
   private Inference infer(Duration limit) {
     Proof proof = prove(run, "proving without lemmas");
-    if (proof.holds()) {
+    if (proof.holds() && proof.leftGaps().isEmpty()) {
       return without(Result.NOT_NEEDED, proof, "the proof holds as it is, so no lemmas are needed\n" + proof.text());
     } else if (proof.crossCheck().failed()) {
       return without(Result.CROSS_CHECK_FAILED, proof, (proof.crossCheck().outcome() instanceof Outcome.Violated
@@ -70,7 +70,7 @@ public final class Inferrer {
           + proof.crossCheck().problem(entry).orElseThrow());
     } else if (!Inference.mayHelp(proof)) {
       return without(Result.NOT_FOUND, proof, "no lemma can complete the proof, because it fails in an initial state\n"
-          + GapReport.text(entry, proof.gaps().get(0)) + "\nCorrect the initial condition, or add an ASSUME.");
+          + GapReport.text(entry, proof.allGaps().get(0)) + "\nCorrect the initial condition, or add an ASSUME.");
     }
     Map<String, String> sorts = new HashMap<>();
     Budget budget = new Budget(limit, progress);
@@ -94,7 +94,7 @@ public final class Inferrer {
     budget.report("collecting atoms");
     Spec spec = Tlc.read(run);
     // Further invariants cannot harm the goals that are proved already.
-    Predicate<Goal> isOpen = goal -> failed.gaps().stream()
+    Predicate<Goal> isOpen = goal -> failed.allGaps().stream()
         .anyMatch(gap -> gap.property().equals(goal.property()) && gap.at().equals(goal.formula().at()));
     Vocabulary vocabulary;
     SmallCase small;
@@ -146,7 +146,7 @@ public final class Inferrer {
 
   private Inference notFound(Proof proof, String reason) {
     return without(Result.NOT_FOUND, proof,
-        "no lemmas found: " + reason + "\n" + GapReport.headline(entry, proof.gaps().get(0)) + "\n" + candidates
+        "no lemmas found: " + reason + "\n" + GapReport.headline(entry, proof.allGaps().get(0)) + "\n" + candidates
             + ADVICE);
   }
 

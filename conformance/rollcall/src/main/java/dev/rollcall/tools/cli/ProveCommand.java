@@ -106,6 +106,7 @@ final class ProveCommand implements Callable<Integer> {
     List<String> unlisted = GapReport.unlisted(entry, proof);
     print(entry, proof);
     unlisted.forEach(problem -> System.out.println("FAIL " + problem));
+    GapReport.notes(entry, proof).forEach(note -> System.out.println("     note: " + note));
     return proof.holds() && unlisted.isEmpty();
   }
 
@@ -139,12 +140,13 @@ final class ProveCommand implements Callable<Integer> {
     Path traces = workspace.outDir().resolve("counterexamples");
     proof.crossCheck().write(entry, traces).ifPresent(problems::add);
     String again = Rollcall.COMMAND + " prove " + entry.name() + workspace.specOption();
-    problems.addAll(GapReport.write(entry, proof.gaps(), traces, again));
+    List<Proof.Gap> gaps = GapReport.shown(entry, proof);
+    problems.addAll(GapReport.write(entry, gaps, traces, again));
     problems.forEach(problem -> System.out.println("\n" + problem.indent(5).stripTrailing()));
     if (!problems.isEmpty()) {
       System.out.println("\n     to see it again: " + again);
     }
-    if (Inference.mayHelp(proof)) {
+    if (!gaps.isEmpty() && Inference.mayHelp(proof)) {
       System.out.println("     to search for the missing invariants: " + again + " --infer");
     }
   }

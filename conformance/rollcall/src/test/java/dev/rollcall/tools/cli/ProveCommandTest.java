@@ -175,7 +175,7 @@ class ProveCommandTest {
   void when_a_property_that_counts_is_not_inductive_then_left_decides_what_its_counterexample_means()
       throws IOException {
     String counted = SPEC.replace("FewHolders == Size", "FewHolders == Cardinality");
-    write("Lock.tla", counted.replace("/\\ holders = {}\n", "/\\ latest \\notin holders\n"));
+    write("Lock.tla", counted.replace("/\\ holders = {}\n", "/\\ latest = None\n"));
     write("Lock.cfg", CONFIG.replace("OneHolder ", ""));
     String counterexample = "FewHolders may not hold (Lock.tla, line 18)";
     CommandRun advised = prove();
