@@ -110,6 +110,7 @@ final class StepSolver {
     Params params = encoding.z3.mkParams();
     params.add("ctrl_c", false);
     params.add("rlimit", work);
+    params.add("ctrl_c", false);
     params.add("auto_config", false);
     params.add("mbqi", instances != Instances.TERMS);
     params.add("ematching", instances != Instances.MODELS);
