@@ -108,7 +108,6 @@ final class StepSolver {
 
   private Status canBeFalse(BoolExpr formula, List<BoolExpr> facts, Instances instances, int work) {
     Params params = encoding.z3.mkParams();
-    params.add("ctrl_c", false);
     params.add("rlimit", work);
     params.add("ctrl_c", false);
     params.add("auto_config", false);
