@@ -26,7 +26,8 @@ class ActionConstantTest {
         MCPut(old, new) == %s
         ====
         """.formatted(next, put));
-    Path config = Files.writeString(temp.resolve("Wire.cfg"), "INIT Init NEXT Next CONSTANT Put <- MCPut INVARIANT Safe");
+    Path config =
+        Files.writeString(temp.resolve("Wire.cfg"), "INIT Init NEXT Next CONSTANT Put <- MCPut INVARIANT Safe");
     return Prover.prove(TlcRun.of(module, config), 1, (done, all) -> {});
   }
 

@@ -173,7 +173,8 @@ class ProofsTest {
     assertThat(proof().problems()).isEmpty();
     write("models.json", manifest.formatted("\"TypeOK\""));
     assertThat(proof().problems()).hasSize(2).anySatisfy(problem -> assertThat(problem)
-        .startsWith("Safety: Few is not proved, because it uses RECURSIVE Size")).anySatisfy(problem -> assertThat(problem)
+        .startsWith("Safety: Few is not proved, because it uses RECURSIVE Size"))
+        .anySatisfy(problem -> assertThat(problem)
             .startsWith("Safety: TypeOK is proved now"));
   }
 
