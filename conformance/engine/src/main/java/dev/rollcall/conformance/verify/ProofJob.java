@@ -91,10 +91,12 @@ final class ProofJob {
         .ifPresent(problem -> problems.add(problem + "\nto see it again: " + command));
     String advice = "\nto see it again: " + command
         + (Inference.mayHelp(proof) ? "\nto search for the missing invariants: " + command + " --infer" : "");
-    for (Gap gap : proof.gaps()) {
+    // Without a list of what may be left to TLC, the gaps of a proof that holds are only advice.
+    List<Gap> gaps = entry.left() == null ? proof.gaps() : GapReport.shown(entry, proof);
+    for (Gap gap : gaps) {
       String explained = GapReport.write(entry, gap, options.counterexamplesDir(), command);
       // The first has its picture; what comes after it mostly has the same cause.
-      problems.add(problems.isEmpty() ? explained + advice : GapReport.summary(entry, gap));
+      problems.add(!check.failed() && gap.equals(gaps.get(0)) ? explained + advice : GapReport.summary(entry, gap));
     }
     List<Verdict.ProvedProperty> properties = proof.properties().stream().map(property -> new Verdict.ProvedProperty(
         property.name(), property.status().name().toLowerCase(Locale.ROOT), property.reason())).toList();
