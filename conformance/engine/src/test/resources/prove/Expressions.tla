@@ -1,8 +1,9 @@
 ---- MODULE Expressions ----
 \* What the expressions of ExpressionsTest are about: variables of each kind, and definitions.
-EXTENDS Integers, FiniteSets, Sequences
+EXTENDS Integers, FiniteSets, Sequences, TLC
 CONSTANTS Nodes, None, Home, Away, Limit
 VARIABLES n, b, node, word, pair, entry, members, numbers, count, seen, grid, entries, links, flags, log, trail, size, x0, value
+VARIABLES maybe, slots, options
 
 TypeOK ==
   /\ n \in Int
@@ -24,6 +25,9 @@ TypeOK ==
   /\ size \in Int
   /\ x0 \in Int
   /\ value \in Int
+  /\ maybe \in Int \cup {None}
+  /\ slots \in [Nodes -> [at: Int] \cup {None}]
+  /\ options \subseteq Int \cup {None}
 
 \* Definitions that the expressions use.
 Rest == Nodes \ {Home}
@@ -65,6 +69,9 @@ Init ==
   /\ size = 6
   /\ x0 = 2
   /\ value = 0
+  /\ maybe = IF b THEN 3 ELSE None
+  /\ slots = [p \in Nodes |-> IF p = Home THEN [at |-> 2] ELSE None]
+  /\ options = IF b THEN {None, 1} ELSE {2}
 
 \* Each variable changes.
 Move ==
@@ -86,4 +93,7 @@ Move ==
   /\ trail' = [trail EXCEPT ![Away] = trail[Home]]
   /\ size' = 1
   /\ x0' = 0
+  /\ maybe' = IF b THEN None ELSE 0
+  /\ slots' = [slots EXCEPT ![Home] = None, ![Away] = [at |-> n]]
+  /\ options' = options \cup {maybe}
 ====

@@ -45,7 +45,7 @@ final class Arguments {
       return logic.choose(union.hasName(), fits(union.name(), type), fits(union.other(), type));
     } else if (type instanceof Type.Union union) {
       return term.isName() ? logic.yes : fits(term, union.other());
-    } else if (term.isName() != type.isName()) {
+    } else if (type == Basic.ANY || term.isName() != type.isName()) {
       return logic.no;
     } else if (term instanceof Tuple tuple && type instanceof Type.Tuple types
         && tuple.parts().size() == types.parts().size()) {
@@ -123,6 +123,7 @@ final class Arguments {
   }
 
   private Term nothing(Type type) {
-    return logic.named(NOTHING, type, List.of());
+    // SmallCount tries only small numbers.
+    return type == Basic.INTEGER ? new Whole(logic.z3.mkInt(0)) : logic.named(NOTHING, type, List.of());
   }
 }

@@ -165,16 +165,17 @@ final class Encoding implements AutoCloseable {
           Map<Place, String> unknown = translator.takeUnknown();
           Question question =
               new Question(goal, formula, goal.kind() == Kind.STEP ? witnessed(goal, both, step) : null, unknown, logic.subsets.uses() > uses);
-          Symbol variable = question.unknown.isEmpty() || goal.kind() != Kind.INVARIANT ? null
+          Symbol variable = (question.unknown.isEmpty() && !question.counts) || goal.kind() != Kind.INVARIANT ? null
               : Theory.typedVariable(goal.formula());
-          return variable == null ? Stream.of(question) : Stream.of(question, hasType(goal, variable, step));
+          return variable == null ? Stream.of(question) : Stream.of(question, hasType(question, variable, step));
         }).toList();
   }
 
   /** Of what kind a variable is was taken for granted: that is to be proved, if not more. */
-  private Question hasType(Goal goal, Symbol variable, Step step) {
+  private Question hasType(Question membership, Symbol variable, Step step) {
     BoolExpr formula = logic.hasType(step.values().get(variable), logic.typeOf(before.get(variable)));
-    return new Question(goal, formula, null, Map.of(), false);
+    return new Question(membership.goal,
+        membership.unknown.isEmpty() ? logic.or(formula, membership.formula) : formula, null, Map.of(), false);
   }
 
   /** Returns a stronger formula, which Z3 understands sooner; null if there is none. */

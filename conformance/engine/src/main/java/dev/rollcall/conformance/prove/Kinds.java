@@ -43,12 +43,18 @@ final class Kinds {
     Type least = initial.isEmpty() ? Type.Basic.BOOLEAN : Type.Basic.ANY;
     variables.forEach(variable -> types.put(variable, declared.getOrDefault(variable, least).withFiniteSets(true)));
     widen(initial, true);
+    if (variables.stream().anyMatch(variable -> !declared.containsKey(variable)
+        && types.get(variable).contains(Type.Basic.WORD::equals))) {
+      // IF x = None THEN 0 ELSE x + 1 has no type while x is any name, but has one where x is None.
+      logic.trial(() -> widen(steps.apply(initial.get(0).values()), false));
+    }
     for (int round = 0; variables.stream().anyMatch(this::mayGrow); round++) {
       List<Symbol> grown = logic.trial(() -> widen(steps.apply(state()), false));
       if (grown.isEmpty()) {
         break;
       } else if (round > variables.size() + SPARE_ROUNDS) {
-        throw new Untranslatable("nests the value of " + grown.get(0) + " ever more deeply, so it has no type");
+        throw new Untranslatable("nests the value of " + grown.get(0)
+            + " more deeply with each step, so it has no type: use a sequence or a set instead");
       }
     }
     return state();
@@ -91,7 +97,8 @@ final class Kinds {
       return type.or(logic.typeOf(value).or(logic.typeOf(value)).keepingDomains(
           domain -> isInitial ? initialDomains.add(domain) : initialDomains.stream().anyMatch(domain::isSame)));
     } catch (Untranslatable e) {
-      throw new Untranslatable("the value of " + variable + " " + e.getMessage());
+      throw new Untranslatable("cannot infer the type of " + variable + ", whose value " + e.getMessage()
+          + ": give it values of one type, plus strings or model values");
     }
   }
 }

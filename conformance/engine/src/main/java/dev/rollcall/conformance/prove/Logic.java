@@ -29,7 +29,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -45,6 +44,7 @@ final class Logic extends Connectives {
   final Subsets subsets = new Subsets(this);
   final Arguments arguments = new Arguments(this);
 
+  private final TermPairs pairs = new TermPairs(this);
   /** Constant sets that have elements in common share a sort. */
   private final Map<String, String> sorts;
   private final Universe universe;
@@ -193,6 +193,11 @@ final class Logic extends Connectives {
     return any("sample", type);
   }
 
+  /** Returns a value of the same type of which nothing is known, for what TLA+ leaves unspecified. */
+  Term unspecified(Term like) {
+    return named("#unspecified", typeOf(like), List.of());
+  }
+
   /** Returns the term of this name, which is the same for the same arguments. */
   Term named(String name, Type type, List<Expr<?>> args) {
     if (type == Basic.BOOLEAN) {
@@ -295,7 +300,7 @@ final class Logic extends Connectives {
     return atom(name, (type instanceof Type.Atom atom ? atom : atoms(STRINGS)).sort());
   }
 
-  private Expr<?> atom(Term term, String sort) {
+  Expr<?> atom(Term term, String sort) {
     if (term instanceof Atom atom) {
       if (!atom.sort().equals(sort)) {
         throw new Untranslatable.SortsMeet(atom.sort(), sort);
@@ -391,110 +396,10 @@ final class Logic extends Connectives {
   }
 
   Term either(BoolExpr condition, Term then, Term otherwise) {
-    if (otherwise == null || then != null && (condition.equals(yes) || then.equals(otherwise))) {
-      return then;
-    } else if (then == null || condition.equals(no)) {
-      return otherwise;
-    } else if (then.isName() && otherwise.isName()) {
-      String sort = then instanceof Atom a ? a.sort() : otherwise instanceof Atom b ? b.sort() : null;
-      return sort == null ? new Choice(condition, then, otherwise)
-          : new Atom(either(condition, atom(then, sort), atom(otherwise, sort)), sort);
-    } else if (then.isName() || otherwise.isName() || then instanceof Union || otherwise instanceof Union) {
-      Union a = union(then);
-      Union b = union(otherwise);
-      return new Union(choose(condition, a.hasName(), b.hasName()), either(condition, a.name(), b.name()),
-          either(condition, a.other(), b.other()));
-    } else if (then instanceof Truth a && otherwise instanceof Truth b) {
-      return new Truth(choose(condition, a.value(), b.value()));
-    } else if (then instanceof Whole a && otherwise instanceof Whole b) {
-      return new Whole(number(either(condition, a.value(), b.value())));
-    } else if (then instanceof Tuple a && otherwise instanceof Tuple b && a.parts().size() == b.parts().size()) {
-      return new Tuple(paired(a, b, (x, y) -> either(condition, x, y)).toList());
-    } else if (then instanceof Fields a && otherwise instanceof Fields b) {
-      return eitherRecord(condition, a, b);
-    } else if (then instanceof Container a && otherwise instanceof Container b) {
-      return a.isSame(b) ? a : set(a.element().or(b.element()), a.isFinite() && b.isFinite(),
-          element -> choose(condition, a.contains().apply(element), b.contains().apply(element)));
-    } else if (areSequences(then, otherwise)) {
-      return sequences.either(condition, sequences.of(then), sequences.of(otherwise));
-    }
-    Mapping a = function(then, otherwise);
-    Mapping b = function(otherwise, then);
-    return sets.pieced((Container) either(condition, a.domain(), b.domain()), arg -> condition, a, b);
-  }
-
-  /** Two functions over the same indices stay functions, so that their domain stays known. */
-  private static boolean areSequences(Term a, Term b) {
-    return Sequences.isOne(a) && Sequences.isOne(b)
-        && !(a instanceof Mapping x && b instanceof Mapping y && x.domain().isSame(y.domain()));
-  }
-
-  private Mapping function(Term term, Term partner) {
-    if (term instanceof Mapping || Sequences.isOne(term)) {
-      return sets.function(term);
-    }
-    throw new Untranslatable("mixes values of " + typeOf(term) + " and of " + typeOf(partner));
-  }
-
-  private Fields eitherRecord(BoolExpr condition, Fields a, Fields b) {
-    SortedMap<String, Field> fields = new TreeMap<>();
-    a.fields().forEach((name, field) -> fields.put(name, new Field(field.value(), and(condition, field.present()))));
-    b.fields()
-        .forEach((name, field) -> fields.merge(name, new Field(field.value(), and(not(condition), field.present())),
-            (mine, theirs) -> new Field(either(condition, mine.value(), theirs.value()),
-                choose(condition, a.fields().get(name).present(), field.present()))));
-    return new Fields(fields);
-  }
-
-  private static <T> Stream<T> paired(Tuple a, Tuple b, BiFunction<Term, Term, T> pair) {
-    return IntStream.range(0, a.parts().size()).mapToObj(i -> pair.apply(a.parts().get(i), b.parts().get(i)));
+    return pairs.either(condition, then, otherwise);
   }
 
   BoolExpr equal(Term a, Term b) {
-    if (a.equals(b)) {
-      return yes;
-    } else if (a instanceof Union union) {
-      return choose(union.hasName(), equal(union.name(), b), equal(union.other(), b));
-    } else if (b instanceof Union) {
-      return equal(b, a);
-    } else if (a.isName() || b.isName()) {
-      return a.isName() && b.isName() ? equalNames(a, b) : no;
-    } else if (a instanceof Truth x && b instanceof Truth y) {
-      return same(x.value(), y.value());
-    } else if (a instanceof Whole x && b instanceof Whole y) {
-      return equal(x.value(), y.value());
-    } else if (a instanceof Tuple x && b instanceof Tuple y) {
-      return x.parts().size() != y.parts().size() ? no : and(paired(x, y, (p, q) -> equal(p, q)));
-    } else if (a instanceof Fields x && b instanceof Fields y) {
-      Set<String> names = new TreeSet<>(x.fields().keySet());
-      names.addAll(y.fields().keySet());
-      return and(names.stream().map(name -> equal(x.fields().get(name), y.fields().get(name))));
-    } else if (a instanceof Container x && b instanceof Container y) {
-      return sets.equal(x, y);
-    } else if (areSequences(a, b)) {
-      return sequences.equal(sequences.of(a), sequences.of(b));
-    }
-    Mapping x = function(a, b);
-    Mapping y = function(b, a);
-    return and(equal(x.domain(), y.domain()), y.domain().element() == Basic.ANY ? yes
-        : x.domain().each().apply(arg -> equal(x.at().apply(arg), y.at().apply(arg))));
-  }
-
-  private BoolExpr equalNames(Term a, Term b) {
-    if (a instanceof Atom x) {
-      return equal(x.value(), atom(b, x.sort()));
-    } else if (b instanceof Atom y) {
-      return equal(atom(a, y.sort()), y.value());
-    } else if (a instanceof Choice choice) {
-      return choose(choice.condition(), equal(choice.yes(), b), equal(choice.no(), b));
-    }
-    return b instanceof Choice ? equal(b, a) : no;
-  }
-
-  private BoolExpr equal(Field a, Field b) {
-    BoolExpr first = a == null ? no : a.present();
-    BoolExpr second = b == null ? no : b.present();
-    return and(same(first, second), first.equals(no) || second.equals(no) ? yes
-        : implies(first, equal(a.value(), b.value())));
+    return pairs.equal(a, b);
   }
 }

@@ -117,7 +117,12 @@ final class Sets {
 
   /** UNION. */
   Container flat(Container sets) {
-    Type.SetOf members = sets.element() instanceof Type.SetOf set ? set : new Type.SetOf(Basic.ANY, true);
+    // A filter may have removed the names from a set that has both.
+    Type type = sets.element() instanceof Type.Union union ? union.other() : sets.element();
+    if (type != Basic.ANY && !(type instanceof Type.SetOf)) {
+      throw logic.unexpected(sets, "a set of sets");
+    }
+    Type.SetOf members = type instanceof Type.SetOf set ? set : new Type.SetOf(Basic.ANY, true);
     return new Container(members.element(), Extent.of(sets.isFinite() && members.areFinite()),
         value -> logic.not(sets.each().apply(set -> logic.not(container(set).contains().apply(value)))),
         formula -> sets.each().apply(set -> container(set).each().apply(formula)), name -> {

@@ -72,7 +72,9 @@ final class Theory {
    */
   static Optional<String> range(Symbol constant, Spec spec) {
     if (!(spec.constants().get(constant) instanceof Value.Str word)) {
-      return Optional.of(constant.name());
+      // The length of a configured sequence is part of its type, which "for any" alone would hide.
+      return Optional.of(constant.name() + shape(constant, spec)
+          .filter(type -> type.contains(Type.Tuple.class::isInstance)).map(type -> " \\in " + type).orElse(""));
     }
     return spec.constants().entrySet().stream()
         .filter(set -> isOfAtoms(set.getValue()) && ((Value.Set) set.getValue()).contains(word)).findFirst()

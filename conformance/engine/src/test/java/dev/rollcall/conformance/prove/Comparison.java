@@ -46,12 +46,15 @@ final class Comparison {
 
   /** Returns that the term is this value, as far as its parts can be asked: by their elements, not by the equality of sets. */
   BoolExpr is(Term term, Value value) {
-    if (term instanceof Container set) {
+    if (term instanceof Term.Union union) {
+      return value instanceof Value.Str ? logic.and(union.hasName(), is(union.name(), value))
+          : logic.and(logic.not(union.hasName()), is(union.other(), value));
+    } else if (term instanceof Container set) {
       return value instanceof Value.Set elements ? hasElements(set, elements.elements()) : logic.no;
     } else if (term instanceof Truth || term instanceof Whole) {
       return isOfKind(term, value) ? logic.equal(term, term(value)) : logic.no;
     } else if (term instanceof Sequence sequence) {
-      return value.equals(Value.seqOf(List.copyOf(value.asFunction().values()))) ? hasElements(sequence, value)
+      return isFunction(value) && value.equals(Value.seqOf(List.copyOf(value.asFunction().values()))) ? hasElements(sequence, value)
           : logic.no;
     } else if (!(term instanceof Mapping || term instanceof Fields || term instanceof Tuple)) {
       return value instanceof Value.Str ? logic.equal(term, term(value, logic.typeOf(term))) : logic.no;
@@ -106,6 +109,10 @@ final class Comparison {
       try {
         all.add(
             logic.all(set.element(), element -> logic.implies(set.contains().apply(element), isOne.apply(element))));
+        if (set.element().contains(Type.SetOf.class::isInstance)) {
+          // Z3 knows that a set exists only if a term stands for it.
+          elements.forEach(element -> logic.arguments.with(List.of(), term(element, set.element()), set.element()));
+        }
         Element some = set.some().apply("some");
         all.add(logic.implies(some.condition(), isOne.apply(some.value())));
       } catch (Untranslatable.SortsMeet e) {
@@ -126,7 +133,12 @@ final class Comparison {
 
   /** Returns a value as a term of this type, where the type says which of several kinds it has. */
   Term term(Value value, Type type) {
-    if (value instanceof Value.Int number) {
+    if (type instanceof Type.Union union) {
+      boolean isName = value instanceof Value.Str;
+      return new Term.Union(isName ? logic.yes : logic.no,
+          isName ? term(value, union.name()) : logic.sample(union.name()),
+          isName ? logic.sample(union.other()) : term(value, union.other()));
+    } else if (value instanceof Value.Int number) {
       return new Whole(logic.z3.mkInt(number.value().toString()));
     } else if (value instanceof Value.Bool truth) {
       return new Truth(truth.value() ? logic.yes : logic.no);

@@ -20,7 +20,7 @@ class CoversTest {
   private static final String ROOM = """
       ---- MODULE Room ----
       EXTENDS Integers
-      CONSTANTS Clients, None, First, Teams, Sizes, Most, Open, Label
+      CONSTANTS Clients, None, First, Teams, Sizes, Most, Open, Label, Range
       VARIABLE inside
       Barred(c) == FALSE
       Floor(n) == 1
@@ -32,6 +32,7 @@ class CoversTest {
       Safe == \\A a, b \\in inside : Alone(a, b)
       Calm == [][inside = {}]_inside
       Left == TRUE
+      Pair == <<1, 2>>
       ====
       """;
   private static final String GENERAL = """
@@ -59,12 +60,16 @@ class CoversTest {
       Zero(n) == 0
       MinusOne == -1
       Wrong == FALSE
+      OtherPair == <<7, 0>>
+      Triple == <<1, 2, 3>>
+      Flags == <<TRUE, FALSE>>
       FairSpec == Spec /\\ \\A c \\in Clients : WF_inside(Enter(c))
       ====
       """;
   private static final String CONFIG = """
       SPECIFICATION Spec
       CONSTANTS Clients = {c1, c2} None = None First = c1 Teams = {{c1}} Sizes = {1} Most = 2 Open = TRUE Label = "a"
+      Range <- Pair
       INVARIANTS Safe Left
       PROPERTY Calm
       """;
@@ -96,7 +101,7 @@ class CoversTest {
     assertThat(mismatch("General", """
         SPECIFICATION FairSpec
         CONSTANTS Clients = {a, b, c} None = None First = c Teams = {} Sizes = {3} Most = 0 Open = FALSE Label = "z"
-        Left <- Wrong
+        Left <- Wrong Range <- OtherPair
         INVARIANTS Safe Left Crowded
         """)).isEmpty();
     assertThat(mismatch("General", CONFIG.replace("SPECIFICATION Spec", "INIT Init NEXT Next"))).isEmpty();
@@ -120,6 +125,9 @@ class CoversTest {
       {1}                ; {c1}                     ; takes Sizes to be a set of integers
       TRUE               ; 1                        ; takes Open to be a boolean
       "a"                ; c1                       ; takes Label to be a string
+      <- Pair            ; <- Triple                ; takes Range to be an element of (Int \\X Int), but it is <<1, 2, 3>>
+      <- Pair            ; <- Flags                 ; takes Range to be an element of (Int \\X Int)
+      <- Pair            ; = 1                      ; takes Range to be an element of (Int \\X Int), but it is 1
       """)
   void when_a_definition_or_the_kind_of_a_constant_differs_then_it_is_named(String old, String forged, String reason)
       throws IOException {

@@ -111,7 +111,7 @@ class CrossCheckTest {
 
   @Test
   void when_a_property_that_is_left_to_tlc_is_false_then_the_assertion_fails_with_its_steps() throws IOException {
-    run(COUNTER + "Safe == Cardinality(0..x) <= 2", SAFE);
+    run(COUNTER + "RECURSIVE Sum(_)\nSum(i) == IF i = 0 THEN 0 ELSE i + Sum(i - 1)\nSafe == Sum(x) <= 2", SAFE);
     assertThatThrownBy(() -> Proofs.prove(temp.resolve("Count.tla"), temp.resolve("Count.cfg")))
         .isInstanceOf(AssertionError.class)
         .hasMessageStartingWith("Count is not proved: TLC finds that Safe is violated after 2 steps\n")

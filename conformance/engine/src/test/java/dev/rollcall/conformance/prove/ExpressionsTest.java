@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
+import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Untranslatable.SortsMeet;
@@ -40,6 +41,9 @@ class ExpressionsTest {
   /** Another one can be given to repeat a failure: -Dseed=… */
   private static final long SEED = Long.getLong("seed", 1);
   private static final int RANDOM = Integer.getInteger("expressions", 200);
+  private static final String EXACT = "\\* None of the following may be refused.";
+  /** In Z3's own unit. With the laws of finite sets it may not end otherwise. */
+  private static final int MOST_WORK = 300_000;
   private static final List<String> ELEMENTS =
       List.of("p1", "p2", "p3", "None", "a", "b", "c", "at", "by", "ok", "to", "none");
   private static final Map<String, List<String>> UNIVERSE = Map.of("Nodes", ELEMENTS, Logic.STRINGS, ELEMENTS);
@@ -63,13 +67,19 @@ class ExpressionsTest {
 
   @Test
   void when_an_expression_is_translated_then_it_has_the_value_that_tlc_gives_it() throws IOException {
-    List<String> expressions = Files.readAllLines(SPECS.resolve("expressions.txt")).stream()
-        .filter(line -> !line.isBlank() && !line.startsWith("\\*")).toList();
+    List<String> lines = Files.readAllLines(SPECS.resolve("expressions.txt"));
+    List<String> exact = expressions(lines.subList(lines.indexOf(EXACT), lines.size()));
 
-    List<Verdict> verdicts = compare(expressions);
+    List<Verdict> verdicts = compare(expressions(lines));
 
     assertThat(of(verdicts, Verdict.Kind.DIFFERENT)).isEmpty();
     assertThat(of(verdicts, Verdict.Kind.EQUAL)).hasSizeGreaterThan(verdicts.size() * 4 / 5);
+    assertThat(of(verdicts, Verdict.Kind.REFUSED)).filteredOn(verdict -> exact.contains(verdict.expression)).isEmpty();
+    assertThat(exact).as("what TLC evaluates").isSubsetOf(verdicts.stream().map(Verdict::expression).toList());
+  }
+
+  private static List<String> expressions(List<String> lines) {
+    return lines.stream().filter(line -> !line.isBlank() && !line.startsWith("\\*")).toList();
   }
 
   @Test
@@ -103,7 +113,7 @@ class ExpressionsTest {
           translation = new Translation(spec, sorts, step);
         }
         try {
-          verdict = translation.compare(expression, text, step.after.get("value"));
+          verdict = translation.trial(expression, text, step.after.get("value"));
           verdicts.add(verdict);
         } catch (SortsMeet e) {
           sorts.replaceAll((set, sort) -> sort.equals(e.first) ? e.second : sort);
@@ -197,13 +207,40 @@ class ExpressionsTest {
       assertThat(solver.check()).isEqualTo(Status.SATISFIABLE);
     }
 
-    Verdict compare(Expression expression, String text, Value value) {
+    Verdict trial(Expression expression, String text, Value value) {
+      return logic.trial(() -> compare(expression, text, value));
+    }
+
+    /** The laws are incomplete, so it is only an error if they contradict TLC. */
+    private Verdict withLaws(BoolExpr isSame, String text, Value value) {
+      List<BoolExpr> facts = logic.subsets.facts(SetSort.Laws.SUMS);
+      return isRefuted(facts, logic.not(isSame)) ? new Verdict(text, Verdict.Kind.EQUAL, "")
+          : isRefuted(facts, isSame) ? new Verdict(text, Verdict.Kind.DIFFERENT, "cannot be " + value)
+              : new Verdict(text, Verdict.Kind.REFUSED, "the laws of finite sets do not decide it");
+    }
+
+    private boolean isRefuted(List<BoolExpr> facts, BoolExpr formula) {
+      Solver limited = logic.z3.mkSolver();
+      Params params = logic.z3.mkParams();
+      params.add("rlimit", MOST_WORK);
+      limited.setParameters(params);
+      Stream.of(List.of(solver.getAssertions()), facts, List.of(formula)).flatMap(List::stream)
+          .forEach(known -> Comparison.add(limited, known));
+      return limited.check() == Status.UNSATISFIABLE;
+    }
+
+    private Verdict compare(Expression expression, String text, Value value) {
       translator.takeUnknown();
+      int uses = logic.subsets.uses();
       solver.push();
       try {
         BoolExpr isSame = comparison.is(translator.value(expression, null, moment), value);
         Optional<String> open = translator.takeUnknown().values().stream().findFirst();
         logic.known().forEach(fact -> Comparison.add(solver, fact));
+        if (open.isEmpty() && logic.subsets.uses() > uses && Connectives.applications(List.of(isSame)).stream()
+            .anyMatch(part -> part.getFuncDecl().getName().toString().matches("set\\d+!.*"))) {
+          return withLaws(isSame, text, value);
+        }
         // What is left open may have any value, and so this one, too.
         Comparison.add(solver, open.isPresent() ? isSame : logic.not(isSame));
         Status status = solver.check();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.conformance.prove.Prover.UnprovableException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.store.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is false is not proved, whatever hides it. */
 class FalseInvariantsTest {
@@ -58,7 +61,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_another_variable_is_a_set_of_sets_then_the_gap_is_shown_without_it() throws IOException {
+  void when_another_variable_is_a_set_of_sets_then_the_gap_shows_it() throws IOException {
     Proof.Gap gap = prove("""
         CONSTANT Processes
         VARIABLES holders, groups
@@ -69,7 +72,7 @@ class FalseInvariantsTest {
         Spec == holders = {} /\\ groups = {} /\\ [][Next]_<<holders, groups>>
         """, "CONSTANT Processes = {p1, p2}\nINVARIANTS Type OneAtMost").gaps().get(0);
     assertThat(gap.property()).isEqualTo("OneAtMost");
-    assertThat(gap.counterexample().get(0).vars()).containsEntry("groups", new Value.Unserializable("a set"));
+    assertThat(gap.counterexample().get(0).vars()).hasEntrySatisfying("groups", groups -> assertThat(groups).isInstanceOf(Value.Set.class));
   }
 
   @Test
@@ -172,30 +175,48 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_an_invariant_is_left_as_it_counts_then_the_others_do_not_rest_on_it() throws IOException {
+  void when_an_invariant_is_left_to_tlc_then_the_others_do_not_rest_on_it() throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLES holders, bad
         vars == <<holders, bad>>
         Type == holders \\subseteq Processes /\\ bad \\in BOOLEAN
-        OneAtMost == Cardinality(holders) = 0
+        RECURSIVE Sum(_)
+        Sum(i) == IF i = 0 THEN 0 ELSE i + Sum(i - 1)
+        Empty == holders = {} \\/ Sum(1) = 0
         Take == holders' = Processes /\\ bad' = (holders # {})
         Good == ~bad
         Spec == holders = {} /\\ bad = FALSE /\\ [][Take]_vars
-        """, "CONSTANT Processes = {p1, p2}\nINVARIANTS Type OneAtMost Good")).containsExactly("Take Good");
+        """, "CONSTANT Processes = {p1, p2}\nINVARIANTS Type Empty Good")).containsExactly("Take Good");
   }
 
   @Test
-  void when_the_set_of_a_variable_counts_then_its_kind_is_still_to_be_proved() throws IOException {
+  void when_an_invariant_that_counts_is_false_then_nothing_that_needs_it_is_proved() throws IOException {
+    assertThat(prove("""
+        CONSTANT Processes
+        VARIABLES holders, bad
+        Empty == Cardinality(holders) = 0
+        Take == holders' = Processes /\\ bad' = (holders # {})
+        Good == ~bad
+        Spec == holders = {} /\\ bad = FALSE /\\ [][Take]_<<holders, bad>>
+        """, "CONSTANT Processes = {p1, p2}\nINVARIANTS Empty Good").properties()).extracting(Proof.Property::status)
+        .hasSize(2).doesNotContain(Proof.Status.PROVED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Cardinality(Processes)", "Sum(2)"})
+  void when_the_set_of_a_variable_counts_or_is_recursive_then_its_kind_is_still_to_be_proved(String most) throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLES f, bad
         vars == <<f, bad>>
-        Type == f \\in [{1} -> 0 .. Cardinality(Processes)] /\\ bad \\in BOOLEAN
+        RECURSIVE Sum(_)
+        Sum(i) == IF i = 0 THEN 0 ELSE i + Sum(i - 1)
+        Type == f \\in [{1} -> {i \\in Nat : i = 0 \\/ i <= %s}] /\\ bad \\in BOOLEAN
         Grow == f' = [i \\in {1, 2} |-> 0] /\\ bad' = (DOMAIN f # {1})
         Good == ~bad
         Spec == f = [i \\in {1} |-> 0] /\\ bad = FALSE /\\ [][Grow]_vars
-        """, "CONSTANT Processes = {p1, p2}\nINVARIANTS Type Good")).containsExactly("Grow Type");
+        """.formatted(most), "CONSTANT Processes = {p1, p2}\nINVARIANTS Type Good")).containsExactly("Grow Type");
   }
 
   @Test
@@ -339,12 +360,47 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_the_set_of_a_variable_depends_on_another_variable_then_the_spec_is_refused() {
-    assertThatThrownBy(() -> prove("""
+  void when_the_set_of_a_variable_depends_on_another_variable_then_it_is_proved_for_each_step() throws IOException {
+    assertThat(gaps("""
         VARIABLES x, y
         Type == x \\in Nat /\\ y \\in 0 .. x
-        Spec == x = 0 /\\ y = 0 /\\ [][x' = x + 1 /\\ y' = x]_<<x, y>>
-        """, "INVARIANT Type")).isInstanceOf(UnprovableException.class)
-        .hasMessageContaining("the set of y depends on x (Spec.tla, line");
+        Follow == x' = x + 1 /\\ y' = x
+        Overtake == x' = x /\\ y' = y + 1
+        Spec == x = 0 /\\ y = 0 /\\ [][Follow \\/ Overtake]_<<x, y>>
+        """, "INVARIANT Type")).containsExactly("Overtake Type");
+  }
+
+  @Test
+  void when_names_are_filtered_out_of_a_set_of_sets_then_its_union_has_elements() throws IOException {
+    assertThat(gaps("""
+        CONSTANT None
+        VARIABLE x
+        Step == TRUE /\\ \\E i \\in UNION {S \\in {None, {1}} : S # None} : x' = i
+        Zero == x = 0
+        Spec == x = 0 /\\ [][Step]_x
+        """, "CONSTANT None = None\nINVARIANT Zero")).containsExactly("Step Zero");
+  }
+
+  @Test
+  void when_a_set_has_only_the_empty_set_then_no_other_set_is_in_it() throws IOException {
+    assertThat(gaps("""
+        VARIABLES x, sets
+        Step == {1} \\notin sets /\\ x' = 1 /\\ UNCHANGED sets
+        Zero == x = 0 /\\ {} \\in sets
+        Spec == x = 0 /\\ sets = {{}} /\\ [][Step]_<<x, sets>>
+        """, "INVARIANT Zero")).containsExactly("Step Zero");
+  }
+
+  @Test
+  void when_a_number_is_replaced_by_a_name_then_nothing_is_known_of_it_as_a_number() throws IOException {
+    assertThat(gaps("""
+        CONSTANTS Nodes, None
+        VARIABLES x, f
+        Positive == x > 0 /\\ \\A n \\in Nodes : f[n] > 0
+        Clear == x' = None /\\ UNCHANGED f
+        ClearOne(n) == f' = [f EXCEPT ![n] = None] /\\ UNCHANGED x
+        Spec == x = 1 /\\ f = [n \\in Nodes |-> 1] /\\ [][Clear \\/ \\E n \\in Nodes : ClearOne(n)]_<<x, f>>
+        """, "CONSTANTS Nodes = {n1} None = None\nINVARIANT Positive"))
+        .containsExactlyInAnyOrder("Clear Positive", "ClearOne Positive");
   }
 }

@@ -16,7 +16,9 @@ final class RandomExpressions {
   /** The kinds of values. */
   private sealed interface Kind {
     enum Basic implements Kind {
-      TRUTH, NUMBER, NODE, WORD
+      TRUTH, NUMBER, NODE, WORD,
+      /** A number or None. */
+      MAYBE
     }
 
     record SetOf(Kind element) implements Kind {}
@@ -35,13 +37,14 @@ final class RandomExpressions {
   private static final Kind NUMBER = Kind.Basic.NUMBER;
   private static final Kind NODE = Kind.Basic.NODE;
   private static final Kind WORD = Kind.Basic.WORD;
+  private static final Kind MAYBE = Kind.Basic.MAYBE;
   private static final Kind NUMBERS = new Kind.SetOf(NUMBER);
   private static final Kind NODES = new Kind.SetOf(NODE);
   private static final Kind COUNTS = new Kind.Function(NODE, NUMBER);
   private static final Kind ENTRY = new Kind.Entry();
-  private static final List<Kind> SIMPLE = List.of(TRUTH, NUMBER, NODE, WORD);
+  private static final List<Kind> SIMPLE = List.of(TRUTH, NUMBER, NODE, WORD, MAYBE);
   private static final List<Kind> KINDS = List.of(TRUTH, TRUTH, TRUTH, NUMBER, NUMBER, NODE, WORD, NUMBERS, NODES,
-      COUNTS,
+      COUNTS, MAYBE, new Kind.SetOf(MAYBE), new Kind.Function(NODE, MAYBE),
       ENTRY, new Kind.Pair(NUMBER, NODE), new Kind.SetOf(new Kind.Pair(NODE, NODE)), new Kind.SetOf(WORD),
       new Kind.SetOf(ENTRY), new Kind.Function(NODE, COUNTS), new Kind.Function(NODE, NODES), new Kind.SetOf(NODES),
       new Kind.Function(NODE, ENTRY), new Kind.Function(NUMBER, NUMBER), new Kind.SetOf(new Kind.Pair(NUMBER, TRUTH)));
@@ -53,6 +56,7 @@ final class RandomExpressions {
         new Name("members", NODES), new Name("Nodes", NODES), new Name("numbers", NUMBERS), new Name("count", COUNTS),
         new Name("seen", new Kind.Function(NODE, NODES)), new Name("grid", new Kind.Function(NODE, COUNTS)),
         new Name("entries", new Kind.Function(NODE, ENTRY)), new Name("x0", NUMBER), new Name("size", NUMBER),
+        new Name("maybe", MAYBE), new Name("options", new Kind.SetOf(MAYBE)),
         new Name("links", new Kind.SetOf(new Kind.Pair(NODE, NODE)))));
   }
 
@@ -80,6 +84,7 @@ final class RandomExpressions {
       return switch (basic) {
         case TRUTH -> truth(depth - 1);
         case NUMBER -> number(depth - 1);
+        case MAYBE -> random.nextBoolean() ? "None" : of(NUMBER, depth - 1);
         case NODE -> one(List.of("Home", "Away"));
         case WORD -> one(List.of("\"a\"", "\"b\"", "\"c\""));
       };
@@ -88,7 +93,9 @@ final class RandomExpressions {
     } else if (kind instanceof Kind.Function function) {
       return function(function, depth - 1);
     } else if (kind instanceof Kind.Pair pair) {
-      return "<<" + of(pair.first, depth - 1) + ", " + of(pair.second, depth - 1) + ">>";
+      return depth > 0 && random.nextInt(3) == 0
+          ? "[" + of(pair, depth - 1) + " EXCEPT ![2] = " + of(pair.second, depth - 1) + "]"
+          : "<<" + of(pair.first, depth - 1) + ", " + of(pair.second, depth - 1) + ">>";
     }
     return depth <= 0 || random.nextInt(3) > 0
         ? "[at |-> " + of(NUMBER, depth - 1) + ", ok |-> " + of(TRUTH, depth - 1) + "]"
@@ -165,6 +172,15 @@ final class RandomExpressions {
         () -> "((" + of(NUMBER, depth) + ")" + one(List.of(" \\div ", " % ")) + (1 + random.nextInt(4)) + ")",
         () -> "(-(" + of(NUMBER, depth) + "))",
         () -> "(" + of(ENTRY, depth) + ").at",
+        () -> "Cardinality(" + of(new Kind.SetOf(one(SIMPLE)), depth) + ")",
+        () -> {
+          String value = of(MAYBE, depth);
+          return "(IF " + value + " = None THEN " + of(NUMBER, depth) + " ELSE " + value + " + 1)";
+        },
+        () -> {
+          String last = of(NUMBER, depth);
+          return "Len(Append([" + with(NUMBER, name -> name + " \\in 1 .. " + last + " |-> " + name) + "], 0))";
+        },
         () -> "Max(" + of(NUMBER, depth) + ", " + of(NUMBER, depth) + ")",
         () -> "Twice(LAMBDA " + with(NUMBER, name -> name + " : " + of(NUMBER, depth)) + ", " + of(NUMBER, depth) + ")",
         () -> {
@@ -195,7 +211,12 @@ final class RandomExpressions {
   }
 
   private String function(Kind.Function kind, int depth) {
-    if (depth > 0 && random.nextInt(2) == 0) {
+    if (depth > 0 && random.nextInt(4) == 0) {
+      List<String> parts = List.of("(" + of(kind.from, depth) + " :> " + of(kind.to, depth) + ")",
+          random.nextInt(4) == 0 ? "<<>> @@ " + of(kind, depth) : of(kind, depth));
+      int first = random.nextInt(2);
+      return "(" + parts.get(first) + " @@ " + parts.get(1 - first) + ")";
+    } else if (depth > 0 && random.nextInt(2) == 0) {
       return "[" + of(kind, depth) + " EXCEPT ![" + of(kind.from, depth) + "] = " + of(kind.to, depth) + "]";
     }
     String from = kind.from == NODE ? "Nodes" : kind.from == NUMBER ? "0 .. 2" : of(new Kind.SetOf(kind.from), depth);

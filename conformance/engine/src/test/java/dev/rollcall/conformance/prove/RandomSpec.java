@@ -26,6 +26,7 @@ final class RandomSpec {
       Fold(F(_, _), a, b, c) == F(F(a, b), c)
       Pass(F(_, _), a, b) == Fold(F, b, a, 1)
       Mix(F(_, _), S, T) == F(S, T)
+      Set(target, value) == target = value
       Where(S, P(_)) == {e \\in S : P(e)}
       """;
 
@@ -78,7 +79,7 @@ final class RandomSpec {
     names.addAll(CONSTANTS);
     names.addAll(List.of(new Name("v", Kind.NUMBER), new Name("Rel", List.of(Kind.NUMBER, Kind.NUMBER), Kind.TRUTH),
         new Name("Op", List.of(Kind.NUMBER, Kind.NUMBER), Kind.NUMBER)));
-    String text = "EXTENDS Integers\nCONSTANTS Nodes, Home, Limit, Rel(_, _), Op(_, _)\nVARIABLE v\n" + HIGHER_ORDER
+    String text = "EXTENDS Integers, FiniteSets, TLC\nCONSTANTS Nodes, Home, Limit, Rel(_, _), Op(_, _)\nVARIABLE v\n" + HIGHER_ORDER
         + definitions() + "Move == Rel(v, Size) /\\ v' = Op(Next1(v), " + of(Kind.NUMBER, 1) + ") % 4\n";
     names.clear();
     return text;
@@ -94,7 +95,7 @@ final class RandomSpec {
   }
 
   private String body() {
-    StringBuilder text = new StringBuilder("EXTENDS Integers\nCONSTANTS Nodes, Home, Limit\nVARIABLES n, s, f\n");
+    StringBuilder text = new StringBuilder("EXTENDS Integers, FiniteSets, TLC\nCONSTANTS Nodes, Home, Limit\nVARIABLES n, s, f\n");
     text.append(HIGHER_ORDER);
     names.addAll(CONSTANTS);
     for (Name name : DEFINITIONS) {
@@ -146,7 +147,7 @@ final class RandomSpec {
     String guard = random.nextInt(3) == 0 ? of(Kind.TRUTH, DEPTH) : "TRUE";
     return guard + " /\\ " + switch (index % 8) {
       case 0 -> "n' = " + of(Kind.NUMBER, DEPTH) + " % 4 /\\ UNCHANGED <<s, f>>";
-      case 1 -> "s' = " + of(Kind.NODES, DEPTH) + " /\\ UNCHANGED <<n, f>>";
+      case 1 -> (index < 8 ? "s' = (" : "Set(s', ") + of(Kind.NODES, DEPTH) + ") /\\ UNCHANGED <<n, f>>";
       case 2 -> "f' = " + binding("[%s \\in Nodes |-> %s %% 4]", Kind.NODE, p -> of(Kind.COUNTS, DEPTH) + "[" + p + "]")
           + " /\\ UNCHANGED <<n, s>>";
       case 3 -> "UNCHANGED <<n, f>> /\\ \\E link \\in " + nested(DEPTH - 1) + " : s' = {link[1], link[2]}";
@@ -268,6 +269,8 @@ final class RandomSpec {
         () -> "Test(" + one("\\subseteq", "=", "#") + ", " + of(Kind.NODES, depth) + ", " + of(Kind.NODES, depth) + ")",
         () -> binding(one("\\A", "\\E") + " %s \\in " + escaped(Kind.NODES, depth) + " : %s", Kind.NODE,
             p -> of(Kind.TRUTH, depth)),
+        () -> binding(one("\\A", "\\E") + " %s \\in SUBSET " + escaped(Kind.NODES, depth) + " : %s", Kind.NODES,
+            subset -> of(Kind.TRUTH, depth)),
         () -> binding(one("\\A", "\\E") + " %s \\in {1, " + escaped(Kind.NUMBER, depth) + "} : %s", Kind.NUMBER,
             i -> of(Kind.TRUTH, depth)));
   }
@@ -276,6 +279,7 @@ final class RandomSpec {
     return either(
         () -> of(Kind.NUMBER, depth) + one(" + ", " - ") + of(Kind.NUMBER, depth),
         () -> of(Kind.COUNTS, depth) + "[" + of(Kind.NODE, depth) + "]",
+        () -> "Cardinality(" + of(Kind.NODES, depth) + ")",
         () -> "Pass(" + operator(depth) + ", " + of(Kind.NUMBER, depth) + ", " + of(Kind.NUMBER, depth) + ")");
   }
 
@@ -313,6 +317,7 @@ final class RandomSpec {
   private String counts(int depth) {
     return either(
         () -> binding("[%s \\in Nodes |-> %s]", Kind.NODE, p -> of(Kind.NUMBER, depth)),
+        () -> "(" + of(Kind.NODE, depth) + " :> " + of(Kind.NUMBER, depth) + ") @@ " + of(Kind.COUNTS, depth),
         () -> "[" + of(Kind.COUNTS, depth) + " EXCEPT ![" + of(Kind.NODE, depth) + "] = @ + " + of(Kind.NUMBER, depth)
             + "]",
         () -> "[" + of(Kind.COUNTS, depth) + " EXCEPT ![" + of(Kind.NODE, depth) + "] = "

@@ -78,14 +78,31 @@ class TranslatedStepsTest {
   }
 
   @Test
-  void when_a_guard_counts_then_only_its_actions_have_more_steps_than_tlc() throws IOException {
+  void when_a_guard_counts_then_its_steps_are_those_of_tlc() throws IOException {
     Result result = compare("adopting", "EvictingCache", """
           /\\ entries \\in [Keys -> Values \\cup {None}]
         """, "Keys = {k1, k2, k3} Values = {v1, v2} Size = 2 None = None");
 
+    assertThat(result.actions()).containsExactlyInAnyOrder("Put", "Shrink");
+    assertExact(result);
+  }
+
+  @Test
+  void when_the_types_of_a_spec_are_inferred_then_its_steps_are_those_of_tlc() throws IOException {
+    Result result = compare("prove", "Untyped", "  TRUE\n", "Nodes = {n1, n2, n3} None = None");
+
+    assertThat(result.actions()).containsExactlyInAnyOrder("Tick", "Insert", "Form", "Fill", "Pop", "Point");
+    assertThat(result.ignored()).isEmpty();
+    assertExact(result);
+  }
+
+  @Test
+  void when_a_guard_is_recursive_then_only_its_action_has_more_steps_than_tlc() throws IOException {
+    Result result = compare("prove", "Recursive", "  x \\in Nat\n", "");
+
     assertThat(result.lacking()).isEmpty();
     assertThat(result.additional()).isEmpty();
-    assertThat(result.open()).containsExactly("Put");
+    assertThat(result.open()).containsExactly("Raise");
   }
 
   private static void assertExact(Result result) {

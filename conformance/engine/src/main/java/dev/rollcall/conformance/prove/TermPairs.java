@@ -1,0 +1,147 @@
+package dev.rollcall.conformance.prove;
+
+import com.microsoft.z3.BoolExpr;
+import dev.rollcall.conformance.prove.Term.Atom;
+import dev.rollcall.conformance.prove.Term.Choice;
+import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Term.Field;
+import dev.rollcall.conformance.prove.Term.Fields;
+import dev.rollcall.conformance.prove.Term.Mapping;
+import dev.rollcall.conformance.prove.Term.Truth;
+import dev.rollcall.conformance.prove.Term.Tuple;
+import dev.rollcall.conformance.prove.Term.Union;
+import dev.rollcall.conformance.prove.Term.Whole;
+import dev.rollcall.conformance.prove.Type.Basic;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Compares two values, or chooses between them. They may be written in different forms, such as a tuple and a function,
+ * or a name and a union. Not thread-safe.
+ */
+final class TermPairs {
+  private final Logic logic;
+
+  TermPairs(Logic logic) {
+    this.logic = logic;
+  }
+
+  Term either(BoolExpr condition, Term then, Term otherwise) {
+    if (otherwise == null || then != null && (condition.equals(logic.yes) || then.equals(otherwise))) {
+      return then;
+    } else if (then == null || condition.equals(logic.no)) {
+      return otherwise;
+    } else if (then.isName() && otherwise.isName()) {
+      String sort = then instanceof Atom a ? a.sort() : otherwise instanceof Atom b ? b.sort() : null;
+      return sort == null ? new Choice(condition, then, otherwise)
+          : new Atom(logic.either(condition, logic.atom(then, sort), logic.atom(otherwise, sort)), sort);
+    } else if (then.isName() || otherwise.isName() || then instanceof Union || otherwise instanceof Union) {
+      Union a = logic.union(then);
+      Union b = logic.union(otherwise);
+      return new Union(logic.choose(condition, a.hasName(), b.hasName()), either(condition, a.name(), b.name()),
+          either(condition, other(a, b), other(b, a)));
+    } else if (then instanceof Truth a && otherwise instanceof Truth b) {
+      return new Truth(logic.choose(condition, a.value(), b.value()));
+    } else if (then instanceof Whole a && otherwise instanceof Whole b) {
+      return new Whole(Logic.number(logic.either(condition, a.value(), b.value())));
+    } else if (then instanceof Tuple a && otherwise instanceof Tuple b && a.parts().size() == b.parts().size()) {
+      return new Tuple(paired(a, b, (x, y) -> either(condition, x, y)).toList());
+    } else if (then instanceof Fields a && otherwise instanceof Fields b) {
+      return eitherRecord(condition, a, b);
+    } else if (then instanceof Container a && otherwise instanceof Container b) {
+      return a.isSame(b) ? a : logic.set(a.element().or(b.element()), a.isFinite() && b.isFinite(),
+          element -> logic.choose(condition, a.contains().apply(element), b.contains().apply(element)));
+    } else if (areSequences(then, otherwise)) {
+      return logic.sequences.either(condition, logic.sequences.of(then), logic.sequences.of(otherwise));
+    }
+    Mapping a = function(then, otherwise);
+    Mapping b = function(otherwise, then);
+    return logic.sets.pieced((Container) either(condition, a.domain(), b.domain()), arg -> condition, a, b);
+  }
+
+  /** A name does not borrow the other branch's number or truth value, or {@code None > 0} could be proved. */
+  private Term other(Union union, Union partner) {
+    return union.other() == null && (partner.other() instanceof Whole || partner.other() instanceof Truth)
+        ? logic.unspecified(partner.other()) : union.other();
+  }
+
+  /** Two functions over the same indices stay functions, so that their domain stays known. */
+  private static boolean areSequences(Term a, Term b) {
+    return Sequences.isOne(a) && Sequences.isOne(b)
+        && !(a instanceof Mapping x && b instanceof Mapping y && x.domain().isSame(y.domain()));
+  }
+
+  private Mapping function(Term term, Term partner) {
+    if (term instanceof Mapping || Sequences.isOne(term)) {
+      return logic.sets.function(term);
+    }
+    throw new Untranslatable("mixes values of " + logic.typeOf(term) + " and of " + logic.typeOf(partner));
+  }
+
+  private Fields eitherRecord(BoolExpr condition, Fields a, Fields b) {
+    SortedMap<String, Field> fields = new TreeMap<>();
+    a.fields().forEach((name, field) -> fields.put(name, new Field(field.value(), logic.and(condition, field.present()))));
+    b.fields()
+        .forEach((name, field) -> fields.merge(name, new Field(field.value(), logic.and(logic.not(condition), field.present())),
+            (mine, theirs) -> new Field(either(condition, mine.value(), theirs.value()),
+                logic.choose(condition, a.fields().get(name).present(), field.present()))));
+    return new Fields(fields);
+  }
+
+  private static <T> Stream<T> paired(Tuple a, Tuple b, BiFunction<Term, Term, T> pair) {
+    return IntStream.range(0, a.parts().size()).mapToObj(i -> pair.apply(a.parts().get(i), b.parts().get(i)));
+  }
+
+  BoolExpr equal(Term a, Term b) {
+    if (a.equals(b)) {
+      return logic.yes;
+    } else if (a instanceof Union union) {
+      return logic.choose(union.hasName(), equal(union.name(), b), equal(union.other(), b));
+    } else if (b instanceof Union) {
+      return equal(b, a);
+    } else if (a.isName() || b.isName()) {
+      return a.isName() && b.isName() ? equalNames(a, b) : logic.no;
+    } else if (a instanceof Truth x && b instanceof Truth y) {
+      return logic.same(x.value(), y.value());
+    } else if (a instanceof Whole x && b instanceof Whole y) {
+      return logic.equal(x.value(), y.value());
+    } else if (a instanceof Tuple x && b instanceof Tuple y) {
+      return x.parts().size() != y.parts().size() ? logic.no : logic.and(paired(x, y, (p, q) -> equal(p, q)));
+    } else if (a instanceof Fields x && b instanceof Fields y) {
+      Set<String> names = new TreeSet<>(x.fields().keySet());
+      names.addAll(y.fields().keySet());
+      return logic.and(names.stream().map(name -> equal(x.fields().get(name), y.fields().get(name))));
+    } else if (a instanceof Container x && b instanceof Container y) {
+      return logic.sets.equal(x, y);
+    } else if (areSequences(a, b)) {
+      return logic.sequences.equal(logic.sequences.of(a), logic.sequences.of(b));
+    }
+    Mapping x = function(a, b);
+    Mapping y = function(b, a);
+    return logic.and(equal(x.domain(), y.domain()), y.domain().element() == Basic.ANY ? logic.yes
+        : x.domain().each().apply(arg -> equal(x.at().apply(arg), y.at().apply(arg))));
+  }
+
+  private BoolExpr equalNames(Term a, Term b) {
+    if (a instanceof Atom x) {
+      return logic.equal(x.value(), logic.atom(b, x.sort()));
+    } else if (b instanceof Atom y) {
+      return logic.equal(logic.atom(a, y.sort()), y.value());
+    } else if (a instanceof Choice choice) {
+      return logic.choose(choice.condition(), equal(choice.yes(), b), equal(choice.no(), b));
+    }
+    return b instanceof Choice ? equal(b, a) : logic.no;
+  }
+
+  private BoolExpr equal(Field a, Field b) {
+    BoolExpr first = a == null ? logic.no : a.present();
+    BoolExpr second = b == null ? logic.no : b.present();
+    return logic.and(logic.same(first, second), first.equals(logic.no) || second.equals(logic.no) ? logic.yes
+        : logic.implies(first, equal(a.value(), b.value())));
+  }
+}
