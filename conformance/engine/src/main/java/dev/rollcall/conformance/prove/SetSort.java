@@ -96,9 +96,7 @@ final class SetSort {
     Expr<?> c = z3.mkConst("c#0", sort);
     List<BoolExpr> laws = new ArrayList<>();
     if (isArgument && wanted != Laws.SIZES) {
-      Term x = witness("differs", List.of(a, b));
-      laws.add(logic.forAll(List.of(a, b), List.of(asArgument(a), asArgument(b)), ONCE,
-          logic.implies(logic.same(contains(a, x), contains(b, x)), logic.equal(a, b))));
+      laws.add(extensionality());
     }
     if (!isCounted) {
       return laws;
@@ -117,6 +115,18 @@ final class SetSort {
       laws.add(law(List.of(a, b), ONCE, step(a, b)));
     }
     return laws;
+  }
+
+  /** Returns that sets with the same elements are the same argument. */
+  BoolExpr extensionality() {
+    if (!isArgument) {
+      return logic.yes;
+    }
+    Expr<?> a = z3.mkConst("a#0", sort);
+    Expr<?> b = z3.mkConst("b#0", sort);
+    Term x = witness("differs", List.of(a, b));
+    return logic.forAll(List.of(a, b), List.of(asArgument(a), asArgument(b)), ONCE,
+        logic.implies(logic.same(contains(a, x), contains(b, x)), logic.equal(a, b)));
   }
 
   /** Returns that all sets consist of the same few elements, and have their true sizes. It is no law. */

@@ -186,7 +186,7 @@ final class Subsets {
 
   /** Returns which elements the sets have, if there are few in all. A counterexample with these has true sizes. */
   List<BoolExpr> fewElements() {
-    return facts(sort -> List.of(sort.fewElements()));
+    return facts(sort -> List.of(sort.fewElements(), sort.extensionality()));
   }
 
   private List<BoolExpr> facts(Function<SetSort, List<BoolExpr>> ofSort) {

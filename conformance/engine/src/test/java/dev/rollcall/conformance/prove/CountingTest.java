@@ -103,7 +103,7 @@ class CountingTest {
         Size(A) = Size(B) => A = B
         Size(A \\cup {x}) = Size(A) + 1
         Size(A \\cup B) = Size(A) + Size(B)
-        Most(A) /\\ Most(B) /\\ Most(C) => A \\cap B \\cap C # {}
+        Most(A) /\\ Most(B) => Most(A \\cap B)
         Size(A) <= 3
         Size(A) >= 2 /\\ Size(B) >= 2 /\\ 2 * Size(A) >= Size(U) /\\ 2 * Size(B) >= Size(U) => A \\cap B # {}
         """.lines().toList();

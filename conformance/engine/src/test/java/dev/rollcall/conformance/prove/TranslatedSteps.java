@@ -233,6 +233,10 @@ public final class TranslatedSteps {
             universe.computeIfAbsent(sorts.getOrDefault(constant.name(), constant.name()), sort -> new TreeSet<>()));
       }
     });
+    // A variable may hold such a model value although no formula compares the two.
+    List<String> apart = spec.modelValues().stream().filter(name -> spec.constants().values().stream()
+        .noneMatch(value -> value instanceof Value.Set set && set.contains(Value.of(name)))).toList();
+    universe.values().forEach(names -> names.addAll(apart));
     Map<String, List<String>> lists = new TreeMap<>();
     universe.values().removeIf(Set::isEmpty);
     universe.forEach((sort, names) -> lists.put(sort, List.copyOf(names)));

@@ -7,17 +7,12 @@ import dev.rollcall.conformance.prove.TranslatedSteps.Result;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What is proved for any number of nodes is about the steps that TLC takes with two. */
 class ProvedStepsTest {
   private static final Path SPECS = Path.of("../../tla");
   private static final long SEED = Long.getLong("seed", 1);
-
-  /** Their guards count nodes, or ask which pairs of nodes are parted: the prover lets them be true or false. */
-  private static final Set<String> OPEN = Set.of("CreatePartition", "ElectPrimary", "HealPartition", "MarkNodeFailed",
-      "MigrateActors", "NodeJoinComplete", "PrimaryStepDown");
 
   private static Result compare(String module, String config) {
     return TranslatedSteps.compare(TlcRun.of(SPECS, module, SPECS.resolve(config)),
@@ -43,7 +38,7 @@ class ProvedStepsTest {
   private static void assertSame(Result result) {
     assertThat(result.lacking()).as("with -Dseed=" + SEED).isEmpty();
     assertThat(result.additional()).as("with -Dseed=" + SEED).isEmpty();
-    assertThat(OPEN).containsAll(result.open());
-    assertThat(result.ignored()).containsExactly("partitioned");
+    assertThat(result.open()).isEmpty();
+    assertThat(result.ignored()).isEmpty();
   }
 }
