@@ -9,7 +9,9 @@ Set(target, value) == target = value
 
 Init == Set(turn, None) /\ table = <<>> /\ groups = {} /\ queue = <<>> /\ pair = <<0, None>>
 
-Tick == turn' = (IF turn = None THEN 0 ELSE IF turn < 1 THEN turn + 1 ELSE None) /\ UNCHANGED <<table, groups, queue, pair>>
+Tick ==
+  /\ turn' = IF turn = None THEN 0 ELSE IF turn < 1 THEN turn + 1 ELSE None
+  /\ UNCHANGED <<table, groups, queue, pair>>
 Insert(p) == Set(table', (p :> turn) @@ table) /\ UNCHANGED <<turn, groups, queue, pair>>
 Form(S) ==
   /\ 2 * Cardinality(S) > Cardinality(Nodes) /\ S \notin groups /\ Cardinality(groups) < 2

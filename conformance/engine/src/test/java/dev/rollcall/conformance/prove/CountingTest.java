@@ -76,6 +76,7 @@ class CountingTest {
   void when_a_claim_is_a_law_of_finite_sets_then_it_is_proved(String universe) throws IOException {
     List<String> laws = """
         Size(A) >= 0
+        Size({p \\in U : Size(A \\ {p}) < 0}) = 0
         Size(A) = 0 <=> A = {}
         Size(A) <= 1 <=> \\A p, q \\in A : p = q
         A \\subseteq B => Size(A) <= Size(B)
