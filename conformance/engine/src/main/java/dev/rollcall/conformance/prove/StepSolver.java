@@ -109,6 +109,7 @@ final class StepSolver {
   private Status canBeFalse(BoolExpr formula, List<BoolExpr> facts, Instances instances, int work) {
     Params params = encoding.z3.mkParams();
     params.add("rlimit", work);
+    params.add("ctrl_c", false);
     params.add("auto_config", false);
     params.add("mbqi", instances != Instances.TERMS);
     params.add("ematching", instances != Instances.MODELS);
