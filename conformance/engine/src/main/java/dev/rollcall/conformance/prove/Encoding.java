@@ -110,7 +110,7 @@ final class Encoding implements AutoCloseable {
     if (named != null) {
       return List.of(new Put(named.body(), null));
     }
-    List<Put> parts = 
+    List<Put> parts =
         spec.behavior() == null ? List.of() : parts(spec, kind).map(goal -> new Put(goal.formula(), null)).toList();
     if (parts.isEmpty()) {
       throw new Untranslatable("needs INIT and NEXT, or a SPECIFICATION of the form Init /\\ [][Next]_vars");
@@ -166,7 +166,8 @@ final class Encoding implements AutoCloseable {
               : translator.truth(goal.formula(), null, after);
           Map<Place, String> unknown = translator.takeUnknown();
           Question question =
-              new Question(goal, formula, goal.kind() == Kind.STEP ? witnessed(goal, both, step) : null, unknown, logic.subsets.uses() > uses);
+              new Question(goal, formula, goal.kind() == Kind.STEP ? witnessed(goal, both, step) : null, unknown,
+                  logic.subsets.uses() > uses);
           Symbol variable = (question.unknown.isEmpty() && !question.counts) || goal.kind() != Kind.INVARIANT ? null
               : Theory.typedVariable(goal.formula());
           return variable == null ? Stream.of(question) : Stream.of(question, hasType(question, variable, step));

@@ -79,7 +79,8 @@ record Goal(String property, Kind kind, Expression formula, Expression unchanged
   private Goal forAll(Apply all) {
     Place at = formula.at();
     return new Goal(property, kind, within(all, unchanged == null ? formula
-        : new Apply("\\lor", List.of(formula, new Apply("UNCHANGED", List.of(unchanged), List.of(), at)), List.of(), at)),
+        : new Apply("\\lor", List.of(formula, new Apply("UNCHANGED", List.of(unchanged), List.of(), at)), List.of(),
+            at)),
         null);
   }
 

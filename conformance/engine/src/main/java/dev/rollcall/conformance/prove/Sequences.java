@@ -37,8 +37,10 @@ final class Sequences {
       throw logic.unexpected(term, "a sequence");
     }
     Mapping function = (Mapping) term;
-    return new Sequence(function.domain().extent() instanceof Extent.Interval indices ? logic.atLeastZero(indices.last())
-        : logic.z3.mkInt(0), ((Type.Function) logic.typeOf(function)).to().general(), function.at());
+    return new Sequence(
+        function.domain().extent() instanceof Extent.Interval indices ? logic.atLeastZero(indices.last())
+            : logic.z3.mkInt(0),
+        ((Type.Function) logic.typeOf(function)).to().general(), function.at());
   }
 
   private Term at(List<Term> parts, Term index) {

@@ -55,7 +55,8 @@ final class SetSort {
   BoolExpr contains(Expr<?> set, Term value) {
     BoolExpr fits = logic.arguments.fits(value, element);
     return fits.equals(logic.no) ? fits : logic.and(fits,
-        (BoolExpr) logic.symbol(name + "contains", z3.mkBoolSort(), logic.arguments.with(List.of(set), value, element)));
+        (BoolExpr) logic.symbol(name + "contains", z3.mkBoolSort(),
+            logic.arguments.with(List.of(set), value, element)));
   }
 
   /** Returns the set of which the condition says no more than that it contains the value. */

@@ -49,7 +49,8 @@ final class Sets {
   /** The set of those values whose conditions are true. */
   Container among(Type type, List<Term> values, List<BoolExpr> conditions) {
     Function<Function<Term, BoolExpr>, BoolExpr> each = formula -> logic.and(
-        IntStream.range(0, values.size()).mapToObj(i -> logic.implies(conditions.get(i), formula.apply(values.get(i)))));
+        IntStream.range(0, values.size())
+            .mapToObj(i -> logic.implies(conditions.get(i), formula.apply(values.get(i)))));
     return logic.set(type, Extent.Size.FINITE,
         value -> logic.not(each.apply(element -> logic.not(logic.equal(element, value)))), each);
   }

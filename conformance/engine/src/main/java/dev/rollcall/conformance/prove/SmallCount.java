@@ -24,7 +24,8 @@ final class SmallCount {
     }
     record Count(Expr<IntSort> value, BoolExpr isExact) {}
     Count count = logic.binding(set.element(), element -> {
-      double values = element.parts().stream().mapToDouble(part -> values(logic, part).size()).reduce(1, (a, b) -> a * b);
+      double values =
+          element.parts().stream().mapToDouble(part -> values(logic, part).size()).reduce(1, (a, b) -> a * b);
       if (values == 0 || values > MOST_VALUES) {
         return new Count(logic.z3.mkInt(0), logic.no);
       }

@@ -194,7 +194,8 @@ final class Subsets {
     SetSort numbers = sorts.get(Type.Basic.INTEGER);
     if (numbers != null && numbers.isCounted()) {
       List.copyOf(intervals.values())
-          .forEach(interval -> facts.add(logic.equal(numbers.size(term(interval, numbers, "set"), true), size(interval, ""))));
+          .forEach(interval -> facts
+              .add(logic.equal(numbers.size(term(interval, numbers, "set"), true), size(interval, ""))));
     }
     // The laws of sets of sets bring up further sorts and sets.
     for (int i = 0; i < sorts.size(); i++) {

@@ -85,9 +85,11 @@ final class TermPairs {
 
   private Fields eitherRecord(BoolExpr condition, Fields a, Fields b) {
     SortedMap<String, Field> fields = new TreeMap<>();
-    a.fields().forEach((name, field) -> fields.put(name, new Field(field.value(), logic.and(condition, field.present()))));
+    a.fields()
+        .forEach((name, field) -> fields.put(name, new Field(field.value(), logic.and(condition, field.present()))));
     b.fields()
-        .forEach((name, field) -> fields.merge(name, new Field(field.value(), logic.and(logic.not(condition), field.present())),
+        .forEach((name, field) -> fields.merge(name,
+            new Field(field.value(), logic.and(logic.not(condition), field.present())),
             (mine, theirs) -> new Field(either(condition, mine.value(), theirs.value()),
                 logic.choose(condition, a.fields().get(name).present(), field.present()))));
     return new Fields(fields);

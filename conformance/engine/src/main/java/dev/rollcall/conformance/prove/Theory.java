@@ -89,7 +89,8 @@ final class Theory {
 
   private void defineAtoms(Symbol constant, Value value) {
     if (isOfAtoms(value)) {
-      Container any = (Container) logic.named(constant.name(), new Type.SetOf(logic.atoms(constant.name()), true), List.of());
+      Container any =
+          (Container) logic.named(constant.name(), new Type.SetOf(logic.atoms(constant.name()), true), List.of());
       sets.put(constant, any);
       translator.define(constant, any);
     }

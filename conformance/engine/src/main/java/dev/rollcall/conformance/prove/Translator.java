@@ -80,7 +80,8 @@ final class Translator {
   /** Returns where the formulas may have other values than in TLA+, with why. */
   Map<Place, String> abstractionsIn(List<BoolExpr> formulas) {
     Map<Place, String> found = new LinkedHashMap<>();
-    Connectives.applications(formulas).stream().map(part -> ABSTRACTION.matcher(part.getFuncDecl().getName().toString()))
+    Connectives.applications(formulas).stream()
+        .map(part -> ABSTRACTION.matcher(part.getFuncDecl().getName().toString()))
         .filter(Matcher::lookingAt).map(name -> abstractions.get(Integer.parseInt(name.group(1))))
         .forEach(abstraction -> found.putIfAbsent(abstraction.getKey(), abstraction.getValue()));
     return found;

@@ -54,7 +54,8 @@ final class Comparison {
     } else if (term instanceof Truth || term instanceof Whole) {
       return isOfKind(term, value) ? logic.equal(term, term(value)) : logic.no;
     } else if (term instanceof Sequence sequence) {
-      return isFunction(value) && value.equals(Value.seqOf(List.copyOf(value.asFunction().values()))) ? hasElements(sequence, value)
+      return isFunction(value) && value.equals(Value.seqOf(List.copyOf(value.asFunction().values())))
+          ? hasElements(sequence, value)
           : logic.no;
     } else if (!(term instanceof Mapping || term instanceof Fields || term instanceof Tuple)) {
       return value instanceof Value.Str ? logic.equal(term, term(value, logic.typeOf(term))) : logic.no;

@@ -33,15 +33,18 @@ class CountingTest {
   Path directory;
 
   private TlcRun run(String universe, List<String> claims, String root, String config) throws IOException {
-    return TlcRun.of(Files.writeString(directory.resolve("Claims.tla"), """
-        ---- MODULE Claims ----
-        EXTENDS Integers, FiniteSets
-        CONSTANTS Nodes, N
-        U == %s
-        Size(S) == Cardinality(S)
-        Most(S) == 2 * Size(S) > Size(U)
-        """.formatted(universe) + each(claims, i -> "Claim" + i + "(A, B, C, x) == " + claims.get(i), "\n") + "\n" + root
-        + "\n====\n"),
+    return TlcRun.of(
+        Files.writeString(directory.resolve("Claims.tla"),
+            """
+                ---- MODULE Claims ----
+                EXTENDS Integers, FiniteSets
+                CONSTANTS Nodes, N
+                U == %s
+                Size(S) == Cardinality(S)
+                Most(S) == 2 * Size(S) > Size(U)
+                """.formatted(universe) + each(claims, i -> "Claim" + i + "(A, B, C, x) == " + claims.get(i), "\n")
+                + "\n" + root
+                + "\n====\n"),
         Files.writeString(directory.resolve("Claims.cfg"),
             "INIT Init\nNEXT Next\nCONSTANTS Nodes = {n1, n2, n3, n4} N = 4\n" + config));
   }

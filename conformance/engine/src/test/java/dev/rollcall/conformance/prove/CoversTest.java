@@ -108,27 +108,28 @@ class CoversTest {
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
-      SPECIFICATION Spec ; INIT Crowded NEXT Next   ; the initial predicate is not the one that was proved
-      Most = 2           ; Most = 2 Enter <- Rush   ; the next-state relation is not the one that was proved: Enter (
-      Most = 2           ; Most = 2 Barred <- IsFirst ; Barred (General.tla, line 5) differs
-      Most = 2           ; Most = 2 Alone <- Swapped ; Safe is not the one that was proved: Alone (Room.tla, line 11)
-      Most = 2           ; Most = 2 Calm <- Never   ; Calm is not the one that was proved
-      INVARIANTS         ; PROPERTIES               ; Safe is under PROPERTY in the model, but not in the proof
-      Most = 2           ; Most = "two"             ; takes Most to be a natural number, but it is "two"
-      Most = 2           ; Most <- MinusOne         ; takes Most to be a natural number, but it is -1
-      {c1, c2}           ; {c1, 2}                  ; takes Clients to be a set of model values
-      {c1, c2}           ; {c1, None}               ; takes Clients to be a set of model values other than {None}
-      None = None        ; None = c1                ; takes None to be the model value None, but it is c1
-      First = c1         ; First = c3               ; takes First to be an element of Clients, but it is c3
-      {{c1}}             ; {{c3}}                   ; takes Teams to be a set of subsets of Clients
-      {1}                ; {c1}                     ; takes Sizes to be a set of integers
-      TRUE               ; 1                        ; takes Open to be a boolean
-      "a"                ; c1                       ; takes Label to be a string
-      <- Pair            ; <- Triple                ; takes Range to be an element of (Int \\X Int), but it is <<1, 2, 3>>
-      <- Pair            ; <- Flags                 ; takes Range to be an element of (Int \\X Int)
-      <- Pair            ; = 1                      ; takes Range to be an element of (Int \\X Int), but it is 1
-      """)
+  @CsvSource(delimiter = ';', quoteCharacter = '`',
+      textBlock = """
+          SPECIFICATION Spec ; INIT Crowded NEXT Next   ; the initial predicate is not the one that was proved
+          Most = 2           ; Most = 2 Enter <- Rush   ; the next-state relation is not the one that was proved: Enter (
+          Most = 2           ; Most = 2 Barred <- IsFirst ; Barred (General.tla, line 5) differs
+          Most = 2           ; Most = 2 Alone <- Swapped ; Safe is not the one that was proved: Alone (Room.tla, line 11)
+          Most = 2           ; Most = 2 Calm <- Never   ; Calm is not the one that was proved
+          INVARIANTS         ; PROPERTIES               ; Safe is under PROPERTY in the model, but not in the proof
+          Most = 2           ; Most = "two"             ; takes Most to be a natural number, but it is "two"
+          Most = 2           ; Most <- MinusOne         ; takes Most to be a natural number, but it is -1
+          {c1, c2}           ; {c1, 2}                  ; takes Clients to be a set of model values
+          {c1, c2}           ; {c1, None}               ; takes Clients to be a set of model values other than {None}
+          None = None        ; None = c1                ; takes None to be the model value None, but it is c1
+          First = c1         ; First = c3               ; takes First to be an element of Clients, but it is c3
+          {{c1}}             ; {{c3}}                   ; takes Teams to be a set of subsets of Clients
+          {1}                ; {c1}                     ; takes Sizes to be a set of integers
+          TRUE               ; 1                        ; takes Open to be a boolean
+          "a"                ; c1                       ; takes Label to be a string
+          <- Pair            ; <- Triple                ; takes Range to be an element of (Int \\X Int), but it is <<1, 2, 3>>
+          <- Pair            ; <- Flags                 ; takes Range to be an element of (Int \\X Int)
+          <- Pair            ; = 1                      ; takes Range to be an element of (Int \\X Int), but it is 1
+          """)
   void when_a_definition_or_the_kind_of_a_constant_differs_then_it_is_named(String old, String forged, String reason)
       throws IOException {
     assertThat(mismatch("General", CONFIG.replace(old, forged)).orElseThrow()).contains(reason);

@@ -72,7 +72,8 @@ class FalseInvariantsTest {
         Spec == holders = {} /\\ groups = {} /\\ [][Next]_<<holders, groups>>
         """, "CONSTANT Processes = {p1, p2}\nINVARIANTS Type OneAtMost").gaps().get(0);
     assertThat(gap.property()).isEqualTo("OneAtMost");
-    assertThat(gap.counterexample().get(0).vars()).hasEntrySatisfying("groups", groups -> assertThat(groups).isInstanceOf(Value.Set.class));
+    assertThat(gap.counterexample().get(0).vars()).hasEntrySatisfying("groups",
+        groups -> assertThat(groups).isInstanceOf(Value.Set.class));
   }
 
   @Test
@@ -205,7 +206,8 @@ class FalseInvariantsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Cardinality(Processes)", "Sum(2)"})
-  void when_the_set_of_a_variable_counts_or_is_recursive_then_its_kind_is_still_to_be_proved(String most) throws IOException {
+  void when_the_set_of_a_variable_counts_or_is_recursive_then_its_kind_is_still_to_be_proved(String most)
+      throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLES f, bad

@@ -79,7 +79,8 @@ final class RandomSpec {
     names.addAll(CONSTANTS);
     names.addAll(List.of(new Name("v", Kind.NUMBER), new Name("Rel", List.of(Kind.NUMBER, Kind.NUMBER), Kind.TRUTH),
         new Name("Op", List.of(Kind.NUMBER, Kind.NUMBER), Kind.NUMBER)));
-    String text = "EXTENDS Integers, FiniteSets, TLC\nCONSTANTS Nodes, Home, Limit, Rel(_, _), Op(_, _)\nVARIABLE v\n" + HIGHER_ORDER
+    String text = "EXTENDS Integers, FiniteSets, TLC\nCONSTANTS Nodes, Home, Limit, Rel(_, _), Op(_, _)\nVARIABLE v\n"
+        + HIGHER_ORDER
         + definitions() + "Move == Rel(v, Size) /\\ v' = Op(Next1(v), " + of(Kind.NUMBER, 1) + ") % 4\n";
     names.clear();
     return text;
@@ -95,7 +96,8 @@ final class RandomSpec {
   }
 
   private String body() {
-    StringBuilder text = new StringBuilder("EXTENDS Integers, FiniteSets, TLC\nCONSTANTS Nodes, Home, Limit\nVARIABLES n, s, f\n");
+    StringBuilder text =
+        new StringBuilder("EXTENDS Integers, FiniteSets, TLC\nCONSTANTS Nodes, Home, Limit\nVARIABLES n, s, f\n");
     text.append(HIGHER_ORDER);
     names.addAll(CONSTANTS);
     for (Name name : DEFINITIONS) {

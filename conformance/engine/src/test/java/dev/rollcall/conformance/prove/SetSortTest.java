@@ -38,7 +38,8 @@ class SetSortTest {
         Comparison.add(solver, logic.equal(sort.size(set, false), z3.mkInt(Integer.bitCount(bits))));
       }
 
-      List<BoolExpr> laws = Stream.of(SetSort.Laws.values()).flatMap(group -> sort.laws(group).stream()).distinct().toList();
+      List<BoolExpr> laws =
+          Stream.of(SetSort.Laws.values()).flatMap(group -> sort.laws(group).stream()).distinct().toList();
       laws.forEach(law -> addInstances(solver, (Quantifier) law, subsets, List.of()));
 
       assertThat(laws).isNotEmpty();
@@ -50,7 +51,8 @@ class SetSortTest {
     if (chosen.size() == law.getNumBound()) {
       Comparison.add(solver, (BoolExpr) law.getBody().substituteVars(chosen.toArray(Expr<?>[]::new)));
     } else {
-      subsets.forEach(set -> addInstances(solver, law, subsets, Stream.concat(chosen.stream(), Stream.of(set)).toList()));
+      subsets
+          .forEach(set -> addInstances(solver, law, subsets, Stream.concat(chosen.stream(), Stream.of(set)).toList()));
     }
   }
 }

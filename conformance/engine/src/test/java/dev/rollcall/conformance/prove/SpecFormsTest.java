@@ -105,19 +105,20 @@ class SpecFormsTest {
 
   /** The false invariant holds initially, and for all values of the initial type where the type grows. */
   @ParameterizedTest
-  @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
-      None ; x' = 1                                  ; x \\in Nat \\cup {None} /\\ x # 0        ; x = None
-      None ; x' = IF x = None THEN 1 ELSE x + 1      ; x = None \\/ x > 0                      ; x \\notin Nat
-      <<>> ; \\E n \\in Nodes : x' = (n :> 1) @@ x   ; \\A n \\in DOMAIN x : x[n] = 1          ; DOMAIN x = {}
-      <<1>> ; x' = Append(x, 2)                      ; Len(x) > 0 /\\ x[1] = 1                 ; Len(x) = 1
-      {}   ; \\E n \\in Nodes : x' = x \\cup {{n}}   ; \\A S \\in x : S # {}                   ; x = {}
-      {0}  ; x' = Nat                                ; 0 \\in x                                ; IsFiniteSet(x)
-      {0}  ; x' = x \\cup {1}                        ; IsFiniteSet(x)                          ; x \\subseteq {0}
-      [a |-> 0] ; x' = [a |-> 0, b |-> 1]            ; x.a = 0                                 ; DOMAIN x = {"a"}
-      [n \\in Nodes |-> 0] ; \\E n \\in Nodes : x' = (n :> 1) @@ x ; x \\in [Nodes -> 0 .. 1]  ; \\A n \\in Nodes : x[n] = 0
-      [n \\in Nodes |-> 0] ; x' = [n \\in {} |-> 0]  ; DOMAIN x \\subseteq Nodes               ; DOMAIN x = Nodes
-      [i \\in 1 .. 2 |-> 0] ; x' = Tail(x \\o x \\o <<0>>) ; Len(x) > 1                        ; DOMAIN x = 1 .. 2
-      """)
+  @CsvSource(delimiter = ';', quoteCharacter = '`',
+      textBlock = """
+          None ; x' = 1                                  ; x \\in Nat \\cup {None} /\\ x # 0        ; x = None
+          None ; x' = IF x = None THEN 1 ELSE x + 1      ; x = None \\/ x > 0                      ; x \\notin Nat
+          <<>> ; \\E n \\in Nodes : x' = (n :> 1) @@ x   ; \\A n \\in DOMAIN x : x[n] = 1          ; DOMAIN x = {}
+          <<1>> ; x' = Append(x, 2)                      ; Len(x) > 0 /\\ x[1] = 1                 ; Len(x) = 1
+          {}   ; \\E n \\in Nodes : x' = x \\cup {{n}}   ; \\A S \\in x : S # {}                   ; x = {}
+          {0}  ; x' = Nat                                ; 0 \\in x                                ; IsFiniteSet(x)
+          {0}  ; x' = x \\cup {1}                        ; IsFiniteSet(x)                          ; x \\subseteq {0}
+          [a |-> 0] ; x' = [a |-> 0, b |-> 1]            ; x.a = 0                                 ; DOMAIN x = {"a"}
+          [n \\in Nodes |-> 0] ; \\E n \\in Nodes : x' = (n :> 1) @@ x ; x \\in [Nodes -> 0 .. 1]  ; \\A n \\in Nodes : x[n] = 0
+          [n \\in Nodes |-> 0] ; x' = [n \\in {} |-> 0]  ; DOMAIN x \\subseteq Nodes               ; DOMAIN x = Nodes
+          [i \\in 1 .. 2 |-> 0] ; x' = Tail(x \\o x \\o <<0>>) ; Len(x) > 1                        ; DOMAIN x = 1 .. 2
+          """)
   void when_a_step_widens_the_type_of_a_variable_then_the_new_values_count(
       String initial, String next, String holds, String fails) throws IOException {
     String module = "VARIABLE x\nSpec == x = " + initial + " /\\ [][" + next + "]_x\nHolds == " + holds
