@@ -178,8 +178,8 @@ final class Logic extends Connectives {
   // Terms that may have any value.
 
   /**
-   * Returns a new term that may have any value of this type, and a different one for each value of the variables that are
-   * bound here. Its name has a sign that no name of a spec has.
+   * Returns a new term that may have any value of this type, and a different one for each value of the variables that
+   * are bound here. Its name has a sign that no name of a spec has.
    */
   Term any(String name, Type type) {
     return named(name + "#" + names.merge(name, 1, Integer::sum), type, List.copyOf(bound));

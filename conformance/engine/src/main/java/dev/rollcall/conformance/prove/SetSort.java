@@ -173,7 +173,9 @@ final class SetSort {
     return logic.implies(meets(a, b), logic.and(contains(a, x), contains(b, x)));
   }
 
-  /** Of two subsets of c, the sizes add up to at most |c| if they are disjoint, and to at least |c| if they cover it. */
+  /**
+   * Of two subsets of c, the sizes add up to at most |c| if they are disjoint, and to at least |c| if they cover it.
+   */
   private BoolExpr sums(Expr<?> a, Expr<?> b, Expr<?> c) {
     Expr<IntSort> sum = z3.mkAdd(size(a), size(b));
     Term x = witness("uncovered", List.of(a, b, c));

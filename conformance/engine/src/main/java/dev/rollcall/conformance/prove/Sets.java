@@ -103,7 +103,9 @@ final class Sets {
         });
   }
 
-  /** An element for which the condition is true, if there is one. It may be another each time, unlike that of CHOOSE. */
+  /**
+   * An element for which the condition is true, if there is one. It may be another each time, unlike that of CHOOSE.
+   */
   Term chosen(String name, Container set, Function<Term, BoolExpr> condition) {
     Element element = set.some().apply(name);
     logic.know(logic.or(set.each().apply(other -> logic.not(condition.apply(other))),

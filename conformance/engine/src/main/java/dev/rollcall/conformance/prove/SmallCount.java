@@ -9,7 +9,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Counts a set value by value where the constant sets are small, so that a counterexample has true sizes. Stateless. */
+/**
+ * Counts a set value by value where the constant sets are small, so that a counterexample has true sizes. Stateless.
+ */
 final class SmallCount {
   private static final int LEAST = -1;
   private static final int GREATEST = 9;

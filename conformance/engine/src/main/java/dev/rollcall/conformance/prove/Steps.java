@@ -368,7 +368,9 @@ final class Steps {
     return variable == null || step.values.containsKey(variable) ? null : variable;
   }
 
-  /** Returns the variable that an expression is, maybe under another name in an instantiated module; null if it is none. */
+  /**
+   * Returns the variable that an expression is, maybe under another name in an instantiated module; null if it is none.
+   */
   private static Symbol variable(Expression expression, Scope scope) {
     if (!(expression instanceof Use use)) {
       return null;

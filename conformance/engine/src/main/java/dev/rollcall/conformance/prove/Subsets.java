@@ -110,11 +110,14 @@ final class Subsets {
   private Optional<List<Term>> listed(Container set) {
     int outside = logic.depth();
     List<Term> candidates = new ArrayList<>();
-    set.each().apply(element -> {
-      candidates.add(logic.depth() == outside ? element : null);
+    BoolExpr areAll = set.each().apply(element -> {
+      if (logic.depth() > outside) {
+        return logic.no;
+      }
+      candidates.add(element);
       return logic.yes;
     });
-    return candidates.contains(null) ? Optional.empty() : Optional.of(candidates);
+    return areAll.equals(logic.yes) ? Optional.of(candidates) : Optional.empty();
   }
 
   static void requireFinite(Container set) {

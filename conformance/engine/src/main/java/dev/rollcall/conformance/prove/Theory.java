@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The facts that a proof takes for granted: the constants may have any values that the modules ASSUME, of the kind that the
- * configuration gives them; a variable is an element of the set that an invariant names. Not thread-safe.
+ * The facts that a proof takes for granted: the constants may have any values that the modules ASSUME, of the kind that
+ * the configuration gives them; a variable is an element of the set that an invariant names. Not thread-safe.
  */
 final class Theory {
   final Translator translator;
@@ -141,7 +141,9 @@ final class Theory {
     return any;
   }
 
-  /** Takes from {@code c \in S}, {@code c \subseteq S} and {@code \A x \in R : c(x) \in S} what kind of constant c is. */
+  /**
+   * Takes from {@code c \in S}, {@code c \subseteq S} and {@code \A x \in R : c(x) \in S} what kind of constant c is.
+   */
   private void defineTyped(Expression assumption) {
     if (!(assumption instanceof Apply formula)) {
       return;

@@ -36,8 +36,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Evaluates expressions to terms. A formula that cannot be said to Z3 may be true or false: a proof then holds whatever it
- * is, so nothing that is false is proved. Not thread-safe.
+ * Evaluates expressions to terms. A formula that cannot be said to Z3 may be true or false: a proof then holds whatever
+ * it is, so nothing that is false is proved. Not thread-safe.
  */
 final class Translator {
   private static final Pattern ABSTRACTION = Pattern.compile("@(\\d+)");

@@ -44,7 +44,10 @@ final class Comparison {
     return logic.and(formulas);
   }
 
-  /** Returns that the term is this value, as far as its parts can be asked: by their elements, not by the equality of sets. */
+  /**
+   * Returns that the term is this value, as far as its parts can be asked: by their elements, not by the equality of
+   * sets.
+   */
   BoolExpr is(Term term, Value value) {
     if (term instanceof Term.Union union) {
       return value instanceof Value.Str ? logic.and(union.hasName(), is(union.name(), value))

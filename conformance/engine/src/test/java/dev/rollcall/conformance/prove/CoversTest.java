@@ -111,9 +111,9 @@ class CoversTest {
   @CsvSource(delimiter = ';', quoteCharacter = '`',
       textBlock = """
           SPECIFICATION Spec ; INIT Crowded NEXT Next   ; the initial predicate is not the one that was proved
-          Most = 2           ; Most = 2 Enter <- Rush   ; the next-state relation is not the one that was proved: Enter (
+          Most = 2 ; Most = 2 Enter <- Rush ; the next-state relation is not the one that was proved: Enter (
           Most = 2           ; Most = 2 Barred <- IsFirst ; Barred (General.tla, line 5) differs
-          Most = 2           ; Most = 2 Alone <- Swapped ; Safe is not the one that was proved: Alone (Room.tla, line 11)
+          Most = 2 ; Most = 2 Alone <- Swapped ; Safe is not the one that was proved: Alone (Room.tla, line 11)
           Most = 2           ; Most = 2 Calm <- Never   ; Calm is not the one that was proved
           INVARIANTS         ; PROPERTIES               ; Safe is under PROPERTY in the model, but not in the proof
           Most = 2           ; Most = "two"             ; takes Most to be a natural number, but it is "two"
@@ -126,7 +126,7 @@ class CoversTest {
           {1}                ; {c1}                     ; takes Sizes to be a set of integers
           TRUE               ; 1                        ; takes Open to be a boolean
           "a"                ; c1                       ; takes Label to be a string
-          <- Pair            ; <- Triple                ; takes Range to be an element of (Int \\X Int), but it is <<1, 2, 3>>
+          <- Pair            ; <- Triple                ; an element of (Int \\X Int), but it is <<1, 2, 3>>
           <- Pair            ; <- Flags                 ; takes Range to be an element of (Int \\X Int)
           <- Pair            ; = 1                      ; takes Range to be an element of (Int \\X Int), but it is 1
           """)

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
 
-/** Writes expressions about the variables of {@code Expressions.tla}, each with the kind of value that its place wants. */
+/**
+ * Writes expressions about the variables of {@code Expressions.tla}, each with the kind of value that its place wants.
+ */
 final class RandomExpressions {
   private static final int DEPTH = 4;
 

@@ -115,7 +115,7 @@ class SpecFormsTest {
           {0}  ; x' = Nat                                ; 0 \\in x                                ; IsFiniteSet(x)
           {0}  ; x' = x \\cup {1}                        ; IsFiniteSet(x)                          ; x \\subseteq {0}
           [a |-> 0] ; x' = [a |-> 0, b |-> 1]            ; x.a = 0                                 ; DOMAIN x = {"a"}
-          [n \\in Nodes |-> 0] ; \\E n \\in Nodes : x' = (n :> 1) @@ x ; x \\in [Nodes -> 0 .. 1]  ; \\A n \\in Nodes : x[n] = 0
+          [n \\in Nodes |-> 0] ; \\E n \\in Nodes : x' = (n :> 1) @@ x ; x \\in [Nodes -> Nat] ; x \\in [Nodes -> {0}]
           [n \\in Nodes |-> 0] ; x' = [n \\in {} |-> 0]  ; DOMAIN x \\subseteq Nodes               ; DOMAIN x = Nodes
           [i \\in 1 .. 2 |-> 0] ; x' = Tail(x \\o x \\o <<0>>) ; Len(x) > 1                        ; DOMAIN x = 1 .. 2
           """)

@@ -28,8 +28,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Compares the steps that TLC takes in some states with those of the prover's encoding, where the constants have the values of
- * the configuration.
+ * Compares the steps that TLC takes in some states with those of the prover's encoding, where the constants have the
+ * values of the configuration.
  */
 public final class TranslatedSteps {
   private static final int WALKS = 20;
