@@ -83,7 +83,7 @@ final class Subsets {
 
   /** Returns what stands for a set among the arguments of a function. */
   List<Expr<?>> arguments(Container set, Type element) {
-    return few(element).map(all -> all.stream().<Expr<?>>map(set.contains()::apply).toList())
+    return few(element).map(all -> all.stream().<Expr<?>>map(set.contains()).toList())
         .orElseGet(() -> List.of(sort(element).asArgument(term(set, sort(element), "set"))));
   }
 
