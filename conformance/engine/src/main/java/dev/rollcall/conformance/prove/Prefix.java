@@ -21,7 +21,7 @@ final class Prefix {
   final List<Integer> ranges;
   /** Literal {@code 2 * i} is application i, and literal {@code 2 * i + 1} its negation. */
   final List<Application> applications = new ArrayList<>();
-  private final Map<Sample, List<BitSet>> rows = new IdentityHashMap<>();
+  private final IdentityHashMap<Sample, List<BitSet>> rows = new IdentityHashMap<>();
   private final Map<BitSet, BitSet> interned = new HashMap<>();
 
   /**

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.conformance.prove.Prover.UnprovableException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.Value;
-import dev.rollcall.store.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
