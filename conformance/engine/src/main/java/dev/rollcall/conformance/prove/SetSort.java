@@ -53,7 +53,8 @@ final class SetSort {
   BoolExpr contains(Expr<?> set, Term value) {
     BoolExpr fits = logic.arguments.fits(value, element);
     return fits.equals(logic.no) ? fits : logic.and(fits,
-        (BoolExpr) logic.symbol(name + "contains", z3.mkBoolSort(), logic.arguments.with(List.of(set), value, element)));
+        (BoolExpr) logic.symbol(name + "contains", z3.mkBoolSort(),
+            logic.arguments.with(List.of(set), value, element)));
   }
 
   /** Returns the set of which the condition says no more than that it contains the value. */
@@ -94,9 +95,7 @@ final class SetSort {
     Expr<?> c = z3.mkConst("c#0", sort);
     List<BoolExpr> laws = new ArrayList<>();
     if (isArgument && wanted != Laws.SIZES) {
-      Term x = witness("differs", List.of(a, b));
-      laws.add(logic.forAll(List.of(a, b), List.of(asArgument(a), asArgument(b)), ONCE,
-          logic.implies(logic.same(contains(a, x), contains(b, x)), logic.equal(a, b))));
+      laws.add(extensionality());
     }
     if (!isCounted) {
       return laws;
@@ -115,6 +114,18 @@ final class SetSort {
       laws.add(law(List.of(a, b), ONCE, step(a, b)));
     }
     return laws;
+  }
+
+  /** Returns that sets with the same elements are the same argument. */
+  BoolExpr extensionality() {
+    if (!isArgument) {
+      return logic.yes;
+    }
+    Expr<?> a = z3.mkConst("a#0", sort);
+    Expr<?> b = z3.mkConst("b#0", sort);
+    Term x = witness("differs", List.of(a, b));
+    return logic.forAll(List.of(a, b), List.of(asArgument(a), asArgument(b)), ONCE,
+        logic.implies(logic.same(contains(a, x), contains(b, x)), logic.equal(a, b)));
   }
 
   /** Returns that all sets consist of the same few elements, and have their true sizes. It is no law. */
@@ -160,7 +171,9 @@ final class SetSort {
     return logic.implies(meets(a, b), logic.and(contains(a, x), contains(b, x)));
   }
 
-  /** Of two subsets of c, the sizes add up to at most |c| if they are disjoint, and to at least |c| if they cover it. */
+  /**
+   * Of two subsets of c, the sizes add up to at most |c| if they are disjoint, and to at least |c| if they cover it.
+   */
   private BoolExpr sums(Expr<?> a, Expr<?> b, Expr<?> c) {
     Expr<IntSort> sum = z3.mkAdd(size(a), size(b));
     Term x = witness("uncovered", List.of(a, b, c));

@@ -49,7 +49,8 @@ final class Sets {
   /** The set of those values whose conditions are true. */
   Container among(Type type, List<Term> values, List<BoolExpr> conditions) {
     Function<Function<Term, BoolExpr>, BoolExpr> each = formula -> logic.and(
-        IntStream.range(0, values.size()).mapToObj(i -> logic.implies(conditions.get(i), formula.apply(values.get(i)))));
+        IntStream.range(0, values.size())
+            .mapToObj(i -> logic.implies(conditions.get(i), formula.apply(values.get(i)))));
     return logic.set(type, Extent.Size.FINITE,
         value -> logic.not(each.apply(element -> logic.not(logic.equal(element, value)))), each);
   }
@@ -102,7 +103,9 @@ final class Sets {
         });
   }
 
-  /** An element for which the condition is true, if there is one. It may be another each time, unlike that of CHOOSE. */
+  /**
+   * An element for which the condition is true, if there is one. It may be another each time, unlike that of CHOOSE.
+   */
   Term chosen(String name, Container set, Function<Term, BoolExpr> condition) {
     Element element = set.some().apply(name);
     logic.know(logic.or(set.each().apply(other -> logic.not(condition.apply(other))),
@@ -117,7 +120,12 @@ final class Sets {
 
   /** UNION. */
   Container flat(Container sets) {
-    Type.SetOf members = sets.element() instanceof Type.SetOf set ? set : new Type.SetOf(Basic.ANY, true);
+    // A filter may have removed the names from a set that has both.
+    Type type = sets.element() instanceof Type.Union union ? union.other() : sets.element();
+    if (type != Basic.ANY && !(type instanceof Type.SetOf)) {
+      throw logic.unexpected(sets, "a set of sets");
+    }
+    Type.SetOf members = type instanceof Type.SetOf set ? set : new Type.SetOf(Basic.ANY, true);
     return new Container(members.element(), Extent.of(sets.isFinite() && members.areFinite()),
         value -> logic.not(sets.each().apply(set -> logic.not(container(set).contains().apply(value)))),
         formula -> sets.each().apply(set -> container(set).each().apply(formula)), name -> {

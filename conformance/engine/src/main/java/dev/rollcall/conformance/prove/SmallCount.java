@@ -9,7 +9,9 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Counts a set value by value where the constant sets are small, so that a counterexample has true sizes. Stateless. */
+/**
+ * Counts a set value by value where the constant sets are small, so that a counterexample has true sizes. Stateless.
+ */
 final class SmallCount {
   private static final int LEAST = -1;
   private static final int GREATEST = 9;
@@ -24,7 +26,8 @@ final class SmallCount {
     }
     record Count(Expr<IntSort> value, BoolExpr isExact) {}
     Count count = logic.binding(set.element(), element -> {
-      double values = element.parts().stream().mapToDouble(part -> values(logic, part).size()).reduce(1, (a, b) -> a * b);
+      double values =
+          element.parts().stream().mapToDouble(part -> values(logic, part).size()).reduce(1, (a, b) -> a * b);
       if (values == 0 || values > MOST_VALUES) {
         return new Count(logic.z3.mkInt(0), logic.no);
       }

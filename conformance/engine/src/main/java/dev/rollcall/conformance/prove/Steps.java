@@ -297,10 +297,10 @@ final class Steps {
     return when(truth(formula, scope, step), step);
   }
 
-  /** A variable in {@code Nat \cup {None}} has a number even where it is None, as {@code busy => x > 0} needs one. */
+  /** A variable in {@code Nat \cup {None}} has some number even where it is None: {@code busy => x > 0} needs one. */
   private Term shaped(Symbol variable, Term value) {
     return former != null && former.get(variable) instanceof Term.Union union && value.isName()
-        ? new Term.Union(logic.yes, value, union.other()) : value;
+        ? new Term.Union(logic.yes, value, logic.unspecified(union.other())) : value;
   }
 
   private List<Step> cases(List<Expression> pairs, Scope scope, Step step) {
@@ -368,7 +368,9 @@ final class Steps {
     return variable == null || step.values.containsKey(variable) ? null : variable;
   }
 
-  /** Returns the variable that an expression is, maybe under another name in an instantiated module; null if it is none. */
+  /**
+   * Returns the variable that an expression is, maybe under another name in an instantiated module; null if it is none.
+   */
   private static Symbol variable(Expression expression, Scope scope) {
     if (!(expression instanceof Use use)) {
       return null;

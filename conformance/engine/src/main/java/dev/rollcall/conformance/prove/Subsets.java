@@ -88,7 +88,7 @@ final class Subsets {
 
   /** Returns what stands for a set among the arguments of a function. */
   List<Expr<?>> arguments(Container set, Type element) {
-    return few(element).map(all -> all.stream().<Expr<?>>map(set.contains()::apply).toList())
+    return few(element).map(all -> all.stream().<Expr<?>>map(set.contains()).toList())
         .orElseGet(() -> List.of(sort(element).asArgument(term(set, sort(element), "set"))));
   }
 
@@ -115,11 +115,14 @@ final class Subsets {
   private Optional<List<Term>> listed(Container set) {
     int outside = logic.depth();
     List<Term> candidates = new ArrayList<>();
-    set.each().apply(element -> {
-      candidates.add(logic.depth() == outside ? element : null);
+    BoolExpr areAll = set.each().apply(element -> {
+      if (logic.depth() > outside) {
+        return logic.no;
+      }
+      candidates.add(element);
       return logic.yes;
     });
-    return candidates.contains(null) ? Optional.empty() : Optional.of(candidates);
+    return areAll.equals(logic.yes) ? Optional.of(candidates) : Optional.empty();
   }
 
   static void requireFinite(Container set) {
@@ -191,7 +194,7 @@ final class Subsets {
 
   /** The same if all sets together have at most so many elements. A counterexample with these has true sizes. */
   List<BoolExpr> fewElements(List<BoolExpr> formulas, int most) {
-    return facts(formulas, sort -> List.of(sort.fewElements(most)));
+    return facts(formulas, sort -> List.of(sort.fewElements(most), sort.extensionality()));
   }
 
   private List<BoolExpr> facts(List<BoolExpr> formulas, Function<SetSort, List<BoolExpr>> ofSort) {
@@ -199,7 +202,8 @@ final class Subsets {
     SetSort numbers = sorts.get(Type.Basic.INTEGER);
     if (numbers != null && numbers.isCounted()) {
       List.copyOf(intervals.values())
-          .forEach(interval -> facts.add(logic.equal(numbers.size(term(interval, numbers, "set"), true), size(interval, ""))));
+          .forEach(interval -> facts
+              .add(logic.equal(numbers.size(term(interval, numbers, "set"), true), size(interval, ""))));
     }
     // The laws of sets of sets bring up further sorts and sets.
     for (int i = 0; i < sorts.size(); i++) {

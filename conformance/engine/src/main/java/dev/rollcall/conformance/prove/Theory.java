@@ -23,8 +23,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The facts that a proof takes for granted: the constants may have any values that the modules ASSUME, of the kind that the
- * configuration gives them; a variable is an element of the set that an invariant names. Not thread-safe.
+ * The facts that a proof takes for granted: the constants may have any values that the modules ASSUME, of the kind that
+ * the configuration gives them; a variable is an element of the set that an invariant names. Not thread-safe.
  */
 final class Theory {
   final Translator translator;
@@ -72,7 +72,9 @@ final class Theory {
    */
   static Optional<String> range(Symbol constant, Spec spec) {
     if (!(spec.constants().get(constant) instanceof Value.Str word)) {
-      return Optional.of(constant.name());
+      // The length of a configured sequence is part of its type, which "for any" alone would hide.
+      return Optional.of(constant.name() + shape(constant, spec)
+          .filter(type -> type.contains(Type.Tuple.class::isInstance)).map(type -> " \\in " + type).orElse(""));
     }
     return spec.constants().entrySet().stream()
         .filter(set -> isOfAtoms(set.getValue()) && ((Value.Set) set.getValue()).contains(word)).findFirst()
@@ -87,7 +89,8 @@ final class Theory {
 
   private void defineAtoms(Symbol constant, Value value) {
     if (isOfAtoms(value)) {
-      Container any = (Container) logic.named(constant.name(), new Type.SetOf(logic.atoms(constant.name()), true), List.of());
+      Container any =
+          (Container) logic.named(constant.name(), new Type.SetOf(logic.atoms(constant.name()), true), List.of());
       sets.put(constant, any);
       translator.define(constant, any);
     }
@@ -138,7 +141,9 @@ final class Theory {
     return any;
   }
 
-  /** Takes from {@code c \in S}, {@code c \subseteq S} and {@code \A x \in R : c(x) \in S} what kind of constant c is. */
+  /**
+   * Takes from {@code c \in S}, {@code c \subseteq S} and {@code \A x \in R : c(x) \in S} what kind of constant c is.
+   */
   private void defineTyped(Expression assumption) {
     if (!(assumption instanceof Apply formula)) {
       return;

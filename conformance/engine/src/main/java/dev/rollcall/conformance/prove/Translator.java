@@ -36,8 +36,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Evaluates expressions to terms. A formula that cannot be said to Z3 may be true or false: a proof then holds whatever it
- * is, so nothing that is false is proved. Not thread-safe.
+ * Evaluates expressions to terms. A formula that cannot be said to Z3 may be true or false: a proof then holds whatever
+ * it is, so nothing that is false is proved. Not thread-safe.
  */
 final class Translator {
   private static final Pattern ABSTRACTION = Pattern.compile("@(\\d+)");
@@ -80,7 +80,8 @@ final class Translator {
   /** Returns where the formulas may have other values than in TLA+, with why. */
   Map<Place, String> abstractionsIn(List<BoolExpr> formulas) {
     Map<Place, String> found = new LinkedHashMap<>();
-    Connectives.applications(formulas).stream().map(part -> ABSTRACTION.matcher(part.getFuncDecl().getName().toString()))
+    Connectives.applications(formulas).stream()
+        .map(part -> ABSTRACTION.matcher(part.getFuncDecl().getName().toString()))
         .filter(Matcher::lookingAt).map(name -> abstractions.get(Integer.parseInt(name.group(1))))
         .forEach(abstraction -> found.putIfAbsent(abstraction.getKey(), abstraction.getValue()));
     return found;

@@ -20,7 +20,7 @@ class CoversTest {
   private static final String ROOM = """
       ---- MODULE Room ----
       EXTENDS Integers
-      CONSTANTS Clients, None, First, Teams, Sizes, Most, Open, Label
+      CONSTANTS Clients, None, First, Teams, Sizes, Most, Open, Label, Range
       VARIABLE inside
       Barred(c) == FALSE
       Floor(n) == 1
@@ -32,6 +32,7 @@ class CoversTest {
       Safe == \\A a, b \\in inside : Alone(a, b)
       Calm == [][inside = {}]_inside
       Left == TRUE
+      Pair == <<1, 2>>
       ====
       """;
   private static final String GENERAL = """
@@ -59,12 +60,16 @@ class CoversTest {
       Zero(n) == 0
       MinusOne == -1
       Wrong == FALSE
+      OtherPair == <<7, 0>>
+      Triple == <<1, 2, 3>>
+      Flags == <<TRUE, FALSE>>
       FairSpec == Spec /\\ \\A c \\in Clients : WF_inside(Enter(c))
       ====
       """;
   private static final String CONFIG = """
       SPECIFICATION Spec
       CONSTANTS Clients = {c1, c2} None = None First = c1 Teams = {{c1}} Sizes = {1} Most = 2 Open = TRUE Label = "a"
+      Range <- Pair
       INVARIANTS Safe Left
       PROPERTY Calm
       """;
@@ -96,31 +101,35 @@ class CoversTest {
     assertThat(mismatch("General", """
         SPECIFICATION FairSpec
         CONSTANTS Clients = {a, b, c} None = None First = c Teams = {} Sizes = {3} Most = 0 Open = FALSE Label = "z"
-        Left <- Wrong
+        Left <- Wrong Range <- OtherPair
         INVARIANTS Safe Left Crowded
         """)).isEmpty();
     assertThat(mismatch("General", CONFIG.replace("SPECIFICATION Spec", "INIT Init NEXT Next"))).isEmpty();
   }
 
   @ParameterizedTest
-  @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
-      SPECIFICATION Spec ; INIT Crowded NEXT Next   ; the initial predicate is not the one that was proved
-      Most = 2           ; Most = 2 Enter <- Rush   ; the next-state relation is not the one that was proved: Enter (
-      Most = 2           ; Most = 2 Barred <- IsFirst ; Barred (General.tla, line 5) differs
-      Most = 2           ; Most = 2 Alone <- Swapped ; Safe is not the one that was proved: Alone (Room.tla, line 11)
-      Most = 2           ; Most = 2 Calm <- Never   ; Calm is not the one that was proved
-      INVARIANTS         ; PROPERTIES               ; Safe is under PROPERTY in the model, but not in the proof
-      Most = 2           ; Most = "two"             ; takes Most to be a natural number, but it is "two"
-      Most = 2           ; Most <- MinusOne         ; takes Most to be a natural number, but it is -1
-      {c1, c2}           ; {c1, 2}                  ; takes Clients to be a set of model values
-      {c1, c2}           ; {c1, None}               ; takes Clients to be a set of model values other than {None}
-      None = None        ; None = c1                ; takes None to be the model value None, but it is c1
-      First = c1         ; First = c3               ; takes First to be an element of Clients, but it is c3
-      {{c1}}             ; {{c3}}                   ; takes Teams to be a set of subsets of Clients
-      {1}                ; {c1}                     ; takes Sizes to be a set of integers
-      TRUE               ; 1                        ; takes Open to be a boolean
-      "a"                ; c1                       ; takes Label to be a string
-      """)
+  @CsvSource(delimiter = ';', quoteCharacter = '`',
+      textBlock = """
+          SPECIFICATION Spec ; INIT Crowded NEXT Next   ; the initial predicate is not the one that was proved
+          Most = 2 ; Most = 2 Enter <- Rush ; the next-state relation is not the one that was proved: Enter (
+          Most = 2           ; Most = 2 Barred <- IsFirst ; Barred (General.tla, line 5) differs
+          Most = 2 ; Most = 2 Alone <- Swapped ; Safe is not the one that was proved: Alone (Room.tla, line 11)
+          Most = 2           ; Most = 2 Calm <- Never   ; Calm is not the one that was proved
+          INVARIANTS         ; PROPERTIES               ; Safe is under PROPERTY in the model, but not in the proof
+          Most = 2           ; Most = "two"             ; takes Most to be a natural number, but it is "two"
+          Most = 2           ; Most <- MinusOne         ; takes Most to be a natural number, but it is -1
+          {c1, c2}           ; {c1, 2}                  ; takes Clients to be a set of model values
+          {c1, c2}           ; {c1, None}               ; takes Clients to be a set of model values other than {None}
+          None = None        ; None = c1                ; takes None to be the model value None, but it is c1
+          First = c1         ; First = c3               ; takes First to be an element of Clients, but it is c3
+          {{c1}}             ; {{c3}}                   ; takes Teams to be a set of subsets of Clients
+          {1}                ; {c1}                     ; takes Sizes to be a set of integers
+          TRUE               ; 1                        ; takes Open to be a boolean
+          "a"                ; c1                       ; takes Label to be a string
+          <- Pair            ; <- Triple                ; an element of (Int \\X Int), but it is <<1, 2, 3>>
+          <- Pair            ; <- Flags                 ; takes Range to be an element of (Int \\X Int)
+          <- Pair            ; = 1                      ; takes Range to be an element of (Int \\X Int), but it is 1
+          """)
   void when_a_definition_or_the_kind_of_a_constant_differs_then_it_is_named(String old, String forged, String reason)
       throws IOException {
     assertThat(mismatch("General", CONFIG.replace(old, forged)).orElseThrow()).contains(reason);

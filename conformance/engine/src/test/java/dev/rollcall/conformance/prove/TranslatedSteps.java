@@ -28,8 +28,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Compares the steps that TLC takes in some states with those of the prover's encoding, where the constants have the values of
- * the configuration.
+ * Compares the steps that TLC takes in some states with those of the prover's encoding, where the constants have the
+ * values of the configuration.
  */
 public final class TranslatedSteps {
   private static final int WALKS = 20;
@@ -233,6 +233,10 @@ public final class TranslatedSteps {
             universe.computeIfAbsent(sorts.getOrDefault(constant.name(), constant.name()), sort -> new TreeSet<>()));
       }
     });
+    // A variable may hold such a model value although no formula compares the two.
+    List<String> apart = spec.modelValues().stream().filter(name -> spec.constants().values().stream()
+        .noneMatch(value -> value instanceof Value.Set set && set.contains(Value.of(name)))).toList();
+    universe.values().forEach(names -> names.addAll(apart));
     Map<String, List<String>> lists = new TreeMap<>();
     universe.values().removeIf(Set::isEmpty);
     universe.forEach((sort, names) -> lists.put(sort, List.copyOf(names)));
