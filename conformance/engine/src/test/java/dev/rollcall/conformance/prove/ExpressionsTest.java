@@ -213,7 +213,8 @@ class ExpressionsTest {
 
     /** The laws are incomplete, so it is only an error if they contradict TLC. */
     private Verdict withLaws(BoolExpr isSame, String text, Value value) {
-      List<BoolExpr> facts = logic.subsets.facts(SetSort.Laws.SUMS);
+      List<BoolExpr> facts = logic.subsets
+          .facts(Stream.concat(Stream.of(solver.getAssertions()), Stream.of(isSame)).toList(), SetSort.Laws.SUMS);
       return isRefuted(facts, logic.not(isSame)) ? new Verdict(text, Verdict.Kind.EQUAL, "")
           : isRefuted(facts, isSame) ? new Verdict(text, Verdict.Kind.DIFFERENT, "cannot be " + value)
               : new Verdict(text, Verdict.Kind.REFUSED, "the laws of finite sets do not decide it");
