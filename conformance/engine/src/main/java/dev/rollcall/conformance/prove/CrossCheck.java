@@ -65,10 +65,10 @@ public record CrossCheck(Result result, long states, long transitions, double se
    * @param bound the number of transitions after which TLC stops; each initial state counts as one
    */
   public static Proof of(Proof proof, TlcRun run, long bound) {
-    if (!proof.holds() && proof.properties().stream().noneMatch(property -> property.status() == Status.PROVED)) {
-      return proof;
-    }
-    return always(proof, run, bound);
+    // Where Z3 has no counterexample, TLC may have one.
+    boolean isUseful = proof.holds() || proof.gaps().stream().anyMatch(gap -> gap.counterexample().isEmpty())
+        || proof.properties().stream().anyMatch(property -> property.status() == Status.PROVED);
+    return isUseful ? always(proof, run, bound) : proof;
   }
 
   /** Does the same even if nothing is proved. */

@@ -13,6 +13,7 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,9 +40,13 @@ final class Diagnosis {
   Gap undecided(Failure failure, Map<Place, String> abstractions) {
     String unassumed = left.isEmpty() || failure.action().equals(TraceState.INIT) ? ""
         : "\nThe proof does not assume the invariants that are left to TLC: " + String.join(", ", left.keySet()) + ".";
+    Map<Place, String> untranslated = new LinkedHashMap<>(abstractions);
+    untranslated.values().removeIf(Translator.COUNTS::equals);
     return new Gap(failure.action(), failure.property(), failure.at(), List.of(), Verdict.NOT_EVALUATED,
-        "Z3 finds neither a proof nor a counterexample with small sets, so the property may still hold." + unassumed
-            + (abstractions.isEmpty() ? "" : "\n" + causes(abstractions)));
+        "Z3 finds neither a proof nor a counterexample with up to " + SmallCase.MOST
+            + " elements in each constant set. "
+            + "The property may hold, or fail only for larger sets: check a larger model with TLC." + unassumed
+            + (untranslated.isEmpty() ? "" : "\n" + causes(untranslated)));
   }
 
   /** @param abstractions returns what is approximated in the step and in the property of the given name */

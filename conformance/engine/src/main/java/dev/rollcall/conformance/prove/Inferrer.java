@@ -30,7 +30,7 @@ public final class Inferrer {
   /** Of constant sets in the search. It grows up to here while the lemmas hold only for small sets. */
   private static final int LAST_SIZE = 5;
   private static final String ADVICE = """
-      The counterexamples of the proof show which states an invariant has to exclude. Write one for some of them, or
+      Run the proof by itself to see the states that an invariant has to exclude. Write one for some of them, or
       define an operator for a condition that no clause can express, such as one with \\E, and use it in a guard or an
       invariant. Then search again. The properties may also be false for other constants: check a larger model.""";
 
@@ -139,7 +139,7 @@ public final class Inferrer {
     Proof proof = Extension.apply(run, module, line, model -> prove(model, "proving with lemmas"));
     String text = "the proof holds with " + (lemmas.size() == 1 ? "1 lemma" : lemmas.size() + " lemmas")
         + (budget.isSpent() ? ", which were not minimized within the time limit\n" : "\n") + proof.text()
-        + "\n\nAdd to the end of " + run.rootModule() + ".tla:\n\n" + module
+        + "\n\nAdd to " + run.rootModule() + ".tla, above its closing line (====):\n\n" + module
         + "\n\nAdd to the configuration " + run.model() + ":\n\n" + line;
     return Optional.of(new Inference(Result.FOUND, definitions, line, proof, text)).filter(Inference::holds);
   }

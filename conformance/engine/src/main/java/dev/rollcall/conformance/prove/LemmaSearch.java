@@ -62,7 +62,7 @@ final class LemmaSearch implements AutoCloseable {
     SortedSet<Lemma> needed = new TreeSet<>();
     try {
       while (needed.size() < lemmas.size()) {
-        budget.report("simplifying " + lemmas.size() + " lemmas");
+        budget.report("simplifying the lemmas, now " + lemmas.size());
         Lemma worst = (needed.isEmpty() ? lemmas : lemmas.headSet(needed.first())).last();
         Optional<SortedSet<Lemma>> simpler = sufficient(needed, shapes.subList(0, shapes.indexOf(worst.shape()) + 1),
             lemma -> lemma.compareTo(worst) < 0);

@@ -59,9 +59,10 @@ public record Proof(
   public String text() {
     long proved = properties.stream().filter(property -> property.status() == Status.PROVED).count();
     StringBuilder text =
-        new StringBuilder(String.format(Locale.ROOT, "%,d of %,d properties proved %s; %,d formulas, %.1f s",
+        new StringBuilder(String.format(Locale.ROOT, "%,d of %,d properties proved %s; %,d %s, %.1f s",
             proved, properties.size(),
-            constants.isEmpty() ? "without bounds" : "for any " + String.join(", ", constants), obligations, seconds));
+            constants.isEmpty() ? "without bounds" : "for any " + String.join(", ", constants), obligations,
+            obligations == 1 ? "formula" : "formulas", seconds));
     properties.stream().filter(property -> property.status() == Status.LEFT)
         .collect(Collectors.groupingBy(Property::reason, LinkedHashMap::new, Collectors.toList()))
         .forEach((reason, all) -> text.append("\nleft to TLC: ").append(all.size() <= MOST_NAMED

@@ -40,7 +40,9 @@ final class StepSolver {
     MODELS,
     /** From the terms that it has. It finds no counterexamples then. */
     TERMS,
-    /** From either. */
+    /** The same for nested quantifiers at once: by itself, one over an interval may have no term that fits. */
+    NESTED_TERMS,
+    /** From models and from terms. */
     BOTH
   }
 
@@ -85,17 +87,24 @@ final class StepSolver {
     List<Laws> useful = subsets.usefulLaws();
     if (useful.isEmpty()) {
       return false;
-    } else if (proves(formulas.get(0), counts ? Laws.SUMS : Laws.SIZES, counts ? SOME_WORK / 3 : LITTLE_WORK)) {
+    } else if (proves(formulas.get(0), counts ? Laws.SUMS : Laws.SIZES, Instances.TERMS,
+        counts ? SOME_WORK / 3 : LITTLE_WORK)) {
       return true;
     }
     List<BoolExpr> open = formulas.stream().filter(formula -> FEW.stream().noneMatch(most -> canBeFalse(formula,
         subsets.fewElements(withKnown(formula), most), Instances.BOTH, SOME_WORK) == Status.SATISFIABLE)).toList();
-    return useful.stream().anyMatch(laws -> open.stream()
-        .anyMatch(formula -> proves(formula, laws, laws == Laws.ALL ? 3 * SOME_WORK : SOME_WORK)));
+    for (Laws laws : useful) {
+      for (Instances instances : List.of(Instances.TERMS, Instances.NESTED_TERMS)) {
+        if (open.stream().anyMatch(formula -> proves(formula, laws, instances, SOME_WORK))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
-  private boolean proves(BoolExpr formula, Laws laws, int work) {
-    return canBeFalse(formula, subsets.facts(withKnown(formula), laws), Instances.TERMS, work) == Status.UNSATISFIABLE;
+  private boolean proves(BoolExpr formula, Laws laws, Instances instances, int work) {
+    return canBeFalse(formula, subsets.facts(withKnown(formula), laws), instances, work) == Status.UNSATISFIABLE;
   }
 
   private List<BoolExpr> withKnown(BoolExpr formula) {
@@ -117,10 +126,12 @@ final class StepSolver {
     params.add("rlimit", work);
     params.add("ctrl_c", false);
     params.add("auto_config", false);
-    params.add("mbqi", instances != Instances.TERMS);
+    boolean findsCounterexamples = instances == Instances.MODELS || instances == Instances.BOTH;
+    params.add("mbqi", findsCounterexamples);
     params.add("ematching", instances != Instances.MODELS);
-    if (instances == Instances.TERMS) {
+    if (!findsCounterexamples) {
       params.add("case_split", GOAL_DIRECTED);
+      params.add("pull_nested_quantifiers", instances == Instances.NESTED_TERMS);
     }
     Solver solver = encoding.z3.mkSimpleSolver();
     solver.setParameters(params);

@@ -40,6 +40,8 @@ import java.util.stream.Stream;
  * it is, so nothing that is false is proved. Not thread-safe.
  */
 final class Translator {
+  /** The reason of a size that is known only by the laws of finite sets. */
+  static final String COUNTS = "counts a set that is too large to list";
   private static final Pattern ABSTRACTION = Pattern.compile("@(\\d+)");
 
   final Logic logic;
@@ -319,7 +321,7 @@ final class Translator {
     /** Of a set that may be infinite it is only known whether it is empty. */
     private Whole size(Container set) {
       if (set.isFinite()) {
-        return new Whole(logic.subsets.size(set, abstraction("counted", apply.at(), "counts a large set")));
+        return new Whole(logic.subsets.size(set, abstraction("counted", apply.at(), COUNTS)));
       }
       unknown.putIfAbsent(apply.at(), Subsets.mayBeInfinite(set));
       Term others = logic.any(abstraction("size", apply.at(), Subsets.mayBeInfinite(set)), Basic.INTEGER);

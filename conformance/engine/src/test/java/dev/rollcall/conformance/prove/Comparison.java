@@ -114,8 +114,9 @@ final class Comparison {
         all.add(
             logic.all(set.element(), element -> logic.implies(set.contains().apply(element), isOne.apply(element))));
         if (set.element().contains(Type.SetOf.class::isInstance)) {
-          // Z3 knows that a set exists only if a term stands for it.
-          elements.forEach(element -> logic.arguments.with(List.of(), term(element, set.element()), set.element()));
+          // Z3 knows that a set exists only if a term for it occurs in the formula.
+          elements.forEach(element -> logic.arguments.with(List.of(), term(element, set.element()), set.element())
+              .forEach(part -> all.add(logic.z3.mkEq(part, part))));
         }
         Element some = set.some().apply("some");
         all.add(logic.implies(some.condition(), isOne.apply(some.value())));

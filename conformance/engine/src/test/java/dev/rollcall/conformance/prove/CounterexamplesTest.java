@@ -30,8 +30,8 @@ class CounterexamplesTest {
         "---- MODULE M ----\nEXTENDS Integers, Sequences, TLC\n" + module + "====\n");
     Path cfg = Files.writeString(directory.resolve("M.cfg"), "SPECIFICATION Spec\n" + config + "\n");
     Proof proof = Prover.prove(TlcRun.of(file, cfg), 1, (done, all) -> {});
-    assertThat(proof.holds()).isFalse();
-    return proof.gaps();
+    assertThat(proof.properties()).anyMatch(property -> property.status() != Proof.Status.PROVED);
+    return proof.allGaps();
   }
 
   private Gap gap(Verdict verdict, String module, String config) throws IOException {
