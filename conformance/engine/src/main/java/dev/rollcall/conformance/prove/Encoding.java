@@ -139,11 +139,11 @@ final class Encoding implements AutoCloseable {
     return initial.contains(step);
   }
 
-  /** Returns a solver that gives up at a limit, which Z3 knows under this name. */
-  Solver solver(String limit, int most) {
+  /** Returns a solver that gives up after so much work, in Z3's own unit. */
+  Solver solver(int most) {
     Solver solver = z3.mkSolver();
     Params params = z3.mkParams();
-    params.add(limit, most);
+    params.add("rlimit", most);
     // Otherwise Z3 handles Ctrl-C itself, and gives up only one formula.
     params.add("ctrl_c", false);
     solver.setParameters(params);

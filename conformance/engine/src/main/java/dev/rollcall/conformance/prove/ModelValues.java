@@ -242,17 +242,13 @@ final class ModelValues {
   }
 
   private static Optional<List<List<Term>>> product(List<Optional<List<Term>>> parts) {
-    List<List<Term>> all = List.of(List.of());
+    int size = 1;
     for (Optional<List<Term>> part : parts) {
-      if (part.isEmpty() || all.size() * part.get().size() > MOST) {
+      if (part.isEmpty() || size * part.get().size() > MOST) {
         return Optional.empty();
       }
-      all = all.stream().flatMap(former -> part.get().stream().map(next -> {
-        List<Term> longer = new ArrayList<>(former);
-        longer.add(next);
-        return longer;
-      })).toList();
+      size *= part.get().size();
     }
-    return Optional.of(all);
+    return Optional.of(Vocabulary.product(parts.stream().map(Optional::orElseThrow).toList()));
   }
 }

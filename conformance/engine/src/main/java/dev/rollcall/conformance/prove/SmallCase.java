@@ -105,7 +105,7 @@ final class SmallCase {
   }
 
   private static Solver solver(Encoding encoding, List<BoolExpr> formulas) {
-    Solver solver = encoding.solver("rlimit", MOST_WORK);
+    Solver solver = encoding.solver(MOST_WORK);
     solver.add(formulas.toArray(BoolExpr[]::new));
     return solver;
   }

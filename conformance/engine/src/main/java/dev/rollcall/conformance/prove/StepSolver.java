@@ -50,7 +50,7 @@ final class StepSolver {
     this.encoding = encoding;
     this.subsets = encoding.logic.subsets;
     this.known = known;
-    this.shared = encoding.solver("rlimit", SOME_WORK);
+    this.shared = encoding.solver(SOME_WORK);
     shared.add(known.toArray(BoolExpr[]::new));
   }
 

@@ -88,7 +88,7 @@ final class Vacuity {
   }
 
   private Status check(List<BoolExpr> conditions) {
-    Solver solver = encoding.solver("rlimit", MOST_WORK);
+    Solver solver = encoding.solver(MOST_WORK);
     solver.add(encoding.known(true, conditions).toArray(BoolExpr[]::new));
     return solver.check();
   }

@@ -92,7 +92,8 @@ final class Vocabulary {
 
   private void addRanges(TlcRun run) {
     Map<String, List<Bound>> bounds = new LinkedHashMap<>();
-    formulas.bounds.forEach(bound -> text(bound.set(), List.of()).filter(text -> isConstant(bound.set()))
+    Search variables = Search.forVariables();
+    formulas.bounds.forEach(bound -> text(bound.set(), List.of()).filter(text -> !variables.in(bound.set(), null))
         .ifPresent(text -> bounds.computeIfAbsent(text, key -> new ArrayList<>()).add(bound)));
     Map<String, Value> values = Tlc.evaluate(run.withSets(bounds.keySet()), tlc -> tlc.spec().constants());
     Set<Term> seen = new HashSet<>();
@@ -113,11 +114,6 @@ final class Vocabulary {
   private static boolean isSimple(Type element) {
     return !(element instanceof Type.Tuple)
         && !element.contains(part -> part instanceof Type.Function || part instanceof Type.Sequence);
-  }
-
-  private static boolean isConstant(Expression expression) {
-    return Formulas.symbols(expression).allMatch(
-        symbol -> symbol.kind() != Symbol.Kind.VARIABLE && (symbol.body() == null || isConstant(symbol.body())));
   }
 
   private Optional<String> text(Expression expression, List<Symbol> params) {
