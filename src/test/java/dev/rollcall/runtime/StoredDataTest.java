@@ -3,6 +3,7 @@ package dev.rollcall.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ClusterLock.Held;
 import dev.rollcall.NodeState;
 import dev.rollcall.doctor.Doctor;
 import dev.rollcall.protocol.journal.JournalReader;
@@ -25,6 +26,7 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -45,6 +47,7 @@ class StoredDataTest {
   private static final String WITHOUT_TAGS = "format-1-without-tags"; // Written by db8543a.
   private static final String WITH_JOURNAL = "format-1-with-journal"; // By e7b0a50f.
   private static final String WITH_ELECTIONS = "format-1-with-elections"; // By 5cb8cbb0.
+  private static final String WITH_LOCKS = "format-1-with-locks"; // By 9e963e32.
   private static final Keys KEYS = new Keys("orders");
   private static final ActorId VACATED = ActorId.of("cart-1");
   private static final List<ActorId> PLACED =
@@ -99,7 +102,7 @@ class StoredDataTest {
   }
 
   @ParameterizedTest
-  @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68"})
+  @CsvSource({WITHOUT_TAGS + ", 0", WITH_JOURNAL + ", 85", WITH_ELECTIONS + ", 68", WITH_LOCKS + ", 71"})
   void when_an_earlier_build_kept_a_journal_then_all_its_events_are_read(String name, long events) throws IOException {
     JournalReader journal = new JournalReader(open(name), KEYS);
     assertThat(journal.read(Versionstamp.NONE, Long.MAX_VALUE, event -> {})).isEqualTo(events);
@@ -137,11 +140,35 @@ class StoredDataTest {
     assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
   }
 
+  @Test
+  void when_a_member_takes_over_the_workers_and_locks_of_an_earlier_build_then_they_open_and_their_terms_go_on()
+      throws IOException {
+    MemoryStore store = open(WITH_LOCKS);
+    assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
+    List<ActorId> opened = new ArrayList<>();
+    ManualMember n2 = new ManualMember(KEYS, "n2", store, (actor, fence) -> {
+      opened.add(actor);
+      return () -> opened.remove(actor);
+    });
+    n2.driver().join();
+    CompletableFuture<Long> invoices = n2.driver().lock("invoices").request().thenApply(Held::term);
+    CompletableFuture<Long> imports = n2.driver().lock("import").request().thenApply(Held::term);
+    CompletableFuture<Long> reports = n2.driver().election("reports").campaign();
+    n2.pass(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
+
+    assertThat(opened).hasSize(12).doesNotHaveDuplicates();
+    assertThat(invoices).isCompletedWithValue(4L);
+    assertThat(imports).isCompletedWithValue(2L);
+    assertThat(reports).isCompletedWithValue(2L);
+    assertThat(new Doctor(store, "orders").examine().orElseThrow().defects()).isEmpty();
+  }
+
   /** So members of that build can run beside members of this one. */
   @ParameterizedTest
   @CsvSource({
       WITH_JOURNAL + ", nodes heartbeats receipts primary actors journal",
-      WITH_ELECTIONS + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
+      WITH_ELECTIONS + ", nodes heartbeats receipts primary actors journal changes elections/actors",
+      WITH_LOCKS + ", nodes heartbeats receipts primary actors journal changes elections/actors"})
   void when_this_build_writes_what_an_earlier_one_stored_then_the_bytes_are_the_same(String name, String kinds)
       throws IOException {
     Set<String> compared = new HashSet<>();

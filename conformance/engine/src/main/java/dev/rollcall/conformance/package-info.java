@@ -11,6 +11,7 @@
  *   <li>{@link dev.rollcall.conformance}: Conformance, ConformanceTests, Proofs
  *   <li>{@link dev.rollcall.conformance.adopt}: AnnotatedSystem, In, MayDiffer, SpecAction, SpecDomain, SpecInit,
  *       SpecInvariant, SpecParam, SpecState, SpecStore, SpecVariable, StoreFailures, Unobserved, Wanted
+ *   <li>{@link dev.rollcall.conformance.exec}: ChildProcess
  *   <li>{@link dev.rollcall.conformance.explore}: Check, ChoiceCounts, ClosedExplorer.Options, ClosedModel,
  *       EffectCoverage, ExplorableSystem, Exploration, ExploreOptions, Explorer, GraphDigest, ReplayedSystem,
  *       StoreFault, Variant

@@ -42,7 +42,7 @@ class CompatibilityTest {
   private static final Path DOCS = Path.of("..", "..", "docs");
   /** The pages for users of the engine. */
   private static final List<String> PAGES = List.of("guides/own-specification.md", "guides/own-proofs.md",
-      "guides/own-logs.md", "guides/running-checks.md", "reference/engine.md");
+      "guides/own-logs.md", "guides/other-languages.md", "guides/running-checks.md", "reference/engine.md");
   private static final Pattern CODE = Pattern.compile("(?<!`)`[^`\n]+`(?!`)|import dev\\.rollcall\\.[\\w.]+;");
   private static final Path ENGINE_JAVADOC =
       Path.of("../engine/src/main/java/dev/rollcall/conformance/package-info.java");

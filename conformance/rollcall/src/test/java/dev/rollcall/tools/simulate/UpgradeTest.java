@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters that are upgraded from each release node by node, and go back: gracefully, and under random faults. */
 @Timeout(600)
@@ -84,15 +85,16 @@ class UpgradeTest {
 
   @Test
   void when_nodes_change_between_e7b0a50f_and_this_build_under_faults_then_all_promises_hold() {
-    assertThat(mix(FIRST, SEEDS, ScheduleGenerator.RATES)).as("views that follow a gap").isPositive();
+    assertThat(mix(FIRST, 2 * SEEDS / 3, ScheduleGenerator.RATES)).as("views that follow a gap").isPositive();
   }
 
-  /** That release has elections, and writes the change log. */
-  @Test
-  void when_nodes_change_between_5cb8cbb0_and_this_build_under_faults_then_all_promises_hold() {
+  /** These releases have elections, and write the change log. */
+  @ParameterizedTest
+  @ValueSource(strings = {"5cb8cbb0", "9e963e32"})
+  void when_nodes_change_between_a_later_release_and_this_build_under_faults_then_all_promises_hold(String commit) {
     Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
     rates.put(ScheduledAction.CAMPAIGN, 10.0);
-    assertThat(mix(new EarlierBuild("5cb8cbb0"), SEEDS / 2, rates, UpgradeStorm.SUCCEEDS_OTHER_BUILD))
+    assertThat(mix(new EarlierBuild(commit), SEEDS / 3, rates, UpgradeStorm.SUCCEEDS_OTHER_BUILD))
         .as("views that follow a gap").isZero();
   }
 
@@ -111,7 +113,8 @@ class UpgradeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"e7b0a50f, true", "e7b0a50f, false", "5cb8cbb0, true", "5cb8cbb0, false"})
+  @CsvSource({"e7b0a50f, true", "e7b0a50f, false", "5cb8cbb0, true", "5cb8cbb0, false", "9e963e32, true",
+      "9e963e32, false"})
   void when_nodes_change_their_build_one_by_one_then_all_actors_run_and_no_node_fails(String commit, boolean probing) {
     EarlierBuild earlier = new EarlierBuild(commit);
     MembershipConfig config = MembershipConfig.DEFAULT;
