@@ -10,7 +10,6 @@ import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
-import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -28,7 +26,6 @@ import java.util.stream.Collectors;
  * of the kinds that the proof takes for granted, and they satisfy the proof's assumptions. Thread-safe.
  */
 public final class Covers {
-  private static final Pattern AXIOM = Pattern.compile("^\\s*AXIOM\\b", Pattern.MULTILINE);
   private static final String BOTH = "RollcallCovers";
 
   private final Path specDir;
@@ -50,7 +47,7 @@ public final class Covers {
   public Optional<String> mismatch(Manifest.Proof proof, Set<String> proved, Manifest.Configured model)
       throws IOException {
     for (Path module : ModuleFiles.of(specDir, proof.module())) {
-      if (AXIOM.matcher(TextFile.read(module)).find()) {
+      if (ModuleFiles.outline(module).hasAxiom()) {
         return Optional.of(module.getFileName() + " has an AXIOM, which TLC does not evaluate; write ASSUME instead");
       }
     }

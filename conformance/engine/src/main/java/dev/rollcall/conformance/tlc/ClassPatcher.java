@@ -1,7 +1,12 @@
 package dev.rollcall.conformance.tlc;
 
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
@@ -12,12 +17,18 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
-/** Leads calls that TLC makes, and uses of a class, to {@code engine.TlcHooks}, which says of each why. */
+/**
+ * Leads calls that TLC makes, and uses of a class, to {@code engine.TlcHooks}, which says of each why. Uses of the JDK
+ * are replaced wherever they occur. Any other patch has its place, and a jar without that place is rejected.
+ */
 final class ClassPatcher extends ClassVisitor {
   private static final String HOOKS = ClassPatcher.class.getPackageName().replace('.', '/') + "/engine/TlcHooks";
   private static final String FUNCTION = "tlc2/value/impl/FcnLambdaValue";
   private static final String LIVENESS = "tlc2/tool/liveness/Liveness";
   private static final String WRITER = "tlc2/util/IStateWriter";
+
+  private static final String TO_TUPLE = FUNCTION + ".toTuple";
+  private static final String TO_DNF = "tlc2/tool/liveness/LNConj.toDNF";
 
   private static final Map<String, String> CLASSES = Map.of("java/rmi/server/UnicastRemoteObject", HOOKS + "$Local");
 
@@ -58,17 +69,36 @@ final class ClassPatcher extends ClassVisitor {
       "tlc2/tool/liveness/TBPar.isLocallyConsistent()Z", new Shortcut("containsFalse", false));
 
   private final String caller;
+  /** The places of the patches that have matched. */
+  private final Set<String> matched;
 
-  private ClassPatcher(ClassVisitor next, String caller) {
+  private ClassPatcher(ClassVisitor next, String caller, Set<String> matched) {
     super(Opcodes.ASM9, next);
     this.caller = caller;
+    this.matched = matched;
+  }
+
+  /**
+   * Returns the patches that do not match a TLC. Without them, its bugs would be back unnoticed.
+   *
+   * @param classFiles its unpatched classes, by name
+   */
+  static List<String> unmatched(Function<String, Optional<byte[]>> classFiles) {
+    List<String> places = Stream.of(OBJECT_CALLS.keySet(), PREDICATES.keySet(), Set.of(TO_TUPLE, TO_DNF))
+        .flatMap(Set::stream).sorted().toList();
+    Set<String> matched = new HashSet<>();
+    places.stream().map(place -> place.substring(0, place.indexOf('.')).replace('/', '.')).distinct()
+        .flatMap(name -> classFiles.apply(name).stream()).map(ClassReader::new).forEach(reader -> reader.accept(
+            new ClassPatcher(new ClassWriter(0), reader.getClassName(), matched), ClassReader.SKIP_DEBUG));
+    return places.stream().filter(place -> !matched.contains(place))
+        .map(place -> "the code for the patch " + place.replace('/', '.')).toList();
   }
 
   static byte[] patch(byte[] classFile) {
     ClassReader reader = new ClassReader(classFile);
     ClassWriter writer = new ClassWriter(0);
     ClassVisitor remapper = new ClassRemapper(writer, new SimpleRemapper(Opcodes.ASM9, CLASSES));
-    reader.accept(new ClassPatcher(remapper, reader.getClassName()), 0);
+    reader.accept(new ClassPatcher(remapper, reader.getClassName(), new HashSet<>()), 0);
     return writer.toByteArray();
   }
 
@@ -81,7 +111,9 @@ final class ClassPatcher extends ClassVisitor {
       return null;
     }
     MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
-    if (caller.equals(FUNCTION) && name.equals("toTuple")) {
+    String method = caller + "." + name;
+    if (method.equals(TO_TUPLE)) {
+      matched.add(TO_TUPLE);
       next.visitCode();
       next.visitVarInsn(Opcodes.ALOAD, 0);
       next.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, name, "(Ltlc2/value/impl/Value;)Ltlc2/value/impl/Value;",
@@ -91,19 +123,21 @@ final class ClassPatcher extends ClassVisitor {
       next.visitEnd();
       return null;
     }
-    Shortcut shortcut = PREDICATES.get(caller + "." + name + descriptor);
+    Shortcut shortcut = PREDICATES.get(method + descriptor);
     return new MethodVisitor(Opcodes.ASM9, next) {
       @Override
       public void visitCode() {
         super.visitCode();
         if (shortcut != null) {
+          matched.add(method + descriptor);
           insert(shortcut, next, descriptor);
         }
       }
 
       @Override
       public void visitInsn(int opcode) {
-        if (opcode == Opcodes.IMUL && caller.equals("tlc2/tool/liveness/LNConj") && name.equals("toDNF")) {
+        if (opcode == Opcodes.IMUL && method.equals(TO_DNF)) {
+          matched.add(TO_DNF);
           super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "countDisjuncts", "(II)I", false);
         } else {
           super.visitInsn(opcode);
@@ -117,12 +151,17 @@ final class ClassPatcher extends ClassVisitor {
 
       @Override
       public void visitMethodInsn(int opcode, String owner, String called, String type, boolean onInterface) {
+        if (method.equals(TO_DNF) && called.equals("multiplyExact")) {
+          // Release 1.8.0 detects the overflow itself.
+          matched.add(TO_DNF);
+        }
         // States are also written to traces, by methods of the same name.
         boolean isOther = called.equals("writeState") && !owner.equals(WRITER);
         String object = isOther ? null : OBJECT_CALLS.get(caller + "." + called);
         if (STATIC_CALLS.contains(owner + "." + called + type)) {
           super.visitMethodInsn(opcode, HOOKS, called, type, false);
         } else if (object != null) {
+          matched.add(caller + "." + called);
           // The object becomes the first argument: the stack is the same.
           super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, called, type.replace("(", "(L" + object + ";"), false);
         } else {

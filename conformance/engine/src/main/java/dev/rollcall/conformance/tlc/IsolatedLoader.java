@@ -33,6 +33,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
 
   private static final String ENGINE_PACKAGE = IsolatedLoader.class.getPackageName() + ".engine.";
   private static final String ENGINE = ENGINE_PACKAGE + "TlcEngine";
+  private static final String LEXER = ENGINE_PACKAGE + "ModuleLexer";
   private static final String DISTRIBUTED_PACKAGE = IsolatedLoader.class.getPackageName() + ".distributed.";
   private static final String DISTRIBUTED_ENGINE = DISTRIBUTED_PACKAGE + "RmiEngine";
   private static final Map<String, Optional<byte[]>> CLASS_FILES = new ConcurrentHashMap<>();
@@ -56,10 +57,10 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
         libraries.stream().map(IsolatedLoader::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 
-  /** Refuses a jar that lacks what {@code engine} uses. */
+  /** Refuses a jar that lacks what {@code engine} uses or {@link ClassPatcher} changes. */
   static void requireUsableJar() {
     if (!Jar.MISSING.isEmpty()) {
-      throw new BadJarException(Path.of(System.getProperty(JAR_PROPERTY)), Jar.MISSING);
+      throw new BadJarException(isBundled() ? jar() : Path.of(System.getProperty(JAR_PROPERTY)), Jar.MISSING);
     }
   }
 
@@ -69,6 +70,10 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
 
   DistributedEngine newDistributedEngine() {
     return (DistributedEngine) create(DISTRIBUTED_ENGINE);
+  }
+
+  ModuleOutline.Lexer newLexer() {
+    return (ModuleOutline.Lexer) create(LEXER);
   }
 
   private Object create(String name) {
@@ -141,12 +146,12 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   }
 
   private static Optional<byte[]> read(String name, ClassLoader source) {
+    return original(name, source).map(bytes -> isTlc(name) ? ClassPatcher.patch(bytes) : bytes);
+  }
+
+  private static Optional<byte[]> original(String name, ClassLoader source) {
     try (InputStream in = source.getResourceAsStream(name.replace('.', '/') + ".class")) {
-      if (in == null) {
-        return Optional.empty();
-      }
-      byte[] bytes = in.readAllBytes();
-      return Optional.of(isTlc(name) ? ClassPatcher.patch(bytes) : bytes);
+      return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read class " + name, e);
     }
@@ -185,9 +190,10 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
     libraries.close();
   }
 
-  /** Checks another jar once. */
+  /** Checks the jar once. The compiler has linked the engine with the bundled one, but knows nothing of patches. */
   private static final class Jar {
-    static final List<String> MISSING =
-        System.getProperty(JAR_PROPERTY) == null ? List.of() : LinkCheck.missing(ENGINE, DISTRIBUTED_ENGINE);
+    static final List<String> MISSING = Stream.of(
+        isBundled() ? List.<String>of() : LinkCheck.missing(ENGINE, DISTRIBUTED_ENGINE, LEXER),
+        ClassPatcher.unmatched(name -> original(name, TLC_SOURCE))).flatMap(List::stream).toList();
   }
 }

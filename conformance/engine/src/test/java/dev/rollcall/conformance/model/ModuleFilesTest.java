@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ModuleFilesTest {
   @TempDir
@@ -53,5 +55,55 @@ class ModuleFilesTest {
     module("Root", "Take(n) == 1\n  Give == 1\n\\* Keep == 1\nLose (n");
     assertThat(Stream.of("Take", "Tak", "T..e", "Give", "Keep", "Lose")
         .filter(name -> ModuleFiles.definition(temp, "Root", name).isPresent())).containsExactly("Take");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"See the configurations (*.cfg).\n", "A 5\" disk ", "\\* ", "It EXTENDS Other.\n", "---> 1 a\n"})
+  void when_text_precedes_the_header_then_it_is_no_part_of_the_module(String preamble) throws IOException {
+    Files.writeString(temp.resolve("Root.tla"), preamble + "---- MODULE Root ---- EXTENDS A (* \"a\" *)\n====\n");
+    module("A", "");
+    module("Other", "");
+    assertThat(reached("Root")).containsExactly("Root", "A");
+  }
+
+  @Test
+  void when_a_file_has_several_modules_then_all_count_but_not_the_text_between_them() throws IOException {
+    module("Root",
+        "---- MODULE Inner ----\n====\nINSTANCE A\n====\n(* ? INSTANCE Other\n---- MODULE Next ----\nEXTENDS B");
+    for (String name : List.of("A", "B", "Other")) {
+      module(name, "");
+    }
+    assertThat(reached("Root")).containsExactly("Root", "A", "B");
+  }
+
+  @Test
+  void when_a_file_replaces_what_a_standard_module_extends_then_it_is_reached() throws IOException {
+    module("Root", "EXTENDS Integers");
+    module("Naturals", "");
+    assertThat(reached("Root")).containsExactly("Root", "Naturals");
+  }
+
+  @Test
+  void when_a_module_ends_within_nested_comments_then_the_next_one_is_read_correctly() throws IOException {
+    module("Broken", "(* (* (*");
+    module("Root", "(* (* nested *) *) INSTANCE A (* after an error *)");
+    module("A", "");
+    assertThat(reached("Broken")).containsExactly("Broken");
+    assertThat(reached("Root")).containsExactly("Root", "A");
+  }
+
+  @Test
+  void when_a_definition_is_commented_out_then_the_real_one_is_found() throws IOException {
+    module("Root", "(*\nTake == 1\n*)\nTake == 2");
+    assertThat(ModuleFiles.definition(temp, "Root", "Take").orElseThrow().text()).isEqualTo("Take == 2");
+  }
+
+  @Test
+  void when_an_axiom_does_not_begin_its_line_then_it_is_found_but_none_in_a_comment() throws IOException {
+    module("With", "(* trusted *) AXIOM FALSE");
+    module("Without", "(*\nAXIOM FALSE\n*)");
+    assertThat(ModuleFiles.outline(temp.resolve("With.tla")).hasAxiom()).isTrue();
+    assertThat(ModuleFiles.outline(temp.resolve("Without.tla")).hasAxiom()).isFalse();
   }
 }

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigFileTest {
   @TempDir
@@ -50,7 +52,13 @@ class ConfigFileTest {
     ConfigFile config = config("INVARIANTS A", " B", "CONSTANTS N = {{a, b}, {\"c, (* d\"}} \\* why", "  Max <- Two",
         "PROPERTIES C", "SPECIFICATION Spec");
     assertThat(config.checkingOnly("B"))
-        .isEqualTo("CONSTANTS N = {{a, b}, { \"c, (* d\" }} Max <- Two\nSPECIFICATION Spec\nINVARIANT B\n");
+        .isEqualTo("CONSTANTS N = {{a, b}, {\"c, (* d\"}} Max <- Two\nSPECIFICATION Spec\nINVARIANT B\n");
     assertThat(config.checkingOnly("C")).endsWith("\nPROPERTY C\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"(* \\* *)", "(* 5\" *)", "CONSTANT Quote = \"\\\"\"", "CONSTANT S = {s}", "\\* old Mac\r"})
+  void when_a_comment_or_a_string_ends_as_tlc_reads_it_then_the_property_after_it_is_kept(String before) {
+    assertThat(ConfigFile.of(before + "INVARIANT A (* \" *)").properties()).containsExactly("A");
   }
 }

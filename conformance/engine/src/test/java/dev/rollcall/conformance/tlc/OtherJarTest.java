@@ -93,6 +93,23 @@ class OtherJarTest {
   }
 
   @Test
+  void a_jar_that_a_patch_does_not_match_is_refused_and_the_patch_named() throws Exception {
+    Path jar = renamed(new Remapper(Opcodes.ASM9) {
+      @Override
+      public String map(String type) {
+        return type.replace("$TableauLiveChecker", "$TableauChecker");
+      }
+
+      @Override
+      public String mapMethodName(String owner, String name, String descriptor) {
+        return name.equals("isLocallyConsistent") || name.equals("toDNF") ? name + "2" : name;
+      }
+    });
+    assertThat(check(jar)).contains("patch tlc2.tool.liveness.LiveCheck$TableauLiveChecker.recordNode",
+        "patch tlc2.tool.liveness.TBPar.isLocallyConsistent", "patch tlc2.tool.liveness.LNConj.toDNF");
+  }
+
+  @Test
   void a_jar_that_is_not_there_is_told() throws Exception {
     assertThat(check(directory.resolve("none.jar"))).contains("none.jar cannot be read");
   }

@@ -104,7 +104,12 @@ public final class SpecFiles implements FilenameToStream {
    * counts as a constant, and TLC evaluates {@code <>(2 * x = 4)} without a state.
    */
   private static String withLevelOfProducts(String naturals) {
-    return naturals.replaceFirst("(?m)^(a\\*b +== )TRUE", "$1{a, b}");
+    String patched = naturals.replaceFirst("(?m)^(a\\*b +== )TRUE", "$1{a, b}");
+    if (patched.equals(naturals)) {
+      throw new IllegalArgumentException("the patch of a*b does not match the module Naturals of this TLC, "
+          + TlcVersion.name() + ". Use the bundled TLC, or release 1.7.4 or 1.8.0.");
+    }
+    return patched;
   }
 
   @Override
