@@ -93,4 +93,36 @@ class CorrectionsTest {
   void when_an_eventuality_cannot_be_evaluated_in_an_initial_state_then_the_run_does_not_pass() throws IOException {
     assertThat(Specs.error(faults("SPECIFICATION Spec PROPERTY UndefinedAtOnce", 1)).message()).contains("Head");
   }
+
+  private CheckResult drawing(String constants) throws IOException {
+    Files.writeString(directory.resolve("Draw.tla"), """
+        ---- MODULE Draw ----
+        EXTENDS Naturals, TLC
+        CONSTANT C
+        VARIABLE x
+        R == INSTANCE Randomization
+        One == 1
+        RandomLooking == 2
+        Element == RandomElement(1..1000000)
+        Sample(n) == R!RandomSubset(n, 1..1000000)
+        Subset == LET some == Sample(2) IN some
+        Init == x = <<C, One>>
+        Next == UNCHANGED x
+        Differs == x # <<C, One>>
+        ====
+        """);
+    return Tlc.check(TlcRun.of(directory, "Draw", Files.writeString(directory.resolve("Draw.cfg"),
+        "INIT Init NEXT Next INVARIANT Differs CONSTANTS " + constants)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"C <- Element", "C <- Subset", "C = 1 One <- Element", "C = 1 One <- [Draw] Element"})
+  void when_a_constant_is_overridden_by_a_random_value_then_the_model_is_rejected(String constants) throws IOException {
+    assertThat(Specs.error(drawing(constants)).message()).contains("is random", "in the module instead");
+  }
+
+  @Test
+  void when_no_override_uses_the_random_definitions_then_the_model_is_checked() throws IOException {
+    assertThat(Specs.violated(drawing("C <- RandomLooking")).property()).isEqualTo("Differs");
+  }
 }

@@ -64,4 +64,10 @@ class SoundnessTest {
     assertThat(error.file()).contains("Changed.cfg");
     assertThat(error.line()).isEqualTo((int) line);
   }
+
+  @Test
+  void when_a_string_with_a_quote_precedes_the_request_for_deadlocks_then_they_are_found() throws IOException {
+    TlcRun run = with(Specs.counter("Deadlock"), "CONSTANT Quote = \"\\\"\"", "CHECK_DEADLOCK TRUE \\* \"");
+    assertThat(Specs.violated(Tlc.check(run)).kind()).isEqualTo(Kind.DEADLOCK);
+  }
 }
