@@ -13,13 +13,14 @@ import java.util.TreeMap;
 /**
  * What TLC's jobs found, each as it goes into the verdict.
  *
+ * @param compared how many models were compared with an unpatched TLC
  * @param kept the names of those that an earlier run did
  */
 record SpecFindings(
     List<Model> models, List<Explored> explorations, List<Witness> witnesses, List<Walk> walks, List<Mutant> mutants,
-    List<Proof> proofs, List<String> kept) {
+    List<Proof> proofs, long compared, List<String> kept) {
   static final SpecFindings NONE =
-      new SpecFindings(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+      new SpecFindings(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
 
   /** What one job found. */
   interface Finding {
@@ -57,6 +58,9 @@ record SpecFindings(
       Map<String, ? extends Map<String, Long>> refused, Map<String, Map<Check, String>> noticed,
       EffectCoverage effects, List<String> problems)
       implements Finding {}
+
+  /** A model that was also checked by an unpatched TLC. */
+  record Comparison(List<String> problems) implements Finding {}
 
   record Witness(Verdict.WitnessRow row, List<String> problems) implements Finding {}
 
@@ -99,7 +103,8 @@ record SpecFindings(
   SpecFindings of(String system) {
     return new SpecFindings(
         models.stream().filter(m -> m.system().equals(system)).toList(),
-        explorations.stream().filter(e -> e.system().equals(system)).toList(), witnesses, walks, mutants, proofs, kept);
+        explorations.stream().filter(e -> e.system().equals(system)).toList(), witnesses, walks, mutants, proofs,
+        compared, kept);
   }
 
   /** Transitions by action, over all models. */

@@ -22,12 +22,14 @@ import dev.rollcall.conformance.mutate.SpecMutants;
 import dev.rollcall.conformance.mutate.StoredCounterexamples;
 import dev.rollcall.conformance.prove.Covers;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.tlc.UnpatchedTlc;
 import dev.rollcall.conformance.tlc.WalkOptions;
 import dev.rollcall.conformance.tlc.WalkResult;
 import dev.rollcall.conformance.trace.ItfReader;
@@ -116,6 +118,17 @@ final class SpecJobs {
             outcome instanceof Outcome.Violated violated ? violated.property() : "", checked.properties(),
             stats.distinct(), stats.transitions(), stats.depth(), stats.seconds(), checked.result().warnings()),
         checked.taken(), checked.digest().map(GraphDigest::toString).orElse(""), checked.isSpecError(), problems);
+  }
+
+  /** Checks all properties of a model twice: as the engine does, and with an unpatched TLC. */
+  SpecFindings.Comparison compare(Manifest.Model model, ProgressListener progress) throws IOException {
+    CheckResult patched = ModelCheck.run(options.specDir(), model, progress).result();
+    return new SpecFindings.Comparison(
+        UnpatchedTlc.difference(ModelCheck.runOf(options.specDir(), model, progress), patched).stream()
+            .map(difference -> "model " + model.name() + ": " + difference + "\nif the model depends on a bug that "
+                + "docs/reference/tlc.md lists as corrected, avoid that construct; otherwise report this as a bug of "
+                + "the engine")
+            .toList());
   }
 
   /** Takes production through a model, and tries variants on the way. The digest is that of the spec's state graph. */

@@ -48,6 +48,8 @@ final class SpecStage {
     /** Production, where the spec's state graph is known. */
     PRODUCTION("conformance"),
     MODELS("models"),
+    /** Only in the full set. */
+    UNPATCHED("unpatched TLC"),
     /** Production with failing stores, with mutants, and where the spec has changed. */
     THE_REST_OF_PRODUCTION("store failures, mutants"),
     THE_REST("walks, witnesses, mutants");
@@ -125,6 +127,11 @@ final class SpecStage {
     models.stream().sorted(Comparator.comparingLong(Manifest.Model::transitions)).forEach(model -> all.add(new Job(
         model.name(), model, Turn.MODELS, SpecFindings.Model.class, () -> hash(model, on),
         progress -> jobs.check(model, provedOf(model), progress))));
+    if (options.set() == ModelSet.FULL) {
+      manifest.modelsOf(ModelSet.QUICK).forEach(model -> all.add(new Job(model.name() + " on unpatched TLC", model,
+          Turn.UNPATCHED, SpecFindings.Comparison.class, () -> on.hash(model, "unpatched"),
+          progress -> jobs.compare(model, progress))));
+    }
     models.stream().filter(model -> !model.liveness()).sorted(Comparator.comparingLong(SpecStage::placeOnProduction))
         .forEach(model -> addExplorations(model, on, all));
     manifest.walksOf(options.set()).forEach(walk -> all.add(new Job(walk.name(), walk, Turn.THE_REST,
@@ -307,7 +314,8 @@ final class SpecStage {
         .filter(Objects::nonNull).map(SpecFindings.Explored.class::cast).toList();
     return new SpecFindings(found(SpecFindings.Model.class, manifest.models()), explorations,
         found(SpecFindings.Witness.class, manifest.witnesses()), found(SpecFindings.Walk.class, manifest.walks()),
-        found(SpecFindings.Mutant.class, manifest.mutants()), found(SpecFindings.Proof.class, manifest.proofs()), kept);
+        found(SpecFindings.Mutant.class, manifest.mutants()), found(SpecFindings.Proof.class, manifest.proofs()),
+        found.values().stream().filter(SpecFindings.Comparison.class::isInstance).count(), kept);
   }
 
   /** The traces for other stores of one system, by model. */

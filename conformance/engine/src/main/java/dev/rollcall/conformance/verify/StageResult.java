@@ -37,6 +37,8 @@ public record StageResult(String stage, String evidence, Set<String> properties)
           count(sum(found.models(), model -> model.row().distinct()), "state") + " of "
               + count(found.models().size(), "model"),
           names(found.models(), model -> model.row().properties()));
+      case UNPATCHED -> new StageResult("comparison with unpatched TLC",
+          "tlc2.TLC has the same verdicts and counts in " + count(found.compared(), "quick model"), Set.of());
       case THE_REST_OF_PRODUCTION -> new StageResult("store failures", "the implementation handled "
           + count(sum(explored, each -> each.row().unknown() + each.row().torn()), "injected failure"), Set.of());
       case THE_REST -> new StageResult("the checker", count(found.witnesses().size(), "witness") + ", "

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 
 class SpecFindingsTest {
   private static SpecFindings found(SpecFindings.Model... models) {
-    return new SpecFindings(List.of(models), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+    return new SpecFindings(List.of(models), List.of(), List.of(), List.of(), List.of(), List.of(), 0,
+        List.of());
   }
 
   private static SpecFindings.Model model(String system, Map<String, Long> taken) {

@@ -1,0 +1,105 @@
+package dev.rollcall.conformance.tlc;
+
+import dev.rollcall.conformance.trace.TextFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/**
+ * Runs {@code tlc2.TLC} in a process of its own, with nothing of this engine, as a check of the engine's patches and of
+ * its search. Stateless.
+ */
+public final class UnpatchedTlc {
+  private static final Pattern COUNTS =
+      Pattern.compile("(?m)^(\\d+ states generated, \\d+ distinct states found), \\d+ states left");
+  private static final Pattern DEPTH = Pattern.compile("depth of the complete state graph search is (\\d+)");
+  private static final Pattern ERROR = Pattern.compile("(?m)^(Error: .*)");
+  private static final String PASSED = "no violation, ";
+  /** TLC's exit statuses for a false assumption, a deadlock, and violations of safety and liveness. */
+  private static final List<Integer> VIOLATED = List.of(10, 11, 12, 13);
+
+  private UnpatchedTlc() {}
+
+  /**
+   * Returns how the unpatched TLC disagrees with a result of the engine; empty if it agrees. Counts are compared only
+   * after a complete search, and the depth only with one worker: otherwise they vary between runs.
+   *
+   * @param run without overlay and libraries
+   */
+  public static Optional<String> difference(TlcRun run, CheckResult patched) throws IOException {
+    RunStats stats = patched.stats();
+    if (!patched.passed() && !(patched.outcome() instanceof Outcome.Violated)) {
+      return Optional.of("the engine has no verdict to compare with that of an unpatched TLC");
+    }
+    String expected = !patched.passed() ? "a violation"
+        : PASSED + stats.generated() + " states generated, " + stats.distinct() + " distinct states found"
+            + (run.workers() == 1 ? ", depth " + stats.depth() : "");
+    Path scratch = Files.createTempDirectory("rollcall-unpatched");
+    try {
+      // The limit ends a search that is infinite only without the patches.
+      String found = check(run, scratch, 300 + 20 * (long) stats.seconds());
+      return found.equals(expected) || (!patched.passed() && found.startsWith(expected)) ? Optional.empty()
+          : Optional
+              .of("an unpatched TLC disagrees with the engine\n  engine:   " + expected + "\n  tlc2.TLC: " + found);
+    } finally {
+      Tlc.delete(scratch);
+    }
+  }
+
+  private static String check(TlcRun run, Path scratch, long seconds) throws IOException {
+    Path log = scratch.resolve("output");
+    Process process = new ProcessBuilder(prepare(run, scratch)).directory(scratch.toFile()).redirectErrorStream(true)
+        .redirectOutput(log.toFile()).start();
+    try {
+      if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
+        return "no result within " + seconds + " s";
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while TLC was running", e);
+    } finally {
+      process.destroyForcibly();
+    }
+    String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
+    // The status alone is not enough: it is 0 after some errors.
+    if (process.exitValue() == 0 && output.contains("No error has been found") && !ERROR.matcher(output).find()) {
+      return PASSED + first(COUNTS, output) + (run.workers() == 1 ? ", depth " + first(DEPTH, output) : "");
+    }
+    return (VIOLATED.contains(process.exitValue()) ? "a violation" : "exit status " + process.exitValue()) + ". "
+        + first(ERROR, output);
+  }
+
+  /** Copies the model, because TLC writes files beside it, and returns the command that checks it. */
+  private static List<String> prepare(TlcRun run, Path scratch) throws IOException {
+    try (DirectoryStream<Path> modules = Files.newDirectoryStream(run.specDir(), "*.tla")) {
+      for (Path module : modules) {
+        Files.copy(module, scratch.resolve(String.valueOf(module.getFileName())));
+      }
+    }
+    String config = TextFile.read(run.configFile());
+    Files.writeString(scratch.resolve("Model.cfg"), config);
+    // Opts out of TLC's usage statistics.
+    Files.writeString(Files.createDirectory(scratch.resolve(".tlaplus")).resolve("esc.txt"), "NO_STATISTICS\n");
+    List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:+UseSerialGC", "-Xss64m", "-Duser.language=en", "-Duser.home=" + scratch,
+        "-Djava.io.tmpdir=" + Files.createDirectory(scratch.resolve("tmp")), "-cp", Tlc.jar().toString(), "tlc2.TLC",
+        "-workers", String.valueOf(run.workers()), "-fp", String.valueOf(run.fingerprint()), "-config", "Model.cfg"));
+    if (!run.checkDeadlock() && !ConfigFile.of(config).keywords().contains("CHECK_DEADLOCK")) {
+      command.add("-deadlock"); // Turns the check off.
+    }
+    command.add(run.rootModule());
+    return command;
+  }
+
+  /** Returns the first match, or else all of the output, which then explains what went wrong. */
+  private static String first(Pattern pattern, String output) {
+    return pattern.matcher(output).results().map(match -> match.group(1)).findFirst().orElse(output.strip());
+  }
+}

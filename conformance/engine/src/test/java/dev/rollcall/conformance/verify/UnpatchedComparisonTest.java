@@ -1,0 +1,56 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.verify.Verification.Problems;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The full set compares the quick models with a TLC that has none of the engine's patches. */
+class UnpatchedComparisonTest extends DoorVerification {
+  /** True, but false for the bundled TLC without its patches. */
+  private static final String CORRECTED = "IsFiniteSet([{} -> Nat])";
+  private static final Systems SYSTEMS = new Systems(Map.of("door", RIGHT));
+
+  private VerifyOptions full() {
+    return new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"), ModelSet.FULL, 1, 1,
+        "rollcall", false, false);
+  }
+
+  private List<String> differences() throws IOException, InterruptedException {
+    Problems problems = new Problems(false, problem -> {});
+    new SpecStage(full(), SYSTEMS, door.manifest(), (stage, jobs) -> Progress.NONE, problems)
+        .run(SpecStage.Turn.UNPATCHED);
+    return problems.all();
+  }
+
+  @Test
+  void when_both_agree_then_the_full_set_says_so() throws IOException, InterruptedException {
+    keepOneSpecMutant();
+    List<StageResult> stages = new ArrayList<>();
+    assertThat(new Verification(full(), SYSTEMS, (stage, jobs) -> Progress.NONE, problem -> {}).reporting(stages::add)
+        .run().problems()).isEmpty();
+    assertThat(stages).extracting(StageResult::evidence)
+        .contains("tlc2.TLC has the same verdicts and counts in 1 quick model");
+  }
+
+  @Test
+  void when_the_verdicts_differ_then_both_are_reported() throws IOException, InterruptedException {
+    door.replacing("Door.tla", "Cardinality(holder) <= 1", "holder = {} \\/ " + CORRECTED);
+    assertThat(differences()).singleElement().asString().contains("model Small", "engine:   no violation",
+        "tlc2.TLC: a violation", "MutualExclusion is violated");
+  }
+
+  @Test
+  void when_only_the_counts_differ_then_both_are_reported() throws IOException, InterruptedException {
+    door.replacing("Door.tla", "/\\ c \\in holder", "/\\ c \\in holder /\\ " + CORRECTED);
+    assertThat(differences()).singleElement().asString().contains(
+        "engine:   no violation, 25 states generated, 21 distinct states found, depth 9",
+        "tlc2.TLC: no violation, 3 states generated, 3 distinct states found, depth 2");
+  }
+}
