@@ -2,7 +2,6 @@ package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
-import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import dev.rollcall.conformance.prove.Goal.Kind;
 import dev.rollcall.conformance.prove.Scope.Put;
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
 
 /** A spec as Z3 sees it: any state that satisfies the invariants, all steps from it, and what is to hold after them. */
 final class Encoding implements AutoCloseable {
-  final Context z3 = new Context();
+  final Context z3 = Solvers.context();
   final Logic logic;
   final Translator translator;
   final List<Goal> goals = new ArrayList<>();
@@ -141,13 +140,7 @@ final class Encoding implements AutoCloseable {
 
   /** Returns a solver that gives up after so much work, in Z3's own unit. */
   Solver solver(int most) {
-    Solver solver = z3.mkSolver();
-    Params params = z3.mkParams();
-    params.add("rlimit", most);
-    // Otherwise Z3 handles Ctrl-C itself, and gives up only one formula.
-    params.add("ctrl_c", false);
-    solver.setParameters(params);
-    return solver;
+    return Solvers.general(z3, most);
   }
 
   /** Returns all that is to hold after a step. */

@@ -4,7 +4,6 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.BoolSort;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.Model;
-import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Encoding.Question;
@@ -154,16 +153,11 @@ final class Induction implements AutoCloseable {
     Expr<BoolSort> value = model.eval(formula, true);
     // A model leaves quantifiers over numbers as they are.
     return value.isTrue()
-        || (!value.isFalse() && solver().check(new BoolExpr[] {(BoolExpr) value}) == Status.SATISFIABLE);
+        || (!value.isFalse() && Solvers.checkOnce(solver(), List.of((BoolExpr) value)) == Status.SATISFIABLE);
   }
 
   private Solver solver() {
-    Solver solver = encoding.z3.mkSimpleSolver();
-    Params params = encoding.z3.mkParams();
-    params.add("rlimit", MOST_WORK);
-    params.add("ctrl_c", false);
-    solver.setParameters(params);
-    return solver;
+    return Solvers.simple(encoding.z3, MOST_WORK, encoding.z3.mkParams());
   }
 
   @Override

@@ -4,8 +4,6 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.IntNum;
 import com.microsoft.z3.Model;
-import com.microsoft.z3.Params;
-import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Term.Atom;
 import dev.rollcall.conformance.prove.Term.Container;
@@ -70,12 +68,7 @@ final class ModelValues {
     if (closed.isTrue() || closed.isFalse()) {
       return closed.isTrue();
     }
-    Solver solver = logic.z3.mkSolver();
-    Params limit = logic.z3.mkParams();
-    limit.add("rlimit", MOST_WORK);
-    solver.setParameters(limit);
-    solver.add(new BoolExpr[] {closed});
-    Status status = solver.check();
+    Status status = Solvers.checkOnce(Solvers.general(logic.z3, MOST_WORK), List.of(closed));
     if (status == Status.UNKNOWN) {
       throw new Untranslatable("cannot be evaluated");
     }

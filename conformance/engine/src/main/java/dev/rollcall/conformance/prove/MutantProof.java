@@ -104,12 +104,13 @@ public final class MutantProof {
     if (open.isEmpty()) {
       return Optional.empty();
     }
-    StepSolver solver = new StepSolver(encoding, encoding.known(step));
-    return open.stream()
-        .filter(question -> isLeft(encoding, step, question) || !solver.proves(question))
-        .findFirst()
-        .map(question -> new Gap(Gaps.action(mutant, encoding, step), question.goal().property(),
-            question.goal().formula().at(), List.of()));
+    try (StepSolver solver = new StepSolver(encoding, encoding.known(step))) {
+      return open.stream()
+          .filter(question -> isLeft(encoding, step, question) || !solver.proves(question))
+          .findFirst()
+          .map(question -> new Gap(Gaps.action(mutant, encoding, step), question.goal().property(),
+              question.goal().formula().at(), List.of()));
+    }
   }
 
   /** Finds out where the changed definition is used. Not thread-safe. */

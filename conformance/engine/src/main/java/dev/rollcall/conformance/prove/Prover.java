@@ -197,7 +197,6 @@ public final class Prover {
   }
 
   private List<Result> results() {
-    AtomicInteger next = new AtomicInteger();
     AtomicInteger done = new AtomicInteger();
     // Other workers may still run when one has found that two sorts meet.
     Map<String, String> known = Map.copyOf(sorts);
@@ -209,7 +208,8 @@ public final class Prover {
         }
         List<Step> steps = encoding.initialAndSteps();
         List<Result> results = new ArrayList<>();
-        for (int i = next.getAndIncrement(); i < steps.size(); i = next.getAndIncrement()) {
+        // Z3's work on a step depends on the earlier ones of its context, so each worker has a fixed share.
+        for (int i = worker; i < steps.size(); i += workers) {
           int index = i;
           // What is known of one step must not depend on which others this worker has had.
           results.addAll(encoding.logic.trial(() -> prove(encoding, steps.get(index), index)));
@@ -221,8 +221,7 @@ public final class Prover {
   }
 
   private static void requireProved(Encoding encoding, Assertion assertion) {
-    if (!new StepSolver(encoding, encoding.known(assertion.isInitial(), assertion.reached()))
-        .proves(assertion.condition())) {
+    if (!StepSolver.proves(encoding, assertion)) {
       throw new Untranslatable(
           "has an Assert that does not follow from the invariants: correct it, or add an invariant "
               + "that implies it")
@@ -233,17 +232,18 @@ public final class Prover {
   private List<Result> prove(Encoding encoding, Step step, int index) {
     String action = Gaps.action(spec, encoding, step);
     List<Question> questions = encoding.questions(step);
-    StepSolver solver = new StepSolver(encoding, encoding.known(step));
     List<Result> results = new ArrayList<>();
-    for (Question question : questions) {
-      Goal goal = question.goal();
-      Proof.Status status = encoding.isPlain(step, question) ? Proof.Status.PROVED
-          : !question.unknown().isEmpty() ? Proof.Status.LEFT
-              : solver.proves(question) ? Proof.Status.PROVED : Proof.Status.OPEN;
-      String reason = status != Proof.Status.LEFT ? ""
-          : reasons.getOrDefault(goal.property(), question.unknown().entrySet().stream().findFirst()
-              .map(part -> part.getValue() + " (" + part.getKey() + ")").orElseThrow());
-      results.add(new Result(index, action, goal, question.counts(), encoding.isGranted(goal), status, reason));
+    try (StepSolver solver = new StepSolver(encoding, encoding.known(step))) {
+      for (Question question : questions) {
+        Goal goal = question.goal();
+        Proof.Status status = encoding.isPlain(step, question) ? Proof.Status.PROVED
+            : !question.unknown().isEmpty() ? Proof.Status.LEFT
+                : solver.proves(question) ? Proof.Status.PROVED : Proof.Status.OPEN;
+        String reason = status != Proof.Status.LEFT ? ""
+            : reasons.getOrDefault(goal.property(), question.unknown().entrySet().stream().findFirst()
+                .map(part -> part.getValue() + " (" + part.getKey() + ")").orElseThrow());
+        results.add(new Result(index, action, goal, question.counts(), encoding.isGranted(goal), status, reason));
+      }
     }
     return results;
   }

@@ -85,6 +85,7 @@ final class SmallCase {
   private static Optional<Model> model(Encoding encoding, List<BoolExpr> formulas) {
     Solver any = solver(encoding, formulas);
     Status status = any.check();
+    Optional<Model> first = takeModel(any, status);
     if (status == Status.UNSATISFIABLE) {
       return Optional.empty();
     }
@@ -97,11 +98,18 @@ final class SmallCase {
         symbols.stream().filter(symbol -> symbol.getRange() instanceof BoolSort)
             .map(symbol -> isSmall(encoding.logic, symbol, near)))) {
       Solver small = solver(encoding, Stream.concat(formulas.stream(), bounds).toList());
-      if (small.check() == Status.SATISFIABLE) {
-        return Optional.of(small.getModel());
+      Optional<Model> model = takeModel(small, small.check());
+      if (model.isPresent()) {
+        return model;
       }
     }
-    return status == Status.SATISFIABLE ? Optional.of(any.getModel()) : Optional.empty();
+    return first;
+  }
+
+  private static Optional<Model> takeModel(Solver solver, Status status) {
+    Optional<Model> model = status == Status.SATISFIABLE ? Optional.of(solver.getModel()) : Optional.empty();
+    solver.reset();
+    return model;
   }
 
   private static Solver solver(Encoding encoding, List<BoolExpr> formulas) {

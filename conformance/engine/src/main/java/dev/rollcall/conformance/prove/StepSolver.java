@@ -7,6 +7,7 @@ import com.microsoft.z3.Status;
 import com.microsoft.z3.Z3Exception;
 import dev.rollcall.conformance.prove.Encoding.Question;
 import dev.rollcall.conformance.prove.SetSort.Laws;
+import dev.rollcall.conformance.prove.Steps.Assertion;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  * finds proofs but no counterexamples, and so works up to its limit on a formula that is false: one with a small
  * counterexample is not tried further. To be made after all questions about the step. Not thread-safe.
  */
-final class StepSolver {
+final class StepSolver implements AutoCloseable {
   /** The work that Z3 may do for one formula, in its own unit: some seconds, however busy the machine is. */
   private static final int MOST_WORK = 20_000_000;
   /** The same for one of several attempts: about a second. */
@@ -59,8 +60,10 @@ final class StepSolver {
         question.counts());
   }
 
-  boolean proves(BoolExpr formula) {
-    return provesAny(List.of(formula), false);
+  static boolean proves(Encoding encoding, Assertion assertion) {
+    try (StepSolver solver = new StepSolver(encoding, encoding.known(assertion.isInitial(), assertion.reached()))) {
+      return solver.provesAny(List.of(assertion.condition()), false);
+    }
   }
 
   private boolean provesAny(List<BoolExpr> formulas, boolean counts) {
@@ -123,8 +126,6 @@ final class StepSolver {
 
   private Status canBeFalse(BoolExpr formula, List<BoolExpr> facts, Instances instances, int work) {
     Params params = encoding.z3.mkParams();
-    params.add("rlimit", work);
-    params.add("ctrl_c", false);
     params.add("auto_config", false);
     boolean findsCounterexamples = instances == Instances.MODELS || instances == Instances.BOTH;
     params.add("mbqi", findsCounterexamples);
@@ -133,10 +134,12 @@ final class StepSolver {
       params.add("case_split", GOAL_DIRECTED);
       params.add("pull_nested_quantifiers", instances == Instances.NESTED_TERMS);
     }
-    Solver solver = encoding.z3.mkSimpleSolver();
-    solver.setParameters(params);
-    solver.add(Stream.of(known, facts, List.of(encoding.logic.not(formula))).flatMap(List::stream)
-        .toArray(BoolExpr[]::new));
-    return solver.check();
+    return Solvers.checkOnce(Solvers.simple(encoding.z3, work, params),
+        Stream.of(known, facts, List.of(encoding.logic.not(formula))).flatMap(List::stream).toList());
+  }
+
+  @Override
+  public void close() {
+    shared.reset();
   }
 }

@@ -1,7 +1,6 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
-import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Term.Container;
 import dev.rollcall.conformance.tlc.Expression.Spec;
@@ -88,8 +87,6 @@ final class Vacuity {
   }
 
   private Status check(List<BoolExpr> conditions) {
-    Solver solver = encoding.solver(MOST_WORK);
-    solver.add(encoding.known(true, conditions).toArray(BoolExpr[]::new));
-    return solver.check();
+    return Solvers.checkOnce(encoding.solver(MOST_WORK), encoding.known(true, conditions));
   }
 }
