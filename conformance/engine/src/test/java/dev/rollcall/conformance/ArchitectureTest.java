@@ -5,6 +5,8 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -24,6 +26,22 @@ class ArchitectureTest {
   static final ArchRule onlyOnePackageKnowsZ3 = noClasses()
       .that().resideOutsideOfPackage("..conformance.prove..")
       .should().dependOnClassesThat().resideInAPackage("com.microsoft..");
+
+  @ArchTest
+  static final ArchRule onlyOneTableDeclaresSymbolsOfZ3 = noClasses()
+      .that().doNotHaveFullyQualifiedName("dev.rollcall.conformance.prove.Symbols")
+      .should().accessTargetWhere(ofZ3("mk(\\w*Const\\w*|\\w*FuncDecl|(Uninterpreted|Enum|Tuple|List|Datatype)Sorts?)"));
+
+  @ArchTest
+  static final ArchRule onlyOneClassSetsUpZ3 = noClasses()
+      .that().doNotHaveFullyQualifiedName("dev.rollcall.conformance.prove.Solvers")
+      .should().accessTargetWhere(ofZ3("<init>|mk\\w*Solver|mkOptimize"));
+
+  private static DescribedPredicate<JavaAccess<?>> ofZ3(String methods) {
+    return DescribedPredicate.describe("Z3's context is asked for " + methods,
+        access -> access.getTargetOwner().getName().equals("com.microsoft.z3.Context")
+            && access.getName().matches(methods));
+  }
 
   @ArchTest
   static final ArchRule onlyOneClassKnowsJunit = noClasses()

@@ -66,7 +66,7 @@ final class Kinds {
 
   private Map<Symbol, Term> state() {
     Map<Symbol, Term> state = new HashMap<>();
-    types.forEach((variable, type) -> state.put(variable, logic.named(variable.name(), type, List.of())));
+    types.forEach((variable, type) -> state.put(variable, logic.named(variable, type)));
     return state;
   }
 

@@ -5,6 +5,8 @@ import com.microsoft.z3.Context;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.IntSort;
 import com.microsoft.z3.Sort;
+import dev.rollcall.conformance.prove.Symbols.Name;
+import dev.rollcall.conformance.prove.Symbols.Role;
 import dev.rollcall.conformance.prove.Term.Atom;
 import dev.rollcall.conformance.prove.Term.Choice;
 import dev.rollcall.conformance.prove.Term.Container;
@@ -20,6 +22,7 @@ import dev.rollcall.conformance.prove.Term.Union;
 import dev.rollcall.conformance.prove.Term.Whole;
 import dev.rollcall.conformance.prove.Term.Word;
 import dev.rollcall.conformance.prove.Type.Basic;
+import dev.rollcall.conformance.tlc.Expression.Symbol;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +42,7 @@ final class Logic extends Connectives {
   /** The sort of strings that are in no constant set. */
   static final String STRINGS = "STRING";
 
+  final Symbols symbols = new Symbols(z3);
   final Sets sets = new Sets(this);
   final Sequences sequences = new Sequences(this);
   final Subsets subsets = new Subsets(this);
@@ -73,7 +77,7 @@ final class Logic extends Connectives {
   Logic(Context z3, Map<String, String> sorts, Map<String, List<String>> universe) {
     super(z3);
     this.sorts = sorts;
-    this.universe = new Universe(z3, universe);
+    this.universe = new Universe(symbols, universe);
   }
 
   Type.Atom atoms(String set) {
@@ -198,8 +202,17 @@ final class Logic extends Connectives {
     return named("#unspecified", typeOf(like), List.of());
   }
 
+  /** Returns a constant or a variable of the spec. */
+  Term named(Symbol declared, Type type) {
+    return named(Name.of(declared), type, List.of());
+  }
+
   /** Returns the term of this name, which is the same for the same arguments. */
   Term named(String name, Type type, List<Expr<?>> args) {
+    return named(Name.of(name), type, args);
+  }
+
+  private Term named(Name name, Type type, List<Expr<?>> args) {
     if (type == Basic.BOOLEAN) {
       return new Truth((BoolExpr) symbol(name, z3.mkBoolSort(), args));
     } else if (type == Basic.INTEGER) {
@@ -214,19 +227,19 @@ final class Logic extends Connectives {
     } else if (type instanceof Type.Tuple tuple) {
       List<Term> parts = new ArrayList<>();
       for (Type part : tuple.parts()) {
-        parts.add(named(name + "." + (parts.size() + 1), part, args));
+        parts.add(named(name.part(parts.size() + 1), part, args));
       }
       return new Tuple(parts);
     } else if (type instanceof Type.Fields record) {
       SortedMap<String, Field> fields = new TreeMap<>();
-      record.types().forEach((field, of) -> fields.put(field, new Field(named(name + "." + field, of, args),
-          record.optional().contains(field) ? (BoolExpr) symbol(name + "." + field + "?", z3.mkBoolSort(), args)
-              : yes)));
+      record.types().forEach((field, of) -> fields.put(field, new Field(named(name.part(field), of, args),
+          record.optional().contains(field)
+              ? (BoolExpr) symbol(name.part(field).with(Role.IS_PRESENT), z3.mkBoolSort(), args) : yes)));
       record.optional().forEach(field -> optional(fields.get(field)));
       return new Fields(fields);
     } else if (type instanceof Type.Union types) {
-      Union union = new Union((BoolExpr) symbol(name + "?", z3.mkBoolSort(), args),
-          named(name + ".name!", types.name(), args), named(name, types.other(), args));
+      Union union = new Union((BoolExpr) symbol(name.with(Role.HAS_NAME), z3.mkBoolSort(), args),
+          named(name.with(Role.NAME), types.name(), args), named(name.with(Role.OTHER), types.other(), args));
       optional(new Field(union.name(), union.hasName()));
       optional(new Field(union.other(), not(union.hasName())));
       return union;
@@ -246,27 +259,28 @@ final class Logic extends Connectives {
     }
   }
 
-  private Term collection(String name, Type type, List<Expr<?>> args) {
+  private Term collection(Name name, Type type, List<Expr<?>> args) {
+    Name at = name.with(Role.AT);
     if (type instanceof Type.Sequence sequence) {
       return new Sequence(
-          sequence.element() == Basic.ANY ? z3.mkInt(0) : atLeastZero(symbol(name + ".length", z3.mkIntSort(), args)),
-          sequence.element(), index -> named(name, sequence.element(), arguments.with(args, index, Basic.INTEGER)));
+          sequence.element() == Basic.ANY ? z3.mkInt(0)
+              : atLeastZero(symbol(name.with(Role.LENGTH), z3.mkIntSort(), args)),
+          sequence.element(), index -> named(at, sequence.element(), arguments.with(args, index, Basic.INTEGER)));
     } else if (type instanceof Type.SetOf set) {
       return set(set.element(), set.areFinite(), element -> {
         BoolExpr fits = arguments.fits(element, set.element());
         return fits.equals(no) ? no
-            : and(fits, (BoolExpr) symbol(name, z3.mkBoolSort(), arguments.with(args, element, set.element())));
+            : and(fits, (BoolExpr) symbol(at, z3.mkBoolSort(), arguments.with(args, element, set.element())));
       });
     }
     Type.Function function = (Type.Function) type;
     Container domain = function.domain() != null ? function.domain()
-        : (Container) named(name + "#domain", new Type.SetOf(function.from(), false), args);
-    return new Mapping(domain, arg -> named(name, function.to(), arguments.with(args, arg, function.from())));
+        : (Container) named(name.with(Role.DOMAIN), new Type.SetOf(function.from(), false), args);
+    return new Mapping(domain, arg -> named(at, function.to(), arguments.with(args, arg, function.from())));
   }
 
-  <R extends Sort> Expr<R> symbol(String name, R sort, List<Expr<?>> args) {
-    Expr<R> symbol = z3.mkApp(z3.mkFuncDecl(name, args.stream().map(Expr::getSort).toArray(Sort[]::new), sort),
-        args.toArray(Expr[]::new));
+  <R extends Sort> Expr<R> symbol(Name name, R sort, List<Expr<?>> args) {
+    Expr<R> symbol = z3.mkApp(symbols.function(name, args, sort), args.toArray(Expr[]::new));
     if (ranging != null) {
       ranging.parts.add(symbol);
     }

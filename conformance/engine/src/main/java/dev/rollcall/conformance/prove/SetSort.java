@@ -5,6 +5,7 @@ import com.microsoft.z3.Context;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.IntSort;
 import com.microsoft.z3.Sort;
+import dev.rollcall.conformance.prove.Symbols.Name;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -47,13 +48,21 @@ final class SetSort {
     this.z3 = logic.z3;
     this.element = element;
     this.name = name + "!";
-    this.sort = z3.mkUninterpretedSort(this.name);
+    this.sort = logic.symbols.sort(new Name(this.name, null, element));
+  }
+
+  private <R extends Sort> Expr<R> symbol(String role, R result, List<Expr<?>> args) {
+    return logic.symbol(new Name(name + role, Name.of(name), role), result, args);
+  }
+
+  private Expr<?> variable(String letter) {
+    return logic.symbols.constant(new Name(letter + "#0", null, SetSort.class), sort);
   }
 
   BoolExpr contains(Expr<?> set, Term value) {
     BoolExpr fits = logic.arguments.fits(value, element);
     return fits.equals(logic.no) ? fits : logic.and(fits,
-        (BoolExpr) logic.symbol(name + "contains", z3.mkBoolSort(),
+        (BoolExpr) symbol("contains", z3.mkBoolSort(),
             logic.arguments.with(List.of(set), value, element)));
   }
 
@@ -71,11 +80,11 @@ final class SetSort {
   }
 
   private Expr<IntSort> size(Expr<?> set) {
-    return logic.symbol(name + "size", z3.mkIntSort(), List.of(set));
+    return symbol("size", z3.mkIntSort(), List.of(set));
   }
 
   private Expr<IntSort> compared(Expr<?> set) {
-    return logic.symbol(name + "compared", z3.mkIntSort(), List.of(set));
+    return symbol("compared", z3.mkIntSort(), List.of(set));
   }
 
   boolean isCounted() {
@@ -85,14 +94,14 @@ final class SetSort {
   /** Returns the same set, marked as one of which Z3 has to find out whether it equals another. */
   Expr<?> asArgument(Expr<?> set) {
     isArgument = true;
-    return logic.symbol(name + "argument", sort, List.of(set));
+    return symbol("argument", sort, List.of(set));
   }
 
   /** Returns those of the laws that the uses of this sort need. */
   List<BoolExpr> laws(Laws wanted) {
-    Expr<?> a = z3.mkConst("a#0", sort);
-    Expr<?> b = z3.mkConst("b#0", sort);
-    Expr<?> c = z3.mkConst("c#0", sort);
+    Expr<?> a = variable("a");
+    Expr<?> b = variable("b");
+    Expr<?> c = variable("c");
     List<BoolExpr> laws = new ArrayList<>();
     if (isArgument && wanted != Laws.SIZES) {
       laws.add(extensionality());
@@ -121,8 +130,8 @@ final class SetSort {
     if (!isArgument) {
       return logic.yes;
     }
-    Expr<?> a = z3.mkConst("a#0", sort);
-    Expr<?> b = z3.mkConst("b#0", sort);
+    Expr<?> a = variable("a");
+    Expr<?> b = variable("b");
     Term x = witness("differs", List.of(a, b));
     return logic.forAll(List.of(a, b), List.of(asArgument(a), asArgument(b)), ONCE,
         logic.implies(logic.same(contains(a, x), contains(b, x)), logic.equal(a, b)));
@@ -130,7 +139,7 @@ final class SetSort {
 
   /** Returns that all sets consist of the same few elements, and have their true sizes. It is no law. */
   BoolExpr fewElements(int most) {
-    Expr<?> a = z3.mkConst("a#0", sort);
+    Expr<?> a = variable("a");
     List<Term> few = IntStream.range(0, most).mapToObj(i -> witness("few" + i, List.of())).toList();
     Expr<IntSort> size = logic.count(few, x -> contains(a, x));
     return !isCounted ? logic.yes : z3.mkForall(new Expr<?>[] {a}, logic.and(logic.equal(size(a), size),
@@ -184,18 +193,18 @@ final class SetSort {
 
   /** a has an element outside b. Z3 first tries FALSE for this, and so brings up such an element only if it has to. */
   private BoolExpr exceeds(Expr<?> a, Expr<?> b) {
-    return (BoolExpr) logic.symbol(name + "exceeds", z3.mkBoolSort(), List.of(a, b));
+    return (BoolExpr) symbol("exceeds", z3.mkBoolSort(), List.of(a, b));
   }
 
   private BoolExpr meets(Expr<?> a, Expr<?> b) {
-    return (BoolExpr) logic.symbol(name + "meets", z3.mkBoolSort(), List.of(a, b));
+    return (BoolExpr) symbol("meets", z3.mkBoolSort(), List.of(a, b));
   }
 
   /** Unless a has two elements outside b, it is at most one larger, and less so if b has an element outside a. */
   private BoolExpr step(Expr<?> a, Expr<?> b) {
     Term second = witness("another", List.of(a, b));
     Expr<IntSort> most = z3.mkAdd(size(b), logic.count(Stream.of(exceeds(a, b))));
-    return logic.choose((BoolExpr) logic.symbol(name + "exceedsTwice", z3.mkBoolSort(), List.of(a, b)),
+    return logic.choose((BoolExpr) symbol("exceedsTwice", z3.mkBoolSort(), List.of(a, b)),
         logic.and(exceeds(a, b), isOutside(second, a, b),
             logic.not(logic.equal(second, witness("outside", List.of(a, b))))),
         logic.and(z3.mkLe(size(a), most),

@@ -121,7 +121,8 @@ final class SmallCase {
   /** Says that the values of a function, or the elements of a set, contain only small numbers or the given ones. */
   private static BoolExpr isSmall(Logic logic, FuncDecl<?> symbol, Set<BigInteger> others) {
     Context z3 = logic.z3;
-    Expr<?>[] args = Stream.of(symbol.getDomain()).map(sort -> z3.mkFreshConst("arg", sort)).toArray(Expr[]::new);
+    Expr<?>[] args =
+        Stream.of(symbol.getDomain()).map(sort -> logic.symbols.fresh("arg", sort)).toArray(Expr[]::new);
     Expr<?> value = symbol.apply(args);
     BoolExpr areSmall = logic.and((value.isBool() ? Stream.of(args) : Stream.<Expr<?>>of(value)).filter(Expr::isInt)
         .map(Logic::number).map(number -> logic.or(

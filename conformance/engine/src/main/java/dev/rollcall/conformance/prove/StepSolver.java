@@ -117,7 +117,7 @@ final class StepSolver implements AutoCloseable {
   /** Unlike push, an assumption leaves all work to the check, where it is limited. */
   private Status canBeFalse(BoolExpr formula) {
     Logic logic = encoding.logic;
-    BoolExpr isAsked = (BoolExpr) encoding.z3.mkFreshConst("asked", encoding.z3.mkBoolSort());
+    BoolExpr isAsked = (BoolExpr) logic.symbols.fresh("asked", encoding.z3.mkBoolSort());
     shared.add(new BoolExpr[] {logic.implies(isAsked, logic.not(formula))});
     Status status = shared.check(new BoolExpr[] {isAsked});
     shared.add(new BoolExpr[] {logic.not(isAsked)});

@@ -4,9 +4,9 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.FuncDecl;
 import com.microsoft.z3.IntSort;
-import com.microsoft.z3.Sort;
 import dev.rollcall.conformance.prove.Logic.Variable;
 import dev.rollcall.conformance.prove.SetSort.Laws;
+import dev.rollcall.conformance.prove.Symbols.Name;
 import dev.rollcall.conformance.prove.Term.Container;
 import dev.rollcall.conformance.prove.Term.Extent;
 import java.util.ArrayList;
@@ -76,9 +76,9 @@ final class Subsets {
   }
 
   /** Returns the set for which the variable of a quantifier stands. */
-  Container variable(String name, Type element) {
+  Container variable(Name name, Type element) {
     return few(element).map(all -> logic.sets.among(element, all, IntStream.range(0, all.size())
-        .mapToObj(i -> (BoolExpr) logic.symbol(name + "." + i, logic.z3.mkBoolSort(), List.of())).toList()))
+        .mapToObj(i -> (BoolExpr) logic.symbol(name.part(i), logic.z3.mkBoolSort(), List.of())).toList()))
         .orElseGet(() -> {
           SetSort sort = logic.outsideQuantifier(() -> sort(element));
           Expr<?> set = logic.symbol(name, sort.sort, List.of());
@@ -158,13 +158,11 @@ final class Subsets {
     Set<Expr<?>> arbitrary = new LinkedHashSet<>(element.parts());
     arbitrary.addAll(arbitrary(List.of(condition)));
     Expr<?>[] all = arbitrary.toArray(Expr[]::new);
-    Expr<?>[] placeholders = IntStream.range(0, all.length).mapToObj(i -> logic.z3.mkConst("%" + i, all[i].getSort()))
-        .toArray(Expr[]::new);
+    Expr<?>[] placeholders = IntStream.range(0, all.length)
+        .mapToObj(i -> logic.symbols.constant(Name.of("%" + i), all[i].getSort())).toArray(Expr[]::new);
     Expr<?>[] params = Stream.of(all).skip(element.parts().size()).toArray(Expr[]::new);
     return definitions.computeIfAbsent(new Shape(sort, condition.substitute(all, placeholders)), shape -> {
-      FuncDecl<?> symbol =
-          logic.z3.mkFuncDecl(name + "!" + ++symbols, Stream.of(params).map(Expr::getSort).toArray(Sort[]::new),
-              sort.sort);
+      FuncDecl<?> symbol = logic.symbols.function(Name.of(name + "!" + ++symbols), List.of(params), sort.sort);
       Expr<?> set = symbol.apply(params);
       return new Definition(symbol, logic.forAll(List.of(params), List.of(set), 1,
           logic.all(element, logic.same(sort.contains(set, element.value()), condition))));

@@ -45,7 +45,7 @@ final class Theory {
     assumptions.forEach(this::defineTyped);
     spec.constants().keySet().stream().filter(constant -> translator.constant(constant) == null)
         .forEach(constant -> shape(constant, spec)
-            .ifPresent(type -> translator.define(constant, logic.named(constant.name(), type, List.of()))));
+            .ifPresent(type -> translator.define(constant, logic.named(constant, type))));
     assumptions.forEach(assumption -> facts.add(translator.truth(assumption, null, null)));
     translator.takeUnknown();
   }
@@ -90,7 +90,7 @@ final class Theory {
   private void defineAtoms(Symbol constant, Value value) {
     if (isOfAtoms(value)) {
       Container any =
-          (Container) logic.named(constant.name(), new Type.SetOf(logic.atoms(constant.name()), true), List.of());
+          (Container) logic.named(constant, new Type.SetOf(logic.atoms(constant.name()), true));
       sets.put(constant, any);
       translator.define(constant, any);
     }
@@ -103,21 +103,21 @@ final class Theory {
       translator.define(constant, sets.keySet().stream()
           .filter(set -> ((Value.Set) spec.constants().get(set)).contains(word)).findFirst()
           .map(set -> element(constant, set)).orElseGet(() -> spec.modelValues().contains(word.value())
-              ? new Word(word.value()) : logic.named(constant.name(), Basic.WORD, List.of())));
+              ? new Word(word.value()) : logic.named(constant, Basic.WORD)));
     } else if (value instanceof Value.Int number) {
-      Whole any = (Whole) logic.named(constant.name(), Basic.INTEGER, List.of());
+      Whole any = (Whole) logic.named(constant, Basic.INTEGER);
       translator.define(constant, any);
       if (number.value().signum() >= 0) {
         facts.add(logic.z3.mkGe(any.value(), logic.z3.mkInt(0)));
       }
     } else if (value instanceof Value.Bool) {
-      translator.define(constant, logic.named(constant.name(), Basic.BOOLEAN, List.of()));
+      translator.define(constant, logic.named(constant, Basic.BOOLEAN));
     } else if (value instanceof Value.Set family && !family.elements().isEmpty()
         && family.elements().stream().allMatch(Value.Set.class::isInstance)) {
       defineFamily(constant, family);
     } else if (value instanceof Value.Set set && set.elements().stream().allMatch(Value.Int.class::isInstance)
         && !set.elements().isEmpty()) {
-      translator.define(constant, logic.named(constant.name(), new Type.SetOf(Basic.INTEGER, true), List.of()));
+      translator.define(constant, logic.named(constant, new Type.SetOf(Basic.INTEGER, true)));
     }
   }
 
@@ -130,13 +130,13 @@ final class Theory {
           Type.Atom index = logic.atoms(constant.name());
           Type members = new Type.Function(index, new Type.SetOf(sets.get(set).element(), true), null);
           Mapping member = (Mapping) logic.named(constant.name() + ".member", members, List.of());
-          Container indices = (Container) logic.named(constant.name(), new Type.SetOf(index, true), List.of());
+          Container indices = (Container) logic.named(constant, new Type.SetOf(index, true));
           translator.define(constant, translator.sets.all(indices, member.at()));
         });
   }
 
   private Term element(Symbol constant, Symbol set) {
-    Term any = logic.named(constant.name(), sets.get(set).element(), List.of());
+    Term any = logic.named(constant, sets.get(set).element());
     facts.add(sets.get(set).contains().apply(any));
     return any;
   }
@@ -162,7 +162,7 @@ final class Theory {
             .map(name -> logic.sets.container(translator.value(bound.set(), null, null)).element())).toList();
         type = new Type.Function(args.size() == 1 ? args.get(0) : new Type.Tuple(args), type, null);
       }
-      translator.define(use.symbol(), logic.named(use.symbol().name(), type, List.of()));
+      translator.define(use.symbol(), logic.named(use.symbol(), type));
     } catch (Untranslatable e) {
       // The constant stays unknown, and each use of it says so.
     }

@@ -1,9 +1,9 @@
 package dev.rollcall.conformance.prove;
 
-import com.microsoft.z3.Context;
 import com.microsoft.z3.EnumSort;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.Sort;
+import dev.rollcall.conformance.prove.Symbols.Name;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,14 +13,15 @@ import java.util.TreeMap;
 final class Universe {
   private static final String SEPARATOR = "/";
 
-  private final Context z3;
+  private final Symbols symbols;
   private final Map<String, EnumSort<?>> finite = new TreeMap<>();
 
   /** @param elements of each sort that has few */
-  Universe(Context z3, Map<String, List<String>> elements) {
-    this.z3 = z3;
+  Universe(Symbols symbols, Map<String, List<String>> elements) {
+    this.symbols = symbols;
     elements.forEach((sort, names) -> finite.put(sort,
-        z3.mkEnumSort(sort, names.stream().map(name -> sort + SEPARATOR + name).toArray(String[]::new))));
+        symbols.sort(Name.of(sort),
+            names.stream().map(name -> new Name(sort + SEPARATOR + name, Name.of(sort), name)).toList())));
   }
 
   boolean isSmall() {
@@ -28,7 +29,7 @@ final class Universe {
   }
 
   Sort sort(String name) {
-    return finite.containsKey(name) ? finite.get(name) : z3.mkUninterpretedSort(name);
+    return finite.containsKey(name) ? finite.get(name) : symbols.sort(Name.of(name));
   }
 
   /** All elements of a sort, if they are few. */
@@ -45,7 +46,7 @@ final class Universe {
   Expr<?> element(String name, String sort) {
     return elements(sort)
         .<Expr<?>>map(few -> few.stream().filter(element -> nameOf(element).equals(name)).findFirst().orElseThrow())
-        .orElseGet(() -> z3.mkConst('"' + name + '"', sort(sort)));
+        .orElseGet(() -> symbols.constant(new Name('"' + name + '"', null, new Term.Word(name)), sort(sort)));
   }
 
   /** The name of an element where there are few. */
