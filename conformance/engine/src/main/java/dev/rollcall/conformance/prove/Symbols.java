@@ -25,7 +25,7 @@ final class Symbols {
     /** Whether a record has the field. */
     IS_PRESENT("?"),
     /** Whether a union is a string or a model value. */
-    HAS_NAME("?"),
+    HAS_NAME("!hasName"),
     /** The two alternatives of a union. */
     NAME("!name"), OTHER("!other"), LENGTH("!length"), DOMAIN("!domain"),
     /** The result of a function or a sequence, or membership in a set. */
