@@ -135,7 +135,7 @@ final class Encoding implements AutoCloseable {
   }
 
   boolean isInitial(Step step) {
-    return initial.contains(step);
+    return step.isInitial();
   }
 
   /** Returns a solver that gives up after so much work, in Z3's own unit. */

@@ -62,42 +62,40 @@ final class Steps {
    * @param values of the variables after it
    * @param taken definitions without parameters that are true of it
    */
-  record Step(Symbol action, List<Term> args, List<Term> choices, List<BoolExpr> conditions, Map<Symbol, Term> values,
-      Set<Symbol> taken, List<Put> waiting) {
-    private static final Step NONE = new Step(null, List.of(), List.of(), List.of(), Map.of(), Set.of(), List.of());
-
+  record Step(boolean isInitial, Symbol action, List<Term> args, List<Term> choices, List<BoolExpr> conditions,
+      Map<Symbol, Term> values, Set<Symbol> taken, List<Put> waiting) {
     /** The action's name; that of the next-state relation is none. */
     String name() {
       return action == null ? TraceState.NO_ACTION : action.name();
     }
 
     private Step named(Symbol name, List<Term> arguments) {
-      return new Step(name, arguments, choices, conditions, values, taken, waiting);
+      return new Step(isInitial, name, arguments, choices, conditions, values, taken, waiting);
     }
 
     private Step when(BoolExpr condition) {
-      return new Step(action, args, choices, with(conditions, condition), values, taken, waiting);
+      return new Step(isInitial, action, args, choices, with(conditions, condition), values, taken, waiting);
     }
 
     private Step choosing(Element element) {
-      return new Step(action, args, with(choices, element.value()), conditions, values, taken, waiting)
+      return new Step(isInitial, action, args, with(choices, element.value()), conditions, values, taken, waiting)
           .when(element.condition());
     }
 
     private Step setting(Symbol variable, Term value) {
       Map<Symbol, Term> all = new HashMap<>(values);
       all.put(variable, value);
-      return new Step(action, args, choices, conditions, all, taken, waiting);
+      return new Step(isInitial, action, args, choices, conditions, all, taken, waiting);
     }
 
     private Step taking(Symbol definition) {
       Set<Symbol> all = new HashSet<>(taken);
       all.add(definition);
-      return new Step(action, args, choices, conditions, values, all, waiting);
+      return new Step(isInitial, action, args, choices, conditions, values, all, waiting);
     }
 
     private Step waitingFor(List<Put> formulas) {
-      return new Step(action, args, choices, conditions, values, taken, formulas);
+      return new Step(isInitial, action, args, choices, conditions, values, taken, formulas);
     }
 
     private static <T> List<T> with(List<T> list, T last) {
@@ -109,7 +107,8 @@ final class Steps {
 
   /** All ways to make all these formulas true. */
   List<Step> of(List<Put> formulas, Set<Symbol> variables) {
-    List<Step> steps = conjoined(formulas, Step.NONE).stream().flatMap(step -> finished(step).stream()).toList();
+    Step empty = new Step(former == null, null, List.of(), List.of(), List.of(), Map.of(), Set.of(), List.of());
+    List<Step> steps = conjoined(formulas, empty).stream().flatMap(step -> finished(step).stream()).toList();
     for (Step step : steps) {
       variables.stream().filter(variable -> !step.values.containsKey(variable)).findFirst().ifPresent(variable -> {
         throw new Untranslatable(
