@@ -86,7 +86,8 @@ final class Arguments {
       addOptional(union.other() == null ? null : new Field(union.other(), logic.not(union.hasName())), types.other(),
           args);
     } else if (term instanceof Union union) {
-      add(type.isName() ? union.name() : union.other(), type, args);
+      add(type.isName() ? logic.either(union.hasName(), union.name(), logic.unspecified(type))
+          : logic.withoutName(union), type, args);
     } else if (term instanceof Truth truth && type == Basic.BOOLEAN) {
       args.add(truth.value());
     } else if (term instanceof Whole number && type == Basic.INTEGER) {

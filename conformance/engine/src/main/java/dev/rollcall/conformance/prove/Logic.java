@@ -197,9 +197,15 @@ final class Logic extends Connectives {
     return any("sample", type);
   }
 
-  /** Returns a value of the same type of which nothing is known, for what TLA+ leaves unspecified. */
-  Term unspecified(Term like) {
-    return named("#unspecified", typeOf(like), List.of());
+  /** Returns a value of which nothing is known but its type, for what TLA+ leaves unspecified. */
+  Term unspecified(Type type) {
+    return named("#unspecified", type, List.of());
+  }
+
+  /** Returns the value for an operator that takes no names. Where it is a name, nothing is known of the result. */
+  Term withoutName(Term term) {
+    return term instanceof Union union ? either(union.hasName(), unspecified(typeOf(union.other())), union.other())
+        : term;
   }
 
   /** Returns a constant or a variable of the spec. */
@@ -388,7 +394,7 @@ final class Logic extends Connectives {
   }
 
   Expr<IntSort> number(Term term) {
-    if (term.withoutName() instanceof Whole number) {
+    if (withoutName(term) instanceof Whole number) {
       return number.value();
     }
     throw unexpected(term, "a number");

@@ -8,6 +8,7 @@ import dev.rollcall.conformance.prove.Term.Extent;
 import dev.rollcall.conformance.prove.Term.Mapping;
 import dev.rollcall.conformance.prove.Term.Sequence;
 import dev.rollcall.conformance.prove.Term.Tuple;
+import dev.rollcall.conformance.prove.Term.Union;
 import dev.rollcall.conformance.prove.Term.Whole;
 import dev.rollcall.conformance.prove.Type.Basic;
 import java.util.List;
@@ -25,9 +26,11 @@ final class Sequences {
         || term instanceof Mapping function && function.domain().isIndices();
   }
 
-  Sequence of(Term value) {
-    Term term = value.withoutName();
-    if (term instanceof Sequence sequence) {
+  Sequence of(Term term) {
+    if (term instanceof Union union) {
+      // A name does not have the length of the tuple that the value is otherwise.
+      return (Sequence) logic.withoutName(new Union(union.hasName(), union.name(), of(union.other())));
+    } else if (term instanceof Sequence sequence) {
       return sequence;
     } else if (term instanceof Tuple tuple) {
       List<Term> parts = tuple.parts();

@@ -11,7 +11,9 @@ import dev.rollcall.conformance.prove.Term.Field;
 import dev.rollcall.conformance.prove.Term.Fields;
 import dev.rollcall.conformance.prove.Term.Mapping;
 import dev.rollcall.conformance.prove.Term.Sequence;
+import dev.rollcall.conformance.prove.Term.Truth;
 import dev.rollcall.conformance.prove.Term.Tuple;
+import dev.rollcall.conformance.prove.Term.Union;
 import dev.rollcall.conformance.prove.Term.Whole;
 import dev.rollcall.conformance.prove.Term.Word;
 import dev.rollcall.conformance.prove.Type.Basic;
@@ -35,8 +37,15 @@ final class Sets {
   }
 
   Container container(Term term) {
-    if (term.withoutName() instanceof Container set) {
+    if (term instanceof Container set) {
       return set;
+    } else if (term instanceof Union union && union.other() instanceof Container set) {
+      // An unspecified set of this type would not do: it would be a subset of Int, for example.
+      UnaryOperator<BoolExpr> unlessName =
+          formula -> logic.choose(union.hasName(), ((Truth) logic.any("unspecified", Basic.BOOLEAN)).value(), formula);
+      return new Container(set.element(), Extent.of(set.isFinite()), set.contains().andThen(unlessName),
+          set.each().andThen(unlessName),
+          set.some().andThen(element -> new Element(element.value(), unlessName.apply(element.condition()))));
     }
     throw logic.unexpected(term, "a set");
   }
@@ -203,9 +212,10 @@ final class Sets {
         numbers.some());
   }
 
-  Container domain(Term value) {
-    Term term = value.withoutName();
-    if (term instanceof Fields record) {
+  Container domain(Term term) {
+    if (term instanceof Union union) {
+      return container(new Union(union.hasName(), union.name(), domain(union.other())));
+    } else if (term instanceof Fields record) {
       return among(Basic.WORD, record.fields().keySet().stream().<Term>map(Word::new).toList(),
           record.fields().values().stream().map(Field::present).toList());
     }
@@ -214,7 +224,7 @@ final class Sets {
   }
 
   Mapping function(Term value) {
-    Term term = value.withoutName();
+    Term term = logic.withoutName(value);
     if (term instanceof Mapping function) {
       return function;
     } else if (!Sequences.isOne(term)) {
@@ -237,7 +247,7 @@ final class Sets {
   }
 
   Term apply(Term value, Term arg) {
-    Term term = value.withoutName();
+    Term term = logic.withoutName(value);
     if (term instanceof Fields record && arg instanceof Word name) {
       if (!record.fields().containsKey(name.name())) {
         throw new Untranslatable("uses the field " + name.name() + " of a record in " + logic.typeOf(record));
@@ -251,7 +261,7 @@ final class Sets {
 
   /** Returns the function with another value for an argument. */
   Term updated(Term value, Term key, Term changed) {
-    Term former = value.withoutName();
+    Term former = logic.withoutName(value);
     if (former instanceof Fields record) {
       SortedMap<String, Field> fields = new TreeMap<>(record.fields());
       fields.computeIfPresent(((Word) key).name(), (name, field) -> new Field(changed, field.present()));
@@ -274,7 +284,7 @@ final class Sets {
   }
 
   Term part(Term term, int index) {
-    if (term.withoutName() instanceof Tuple tuple && index >= 0 && index < tuple.parts().size()) {
+    if (logic.withoutName(term) instanceof Tuple tuple && index >= 0 && index < tuple.parts().size()) {
       return tuple.parts().get(index);
     }
     throw logic.unexpected(term, "a tuple with an element " + (index + 1));

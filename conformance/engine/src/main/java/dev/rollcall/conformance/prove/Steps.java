@@ -299,7 +299,7 @@ final class Steps {
   /** A variable in {@code Nat \cup {None}} has some number even where it is None: {@code busy => x > 0} needs one. */
   private Term shaped(Symbol variable, Term value) {
     return former != null && former.get(variable) instanceof Term.Union union && value.isName()
-        ? new Term.Union(logic.yes, value, logic.unspecified(union.other())) : value;
+        ? new Term.Union(logic.yes, value, logic.unspecified(logic.typeOf(union.other()))) : value;
   }
 
   private List<Step> cases(List<Expression> pairs, Scope scope, Step step) {

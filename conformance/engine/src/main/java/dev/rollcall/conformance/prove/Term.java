@@ -89,9 +89,4 @@ sealed interface Term {
   default boolean isName() {
     return this instanceof Atom || this instanceof Word || this instanceof Choice;
   }
-
-  /** Returns the value for an operator that takes no names. TLC reports an error where it is given one. */
-  default Term withoutName() {
-    return this instanceof Union union ? union.other : this;
-  }
 }

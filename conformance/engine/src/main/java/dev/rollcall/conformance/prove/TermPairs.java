@@ -44,7 +44,7 @@ final class TermPairs {
       Union a = logic.union(then);
       Union b = logic.union(otherwise);
       return new Union(logic.choose(condition, a.hasName(), b.hasName()), either(condition, a.name(), b.name()),
-          either(condition, other(a, b), other(b, a)));
+          either(condition, a.other(), b.other()));
     } else if (then instanceof Truth a && otherwise instanceof Truth b) {
       return new Truth(logic.choose(condition, a.value(), b.value()));
     } else if (then instanceof Whole a && otherwise instanceof Whole b) {
@@ -62,12 +62,6 @@ final class TermPairs {
     Mapping a = function(then, otherwise);
     Mapping b = function(otherwise, then);
     return logic.sets.pieced((Container) either(condition, a.domain(), b.domain()), arg -> condition, a, b);
-  }
-
-  /** A name does not borrow the other branch's number or truth value, or {@code None > 0} could be proved. */
-  private Term other(Union union, Union partner) {
-    return union.other() == null && (partner.other() instanceof Whole || partner.other() instanceof Truth)
-        ? logic.unspecified(partner.other()) : union.other();
   }
 
   /** Two functions over the same indices stay functions, so that their domain stays known. */

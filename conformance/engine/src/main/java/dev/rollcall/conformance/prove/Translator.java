@@ -96,7 +96,7 @@ final class Translator {
   BoolExpr truth(Expression formula, Scope scope, Moment moment) {
     try {
       Term value = value(formula, scope, moment);
-      if (value.withoutName() instanceof Truth truth) {
+      if (logic.withoutName(value) instanceof Truth truth) {
         return truth.value();
       }
       throw logic.unexpected(value, "a formula");
@@ -259,7 +259,7 @@ final class Translator {
         case "Cardinality" -> size(set(0));
         case "IsFiniteSet" -> {
           Subsets.requireFinite(set(0));
-          yield new Truth(logic.yes);
+          yield new Truth(arg(0) instanceof Term.Union ? set(0).each().apply(element -> logic.yes) : logic.yes);
         }
         case ":>" -> {
           Term value = arg(1);
@@ -436,7 +436,7 @@ final class Translator {
     if (!bound.isTuple()) {
       return Scope.with(scope, bound.names().get(0), element);
     }
-    if (!(element.withoutName() instanceof Tuple tuple) || tuple.parts().size() != bound.names().size()) {
+    if (!(logic.withoutName(element) instanceof Tuple tuple) || tuple.parts().size() != bound.names().size()) {
       throw logic.unexpected(element, "a tuple of " + bound.names().size() + " elements");
     }
     Scope inner = scope;
