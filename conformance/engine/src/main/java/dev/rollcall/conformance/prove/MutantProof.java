@@ -9,6 +9,7 @@ import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Expression.Use;
+import dev.rollcall.conformance.trace.TraceState;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -93,7 +94,9 @@ public final class MutantProof {
           }
         }
       }
-      return Optional.empty();
+      return encoding.assertions.stream().filter(assertion -> !StepSolver.proves(encoding, assertion)).findFirst()
+          .map(assertion -> new Gap(assertion.isInitial() ? TraceState.INIT : "a step",
+              "the Assert or CASE (" + assertion.at() + ")", assertion.at(), List.of()));
     });
   }
 

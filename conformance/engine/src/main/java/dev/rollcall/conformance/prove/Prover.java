@@ -222,10 +222,7 @@ public final class Prover {
 
   private static void requireProved(Encoding encoding, Assertion assertion) {
     if (!StepSolver.proves(encoding, assertion)) {
-      throw new Untranslatable(
-          "has an Assert that does not follow from the invariants: correct it, or add an invariant "
-              + "that implies it")
-          .at(assertion.at());
+      throw new Untranslatable(assertion.problem()).at(assertion.at());
     }
   }
 

@@ -46,11 +46,12 @@ final class Steps {
   }
 
   /**
-   * The condition of an Assert.
+   * A condition without which TLC reports an error: that of an Assert, or that a CASE has a true arm.
    *
    * @param reached the conditions under which TLC gets to it
+   * @param problem what is wrong if it is not proved
    */
-  record Assertion(BoolExpr condition, List<BoolExpr> reached, boolean isInitial, Place at) {}
+  record Assertion(BoolExpr condition, List<BoolExpr> reached, boolean isInitial, Place at, String problem) {}
 
   /**
    * A way to make a step.
@@ -268,7 +269,7 @@ final class Steps {
         return steps;
       }
       case "$Case" -> {
-        return cases(args, scope, step);
+        return cases(formula, scope, step);
       }
       case "UNCHANGED" -> {
         return unchanged(args.get(0), scope, step);
@@ -288,7 +289,8 @@ final class Steps {
         }
       }
       case "Assert" -> {
-        assertions.add(new Assertion(truth(args.get(0), scope, step), step.conditions, former == null, formula.at()));
+        assertions.add(new Assertion(truth(args.get(0), scope, step), step.conditions, former == null, formula.at(),
+            "has an Assert that does not follow from the invariants: correct it, or add an invariant that implies it"));
         return List.of(step);
       }
       default -> {}
@@ -302,18 +304,20 @@ final class Steps {
         ? new Term.Union(logic.yes, value, logic.unspecified(logic.typeOf(union.other()))) : value;
   }
 
-  private List<Step> cases(List<Expression> pairs, Scope scope, Step step) {
+  private List<Step> cases(Apply formula, Scope scope, Step step) {
     List<Step> steps = new ArrayList<>();
     Step others = step;
-    for (Expression pair : pairs) {
+    for (Expression pair : formula.args()) {
       List<Expression> parts = ((Apply) pair).args();
       BoolExpr condition = parts.size() == 1 ? logic.yes : truth(parts.get(0), scope, step);
       when(condition, others).forEach(at -> steps.addAll(steps(parts.get(parts.size() - 1), scope, at)));
       if (condition.equals(logic.yes)) {
-        break;
+        return steps;
       }
       others = others.when(logic.not(condition));
     }
+    assertions.add(new Assertion(logic.no, others.conditions, former == null, formula.at(),
+        "has a CASE of which no arm may be true: add OTHER, or an invariant that implies one of the conditions"));
     return steps;
   }
 
