@@ -89,7 +89,7 @@ final class CoveredConstants {
     List<Kind> kinds =
         example instanceof Value.Set set && !set.elements().isEmpty() ? kindsOfSet(set, source) : List.of();
     return !kinds.isEmpty() ? kinds : Theory.shape(constant, proof).map(type -> new Kind("an element of " + type,
-        value -> Theory.shape(value).filter(type::includes).isPresent())).stream().toList();
+        value -> Theory.shape(value, source).filter(type::includes).isPresent())).stream().toList();
   }
 
   private List<Kind> kindsOfName(Value example, Spec source) {

@@ -173,13 +173,15 @@ final class Theory {
     boolean isAssumed = spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
         .anyMatch(assumption -> constant.equals(typed(assumption)));
     return isAssumed ? Optional.empty()
-        : shape(spec.constants().get(constant)).filter(type -> !type.contains(part -> part == Basic.ANY));
+        : shape(spec.constants().get(constant), spec).filter(type -> !type.contains(part -> part == Basic.ANY));
   }
 
   /** Empty if there is no value, or it has no type. */
-  static Optional<Type> shape(Value value) {
+  static Optional<Type> shape(Value value, Spec spec) {
+    List<Value.Set> sets =
+        spec.constants().values().stream().filter(Value.Set.class::isInstance).map(Value.Set.class::cast).toList();
     try {
-      return Optional.ofNullable(value).map(Type::of);
+      return Optional.ofNullable(value).map(known -> Type.of(known, sets));
     } catch (Untranslatable e) {
       return Optional.empty();
     }

@@ -103,8 +103,12 @@ sealed interface Type {
     }
   }
 
-  /** @throws Untranslatable if the value has no type */
-  static Type of(Value value) {
+  /**
+   * @param sets the values of the constant sets. TLC writes a function over one of them as a record or a tuple, whose
+   *     type would fix that set
+   * @throws Untranslatable if the value has no type
+   */
+  static Type of(Value value, List<Value.Set> sets) {
     if (value instanceof Value.Int) {
       return Basic.INTEGER;
     } else if (value instanceof Value.Bool) {
@@ -112,21 +116,24 @@ sealed interface Type {
     } else if (value instanceof Value.Str) {
       return Basic.WORD;
     } else if (value instanceof Value.Set set) {
-      return new SetOf(ofAll(set.elements()), true);
+      return new SetOf(ofAll(set.elements(), sets), true);
     } else if (value instanceof Value.Seq sequence) {
-      return new Tuple(sequence.elements().stream().map(Type::of).toList());
-    } else if (value instanceof Value.Rec) {
+      List<Type> parts = sequence.elements().stream().map(part -> of(part, sets)).toList();
+      return parts.stream().distinct().count() == 1 && sets.contains(Value.setOf(value.asFunction().keySet()))
+          ? new Sequence(parts.get(0)) : new Tuple(parts);
+    } else if (value instanceof Value.Rec
+        && sets.stream().noneMatch(set -> value.asFunction().keySet().stream().allMatch(set::contains))) {
       SortedMap<String, Type> types = new TreeMap<>();
-      value.asFunction().forEach((name, field) -> types.put(name.toString(), of(field)));
+      value.asFunction().forEach((name, field) -> types.put(name.toString(), of(field, sets)));
       return new Fields(types, List.of());
-    } else if (value instanceof Value.Fun) {
-      return new Function(ofAll(value.asFunction().keySet()), ofAll(value.asFunction().values()), null);
+    } else if (value instanceof Value.Fun || value instanceof Value.Rec) {
+      return new Function(ofAll(value.asFunction().keySet(), sets), ofAll(value.parts(), sets), null);
     }
     throw new Untranslatable("uses the value " + value);
   }
 
-  private static Type ofAll(Collection<Value> values) {
-    return values.stream().map(Type::of).reduce(Basic.ANY, Type::or);
+  private static Type ofAll(Collection<Value> values, List<Value.Set> sets) {
+    return values.stream().map(value -> of(value, sets)).reduce(Basic.ANY, Type::or);
   }
 
   /** Returns whether all values of the other type are of this one, whether or not their sets are finite. */
