@@ -41,6 +41,13 @@ final class Theory {
         spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null)).toList();
     assumptions.forEach(this::defineFixed);
     spec.constants().forEach((constant, value) -> defineAtoms(constant, value));
+    spec.constants().forEach((constant, value) -> {
+      if (!hasAssumedType(constant, spec) || value instanceof Value.Set || isNamedElement(constant, value)) {
+        defineSimple(constant, value);
+      }
+    });
+    assumptions.forEach(this::defineTyped);
+    // The set in an ASSUME may be untranslatable, or depend on a constant that was not defined yet.
     spec.constants().forEach((constant, value) -> defineSimple(constant, value));
     assumptions.forEach(this::defineTyped);
     spec.constants().keySet().stream().filter(constant -> translator.constant(constant) == null)
@@ -96,12 +103,20 @@ final class Theory {
     }
   }
 
+  /** Returns whether it is a model value of its own name, or the configuration puts it into a set. */
+  private boolean isNamedElement(Symbol constant, Value value) {
+    return value instanceof Value.Str word && (word.value().equals(constant.name()) || setOf(word).isPresent());
+  }
+
+  private Optional<Symbol> setOf(Value.Str word) {
+    return sets.keySet().stream().filter(set -> ((Value.Set) spec.constants().get(set)).contains(word)).findFirst();
+  }
+
   private void defineSimple(Symbol constant, Value value) {
     if (translator.constant(constant) != null) {
       return;
     } else if (value instanceof Value.Str word) {
-      translator.define(constant, sets.keySet().stream()
-          .filter(set -> ((Value.Set) spec.constants().get(set)).contains(word)).findFirst()
+      translator.define(constant, setOf(word)
           .map(set -> element(constant, set)).orElseGet(() -> spec.modelValues().contains(word.value())
               ? new Word(word.value()) : logic.named(constant, Basic.WORD)));
     } else if (value instanceof Value.Int number) {
@@ -170,10 +185,13 @@ final class Theory {
 
   /** Returns the type of a constant's value in the configuration, unless an ASSUME names a set for the constant. */
   static Optional<Type> shape(Symbol constant, Spec spec) {
-    boolean isAssumed = spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
-        .anyMatch(assumption -> constant.equals(typed(assumption)));
-    return isAssumed ? Optional.empty()
+    return hasAssumedType(constant, spec) ? Optional.empty()
         : shape(spec.constants().get(constant), spec).filter(type -> !type.contains(part -> part == Basic.ANY));
+  }
+
+  private static boolean hasAssumedType(Symbol constant, Spec spec) {
+    return spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
+        .anyMatch(assumption -> constant.equals(typed(assumption)));
   }
 
   /** Empty if there is no value, or it has no type. */
