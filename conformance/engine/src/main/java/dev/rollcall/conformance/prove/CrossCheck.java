@@ -77,7 +77,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
     List<Property> properties = check.failed() ? proof.properties().stream().map(check::withdrawn).toList()
         : proof.properties();
     return new Proof(proof.constants(), properties, proof.gaps(), proof.obligations(), proof.seconds(), check,
-        proof.optional(), proof.leftGaps());
+        proof.optional(), proof.leftGaps(), proof.hypotheses());
   }
 
   static CrossCheck run(TlcRun run, long bound) {

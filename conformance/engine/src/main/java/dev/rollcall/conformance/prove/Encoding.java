@@ -30,7 +30,7 @@ final class Encoding implements AutoCloseable {
   final List<Assertion> assertions = new ArrayList<>();
   /** Any state that satisfies the invariants. */
   final Map<Symbol, Term> before;
-  private final Theory theory;
+  final Theory theory;
   private final Set<Goal> unproved;
   private final List<BoolExpr> hypotheses = new ArrayList<>();
   private final List<Goal> granted = new ArrayList<>();

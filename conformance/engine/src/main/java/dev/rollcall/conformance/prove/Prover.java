@@ -22,7 +22,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -59,6 +58,7 @@ public final class Prover {
   private final Set<Goal> unproved = new HashSet<>();
   /** Why they are left, by property. */
   private final Map<String, String> reasons = new HashMap<>();
+  private volatile Hypotheses hypotheses = new Hypotheses();
 
   private Prover(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
     this.run = run;
@@ -203,6 +203,7 @@ public final class Prover {
     return IntStream.range(0, workers).parallel().boxed().flatMap(worker -> {
       try (Encoding encoding = new Encoding(spec, known, Map.of(), unproved)) {
         if (worker == 0) {
+          hypotheses = encoding.theory.hypotheses;
           Vacuity.refuse(spec, known, encoding);
           encoding.assertions.forEach(assertion -> requireProved(encoding, assertion));
         }
@@ -263,14 +264,11 @@ public final class Prover {
     List<Property> inOrder = Stream.concat(spec.invariants().stream(), spec.properties().stream()).map(Symbol::name)
         .map(name -> properties.getOrDefault(name, new Property(name, Proof.Status.PROVED, ""))).toList();
     int proved = (int) results.stream().filter(result -> result.status == Proof.Status.PROVED).count();
-    Set<Symbol> fixed = spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
-        .map(Theory::fixed).filter(Objects::nonNull).collect(Collectors.toSet());
-    List<String> constants = spec.constantsInUse().stream().filter(constant -> !fixed.contains(constant))
-        .flatMap(constant -> Theory.range(constant, spec).stream()).toList();
     boolean fails = results.stream().anyMatch(Result::isOpen);
-    return new Proof(constants, Stream.concat(inOrder.stream(), otherChecks.stream()).toList(),
+    return new Proof(hypotheses.constants(spec), Stream.concat(inOrder.stream(), otherChecks.stream()).toList(),
         fails ? gaps : List.of(), proved, (System.nanoTime() - start) / 1e9, CrossCheck.NOT_RUN,
-        optional.stream().map(Goal::property).collect(Collectors.toSet()), fails ? List.of() : gaps);
+        optional.stream().map(Goal::property).collect(Collectors.toSet()), fails ? List.of() : gaps,
+        hypotheses.clauses(spec));
   }
 
   private List<Gap> gaps(List<Result> results) {

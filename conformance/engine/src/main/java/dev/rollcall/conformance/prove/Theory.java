@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
+import dev.rollcall.conformance.prove.Hypotheses.Hypothesis;
 import dev.rollcall.conformance.prove.Term.Container;
 import dev.rollcall.conformance.prove.Term.Mapping;
 import dev.rollcall.conformance.prove.Term.Whole;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  */
 final class Theory {
   final Translator translator;
+  final Hypotheses hypotheses = new Hypotheses();
   private final Spec spec;
   private final Logic logic;
   private final List<BoolExpr> facts = new ArrayList<>();
@@ -52,7 +54,7 @@ final class Theory {
     assumptions.forEach(this::defineTyped);
     spec.constants().keySet().stream().filter(constant -> translator.constant(constant) == null)
         .forEach(constant -> shape(constant, spec)
-            .ifPresent(type -> translator.define(constant, logic.named(constant, type))));
+            .ifPresent(type -> define(constant, logic.named(constant, type), Hypothesis.of(type))));
     assumptions.forEach(assumption -> facts.add(translator.truth(assumption, null, null)));
     translator.takeUnknown();
   }
@@ -61,32 +63,25 @@ final class Theory {
   private void defineFixed(Expression assumption) {
     Symbol constant = fixed(assumption);
     if (constant != null) {
-      translator.define(constant, translator.value(((Apply) assumption).args().get(1), null, null));
+      define(constant, translator.value(((Apply) assumption).args().get(1), null, null), Hypotheses.FIXED);
     }
   }
 
   /** Returns the constant whose number an assumption says; null if it says none. */
-  static Symbol fixed(Expression assumption) {
+  private static Symbol fixed(Expression assumption) {
     return assumption instanceof Apply equation && equation.operator().equals("=")
         && equation.args().get(0) instanceof Use use && use.symbol().kind() == Kind.CONSTANT
         && equation.args().get(1) instanceof Literal literal && literal.value() instanceof Value.Int ? use.symbol()
             : null;
   }
 
-  /**
-   * Returns how a constant is named after "for any": with the set that the configuration puts it into, since the proof
-   * assumes that. Empty for any other model value, which stands for itself alone.
-   */
-  static Optional<String> range(Symbol constant, Spec spec) {
-    if (!(spec.constants().get(constant) instanceof Value.Str word)) {
-      // The length of a configured sequence is part of its type, which "for any" alone would hide.
-      return Optional.of(constant.name() + shape(constant, spec)
-          .filter(type -> type.contains(Type.Tuple.class::isInstance)).map(type -> " \\in " + type).orElse(""));
-    }
-    return spec.constants().entrySet().stream()
-        .filter(set -> isOfAtoms(set.getValue()) && ((Value.Set) set.getValue()).contains(word)).findFirst()
-        .map(set -> constant.name() + " \\in " + set.getKey().name())
-        .or(() -> Optional.of(constant.name()).filter(name -> !spec.modelValues().contains(word.value())));
+  private void define(Symbol constant, Term value, Hypothesis hypothesis) {
+    translator.define(constant, value);
+    hypotheses.add(constant, hypothesis);
+  }
+
+  private boolean isOfModelValues(Symbol set) {
+    return spec.constants().get(set).parts().stream().map(Value::toString).allMatch(spec.modelValues()::contains);
   }
 
   private static boolean isOfAtoms(Value value) {
@@ -99,7 +94,7 @@ final class Theory {
       Container any =
           (Container) logic.named(constant, new Type.SetOf(logic.atoms(constant.name()), true));
       sets.put(constant, any);
-      translator.define(constant, any);
+      define(constant, any, Hypothesis.setOf(isOfModelValues(constant) ? "model values" : "strings"));
     }
   }
 
@@ -116,23 +111,22 @@ final class Theory {
     if (translator.constant(constant) != null) {
       return;
     } else if (value instanceof Value.Str word) {
-      translator.define(constant, setOf(word)
-          .map(set -> element(constant, set)).orElseGet(() -> spec.modelValues().contains(word.value())
-              ? new Word(word.value()) : logic.named(constant, Basic.WORD)));
+      defineName(constant, word);
     } else if (value instanceof Value.Int number) {
       Whole any = (Whole) logic.named(constant, Basic.INTEGER);
-      translator.define(constant, any);
-      if (number.value().signum() >= 0) {
+      boolean isNatural = number.value().signum() >= 0;
+      define(constant, any, Hypothesis.in(isNatural ? "Nat" : Basic.INTEGER));
+      if (isNatural) {
         facts.add(logic.z3.mkGe(any.value(), logic.z3.mkInt(0)));
       }
     } else if (value instanceof Value.Bool) {
-      translator.define(constant, logic.named(constant, Basic.BOOLEAN));
+      define(constant, logic.named(constant, Basic.BOOLEAN), Hypothesis.in(Basic.BOOLEAN));
     } else if (value instanceof Value.Set family && !family.elements().isEmpty()
         && family.elements().stream().allMatch(Value.Set.class::isInstance)) {
       defineFamily(constant, family);
     } else if (value instanceof Value.Set set && set.elements().stream().allMatch(Value.Int.class::isInstance)
         && !set.elements().isEmpty()) {
-      translator.define(constant, logic.named(constant, new Type.SetOf(Basic.INTEGER, true)));
+      define(constant, logic.named(constant, new Type.SetOf(Basic.INTEGER, true)), Hypothesis.setOf("integers"));
     }
   }
 
@@ -146,14 +140,27 @@ final class Theory {
           Type members = new Type.Function(index, new Type.SetOf(sets.get(set).element(), true), null);
           Mapping member = (Mapping) logic.named(constant.name() + ".member", members, List.of());
           Container indices = (Container) logic.named(constant, new Type.SetOf(index, true));
-          translator.define(constant, translator.sets.all(indices, member.at()));
+          define(constant, translator.sets.all(indices, member.at()),
+              Hypothesis.setOf("finite sets of strings or model values"));
         });
   }
 
-  private Term element(Symbol constant, Symbol set) {
-    Term any = logic.named(constant, sets.get(set).element());
-    facts.add(sets.get(set).contains().apply(any));
-    return any;
+  private void defineName(Symbol constant, Value.Str word) {
+    Optional<Symbol> set = setOf(word);
+    if (set.isPresent()) {
+      Term any = logic.named(constant, sets.get(set.get()).element());
+      facts.add(sets.get(set.get()).contains().apply(any));
+      define(constant, any, new Hypothesis(" \\in " + set.get(), "", ""));
+    } else if (spec.modelValues().contains(word.value())) {
+      Word name = new Word(word.value());
+      define(constant, name,
+          spec.constants().keySet().stream().filter(other -> name.equals(translator.constant(other))).findFirst()
+              .map(same -> new Hypothesis(null, "equals " + same, "equal " + same))
+              .orElseGet(() -> Hypothesis
+                  .modelValue(sets.keySet().stream().filter(this::isOfModelValues).map(Symbol::name).sorted().toList())));
+    } else {
+      define(constant, logic.named(constant, Basic.WORD), new Hypothesis("", "is a string", "are strings"));
+    }
   }
 
   /**
@@ -177,7 +184,7 @@ final class Theory {
             .map(name -> logic.sets.container(translator.value(bound.set(), null, null)).element())).toList();
         type = new Type.Function(args.size() == 1 ? args.get(0) : new Type.Tuple(args), type, null);
       }
-      translator.define(use.symbol(), logic.named(use.symbol(), type));
+      define(use.symbol(), logic.named(use.symbol(), type), Hypotheses.NONE);
     } catch (Untranslatable e) {
       // The constant stays unknown, and each use of it says so.
     }
@@ -246,8 +253,7 @@ final class Theory {
     all.addAll(logic.known());
     all.add(logic.wordsDiffer());
     sets.forEach((constant, set) -> {
-      Value.Set value = (Value.Set) spec.constants().get(constant);
-      if (spec.modelValues().containsAll(value.elements().stream().map(Value::toString).toList())) {
+      if (isOfModelValues(constant)) {
         logic.words(((Type.Atom) set.element()).sort())
             .forEach(word -> all.add(logic.not(set.contains().apply(word))));
       }

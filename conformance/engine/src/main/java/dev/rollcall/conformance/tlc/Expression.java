@@ -127,10 +127,19 @@ public sealed interface Expression {
    * @param init null where it has SPECIFICATION
    * @param next null where it has SPECIFICATION
    * @param names all that have a meaning at the end of the root module, including those of standard modules
+   * @param overrides the entries of the configuration that replace a definition in use, such as {@code Nat <- Few}
    */
   record Spec(Map<Symbol, Value> constants, Set<String> modelValues, Set<Symbol> variables,
       List<Expression> assumptions, Symbol behavior, Symbol init,
-      Symbol next, List<Symbol> invariants, List<Symbol> properties, Set<String> names) {
+      Symbol next, List<Symbol> invariants, List<Symbol> properties, Set<String> names, List<String> overrides) {
+
+    /** A spec without overrides. */
+    public Spec(Map<Symbol, Value> constants, Set<String> modelValues, Set<Symbol> variables,
+        List<Expression> assumptions, Symbol behavior, Symbol init, Symbol next, List<Symbol> invariants,
+        List<Symbol> properties, Set<String> names) {
+      this(constants, modelValues, variables, assumptions, behavior, init, next, invariants, properties, names,
+          List.of());
+    }
 
     /** Returns the constants on which the behaviour or a property depends, by name. */
     public List<Symbol> constantsInUse() {

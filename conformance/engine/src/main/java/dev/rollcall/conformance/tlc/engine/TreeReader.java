@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -75,6 +76,7 @@ final class TreeReader {
   /** What the names mean at the end of the root module. */
   private final Map<String, SymbolNode> names = new HashMap<>();
   private final Map<Symbol, Value> constants = new LinkedHashMap<>();
+  private final Set<String> appliedOverrides = new TreeSet<>();
   private final IdentityHashMap<SymbolNode, Symbol> symbols = new IdentityHashMap<>();
   /** What {@code @} stands for, by the clause of an EXCEPT to which it belongs. */
   private final IdentityHashMap<OpApplNode, Symbol> formerValues = new IdentityHashMap<>();
@@ -107,7 +109,7 @@ final class TreeReader {
     return new Spec(Collections.unmodifiableMap(constants), modelValues, variables, assumptions,
         named(config.getSpec()), named(config.getInit()),
         named(config.getNext()), invariants.stream().map(this::named).toList(),
-        properties.stream().map(this::named).toList(), Set.copyOf(names.keySet()));
+        properties.stream().map(this::named).toList(), Set.copyOf(names.keySet()), List.copyOf(appliedOverrides));
   }
 
   /** TLC checks an ASSUME, but no AXIOM: a proof from a false one would say nothing about this configuration. */
@@ -194,6 +196,7 @@ final class TreeReader {
     List<Symbol> params = newParams(node);
     Place at = place(node);
     if (replacement instanceof ByName name) {
+      appliedOverrides.add(symbol + " <- " + name.other().getName());
       Expression body = applied(name.other(), uses(params, at), at);
       if (body instanceof Use use && use.symbol().kind() == Symbol.Kind.DEFINITION) {
         symbol.define(use.symbol().params(), use.symbol().body());
@@ -201,6 +204,9 @@ final class TreeReader {
         symbol.define(params, body);
       }
     } else if (replacement instanceof ByValue given) {
+      if (!hasModelValues(value(given.value()))) {
+        appliedOverrides.add(given.name() + " = " + given.value());
+      }
       symbol.define(params, expression(given.name(), value(given.value()), at));
     } else {
       symbol.define(params, opaque(((Unsupported) replacement).what(), at));
