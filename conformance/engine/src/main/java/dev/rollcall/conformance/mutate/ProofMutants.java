@@ -109,7 +109,7 @@ public final class ProofMutants {
     MutantProof original;
     try {
       unmutated = Tlc.read(run);
-      original = new MutantProof(unmutated);
+      original = new MutantProof(unmutated, name -> proof.left() == null || proof.left().contains(name));
     } catch (SpecErrorException | UnprovableException e) {
       asked.keySet().forEach(mutant -> found.accept(failed(mutant, e)));
       return;
@@ -132,7 +132,12 @@ public final class ProofMutants {
   private static Optional<Result> run(Manifest.Mutant mutant, Written written, TlcRun run,
       Function<TlcRun, Spec> read, MutantProof original, Function<String, Optional<Gap>> baseline) {
     try {
-      return original.firstGap(read.apply(run.withOverlay(written.overlay())), written.definition(), mutant.violates())
+      Spec spec = read.apply(run.withOverlay(written.overlay()));
+      // The manifest may say that a mutant is proved because it breaks only what can be left to TLC.
+      Optional<Gap> found = mutant.unproved().isEmpty()
+          ? original.firstGap(spec, written.definition(), mutant.violates())
+          : original.firstRequiredGap(spec, written.definition(), mutant.violates());
+      return found
           .map(gap -> baseline.apply(written.definition()).map(old -> inconclusive(mutant, old))
               .orElseGet(() -> result(mutant, Optional.of(gap))));
     } catch (SpecErrorException | UnprovableException e) {

@@ -24,7 +24,7 @@ final class Encoding implements AutoCloseable {
   final Context z3 = Solvers.context();
   final Logic logic;
   final Translator translator;
-  final List<Goal> goals = new ArrayList<>();
+  final List<Goal> goals;
   final List<Step> initial;
   final List<Step> steps;
   final List<Assertion> assertions = new ArrayList<>();
@@ -32,6 +32,8 @@ final class Encoding implements AutoCloseable {
   final Map<Symbol, Term> before;
   final Theory theory;
   private final Set<Goal> unproved;
+  /** Whether an invariant declares the type of each variable, and none is a union. */
+  private final boolean hasPlainTypes;
   private final List<BoolExpr> hypotheses = new ArrayList<>();
   private final List<Goal> granted = new ArrayList<>();
 
@@ -41,8 +43,10 @@ final class Encoding implements AutoCloseable {
    * @param stronger a formula from which the goal follows, and that Z3 understands sooner; null if there is none
    * @param unknown parts that cannot be said to Z3, with why; the goal is not proved then
    * @param counts whether it counts a set, or quantifies over sets
+   * @param isOptional whether TLC may check the goal if it is not proved: existing proofs rely on that for these forms
    */
-  record Question(Goal goal, BoolExpr formula, BoolExpr stronger, Map<Place, String> unknown, boolean counts) {}
+  record Question(Goal goal, BoolExpr formula, BoolExpr stronger, Map<Place, String> unknown, boolean counts,
+      boolean isOptional) {}
 
   /**
    * @param sorts constant sets with a set that has elements in common with them
@@ -58,12 +62,14 @@ final class Encoding implements AutoCloseable {
     this.logic = new Logic(z3, sorts, universe);
     this.theory = new Theory(logic, spec);
     this.translator = theory.translator;
-    spec.invariants().forEach(name -> goals.addAll(Goal.ofInvariant(name)));
-    spec.properties().forEach(name -> goals.addAll(Goal.ofProperty(name)));
+    this.goals = Goal.of(spec);
     this.initial = steps(null, behavior(spec, Kind.INIT, spec.init()), spec);
     List<Put> next = behavior(spec, Kind.STEP, spec.next());
-    this.before = new Kinds(logic, spec.variables(),
-        theory.declaredTypes(goals.stream().filter(goal -> goal.kind() == Kind.INVARIANT).map(Goal::formula)))
+    Map<Symbol, Type> declared =
+        theory.declaredTypes(goals.stream().filter(goal -> goal.kind() == Kind.INVARIANT).map(Goal::formula));
+    this.hasPlainTypes = declared.keySet().containsAll(spec.variables())
+        && declared.values().stream().noneMatch(type -> type.contains(Type.Union.class::isInstance));
+    this.before = new Kinds(logic, spec.variables(), declared)
         .anyState(initial, state -> new Steps(translator, state).translatableOf(next, spec.variables()));
     translator.takeUnknown();
     for (Goal goal : goals) {
@@ -156,6 +162,7 @@ final class Encoding implements AutoCloseable {
         .flatMap(goal -> {
           Moment both = new Moment(before, after);
           int uses = logic.subsets.uses();
+          int mixedUses = logic.mixedUses();
           BoolExpr formula = goal.kind() == Kind.STEP
               ? logic.or(translator.truth(goal.formula(), null, both), isUnchanged(goal, both))
               : translator.truth(goal.formula(), null, after);
@@ -163,9 +170,11 @@ final class Encoding implements AutoCloseable {
           if (unproved.contains(goal)) {
             unknown = Map.of(goal.formula().at(), "is left to TLC");
           }
-          Question question =
-              new Question(goal, formula, goal.kind() == Kind.STEP ? witnessed(goal, both, step) : null, unknown,
-                  logic.subsets.uses() > uses);
+          boolean counts = logic.subsets.uses() > uses;
+          boolean isOptional = counts || goal.isNested() || (hasPlainTypes
+              && (logic.mixedUses() > mixedUses || (goal.kind() == Kind.INVARIANT && !isGranted(goal))));
+          Question question = new Question(goal, formula, goal.kind() == Kind.STEP ? witnessed(goal, both, step) : null,
+              unknown, counts, isOptional);
           Symbol variable = (question.unknown.isEmpty() && !question.counts) || goal.kind() != Kind.INVARIANT ? null
               : Theory.typedVariable(goal.formula());
           return variable == null ? Stream.of(question) : Stream.of(question, hasType(question, variable, step));
@@ -176,7 +185,7 @@ final class Encoding implements AutoCloseable {
   private Question hasType(Question membership, Symbol variable, Step step) {
     BoolExpr formula = logic.hasType(step.values().get(variable), logic.typeOf(before.get(variable)));
     return new Question(membership.goal,
-        membership.unknown.isEmpty() ? logic.or(formula, membership.formula) : formula, null, Map.of(), false);
+        membership.unknown.isEmpty() ? logic.or(formula, membership.formula) : formula, null, Map.of(), false, false);
   }
 
   /** Returns a stronger formula, which Z3 understands sooner; null if there is none. */

@@ -4,6 +4,7 @@ import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
 import dev.rollcall.conformance.tlc.Expression.Instance;
 import dev.rollcall.conformance.tlc.Expression.Place;
+import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Expression.Use;
 import java.util.LinkedHashMap;
@@ -16,8 +17,9 @@ import java.util.stream.Stream;
  *
  * @param property as the configuration names it
  * @param unchanged in [A]_v, v; null if it is no formula about steps, or if the formula allows for v itself
+ * @param isNested whether it is temporal within a quantifier, or within a definition with parameters
  */
-record Goal(String property, Kind kind, Expression formula, Expression unchanged) {
+record Goal(String property, Kind kind, Expression formula, Expression unchanged, boolean isNested) {
   enum Kind {
     /** True in initial states. */
     INIT,
@@ -29,9 +31,15 @@ record Goal(String property, Kind kind, Expression formula, Expression unchanged
     LIVENESS
   }
 
+  /** The parts of all invariants and properties. */
+  static List<Goal> of(Spec spec) {
+    return Stream.concat(spec.invariants().stream().map(Goal::ofInvariant),
+        spec.properties().stream().map(Goal::ofProperty)).flatMap(List::stream).toList();
+  }
+
   /** The parts of an invariant. */
   static List<Goal> ofInvariant(Symbol name) {
-    return conjuncts(name.body(), null).map(part -> new Goal(name.name(), Kind.INVARIANT, part, null)).toList();
+    return conjuncts(name.body(), null).map(part -> new Goal(name.name(), Kind.INVARIANT, part, null, false)).toList();
   }
 
   /** The parts of a temporal formula, such as {@code Init /\ [][Next]_vars}. */
@@ -44,35 +52,37 @@ record Goal(String property, Kind kind, Expression formula, Expression unchanged
     return ofBehavior(name).stream().flatMap(goal -> {
       List<Expression> parts = goal.kind == Kind.STEP ? conjuncts(goal.formula, null).toList() : List.of();
       return parts.size() < 2 ? Stream.of(goal)
-          : parts.stream().map(part -> new Goal(goal.property, goal.kind, part, goal.unchanged));
+          : parts.stream().map(part -> new Goal(goal.property, goal.kind, part, goal.unchanged, goal.isNested));
     }).toList();
   }
 
   private static Stream<Goal> parts(String property, Expression formula, Scope scope) {
     if (formula instanceof Instance instance) {
       return parts(property, instance.body(), Scope.with(scope, instance.substitutes()))
-          .map(goal -> new Goal(property, goal.kind, within(instance, goal.formula), within(instance, goal.unchanged)));
+          .map(goal -> new Goal(property, goal.kind, within(instance, goal.formula), within(instance, goal.unchanged),
+              goal.isNested));
     } else if (formula instanceof Apply and && isConjunction(and)) {
       return and.args().stream().flatMap(part -> parts(property, part, scope));
     } else if (!isTemporal(formula, scope)) {
-      return Stream.of(new Goal(property, Kind.INIT, formula, null));
+      return Stream.of(new Goal(property, Kind.INIT, formula, null, false));
     } else if (formula instanceof Use use && isDefinition(use, scope)) {
-      return parts(property, use.args().isEmpty() ? use.symbol().body() : called(use), scope);
+      return use.args().isEmpty() ? parts(property, use.symbol().body(), scope) : parts(property, called(use), scope)
+          .map(goal -> new Goal(property, goal.kind, goal.formula, goal.unchanged, true));
     } else if (formula instanceof Apply always && always.operator().equals("[]")) {
       return always(property, always.args().get(0), scope);
     } else if (formula instanceof Apply all && isForAll(all)
         && all.bounds().stream().noneMatch(bound -> Search.forVariables().in(bound.set(), scope))) {
       return parts(property, all.args().get(0), scope).map(goal -> goal.forAll(all));
     }
-    return Stream.of(new Goal(property, Kind.LIVENESS, formula, null));
+    return Stream.of(new Goal(property, Kind.LIVENESS, formula, null, false));
   }
 
   private static Stream<Goal> always(String property, Expression formula, Scope scope) {
     if (formula instanceof Apply step && step.operator().equals("$SquareAct")) {
-      return Stream.of(new Goal(property, Kind.STEP, step.args().get(0), step.args().get(1)));
+      return Stream.of(new Goal(property, Kind.STEP, step.args().get(0), step.args().get(1), false));
     }
-    return isTemporal(formula, scope) ? Stream.of(new Goal(property, Kind.LIVENESS, formula, null))
-        : conjuncts(formula, scope).map(part -> new Goal(property, Kind.INVARIANT, part, null));
+    return isTemporal(formula, scope) ? Stream.of(new Goal(property, Kind.LIVENESS, formula, null, false))
+        : conjuncts(formula, scope).map(part -> new Goal(property, Kind.INVARIANT, part, null, false));
   }
 
   /** Over a constant set, {@code \A n : [][A]_v} is {@code [](\A n : A \/ UNCHANGED v)}. */
@@ -81,7 +91,7 @@ record Goal(String property, Kind kind, Expression formula, Expression unchanged
     return new Goal(property, kind, within(all, unchanged == null ? formula
         : new Apply("\\lor", List.of(formula, new Apply("UNCHANGED", List.of(unchanged), List.of(), at)), List.of(),
             at)),
-        null);
+        null, true);
   }
 
   private static Instance called(Use use) {

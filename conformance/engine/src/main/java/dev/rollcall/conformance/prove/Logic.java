@@ -59,6 +59,7 @@ final class Logic extends Connectives {
   private final List<Expr<?>> bound = new ArrayList<>();
   /** The variable that is being made; null while none is. */
   private Ranging ranging;
+  private int mixedUses;
 
   private record Ranging(List<Expr<?>> parts, List<Field> optional) {}
 
@@ -87,6 +88,18 @@ final class Logic extends Connectives {
   /** Returns whether the constant sets have few elements. */
   boolean isSmall() {
     return universe.isSmall();
+  }
+
+  /**
+   * Notes a construct that makes a property optional: {@code :>}, {@code @@}, IsFiniteSet, a structured constant without
+   * an ASSUME, or values of different forms together, such as a number and None, or a tuple and a function.
+   */
+  void noteMixedUse() {
+    mixedUses++;
+  }
+
+  int mixedUses() {
+    return mixedUses;
   }
 
   /** Returns a number that is greater within a quantifier than around it. */
@@ -302,6 +315,9 @@ final class Logic extends Connectives {
   /** @param contains is asked only about names if the elements are names, and about none if none is */
   Container set(Type element, Extent extent, Function<Term, BoolExpr> contains,
       Function<Function<Term, BoolExpr>, BoolExpr> each) {
+    if (element.contains(Type.Union.class::isInstance)) {
+      noteMixedUse();
+    }
     Function<Term, BoolExpr> ofKind =
         value -> element instanceof Type.Union || value.isName() == element.isName() ? contains.apply(value) : no;
     return new Container(element, extent, value -> value instanceof Union union

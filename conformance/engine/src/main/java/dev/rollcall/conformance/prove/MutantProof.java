@@ -32,27 +32,60 @@ public final class MutantProof {
   private final Set<Place> left = new HashSet<>();
   /** The names of the properties that count. */
   private final Set<String> counting = new HashSet<>();
+  /** The parts that may fall back to TLC, and those of them that do so in the original. */
+  private final Set<Part> optional = new HashSet<>();
+  private final Set<Part> fallenBack = new HashSet<>();
+
+  /** Identifies a goal in the original and in a mutant. Several may stand on one line. */
+  private record Part(String property, Place at, long index) {
+    static Part of(Goal goal, List<Goal> all) {
+      Place at = goal.formula().at();
+      return new Part(goal.property(), at, all.subList(0, all.indexOf(goal)).stream()
+          .filter(earlier -> earlier.property().equals(goal.property()) && earlier.formula().at().equals(at)).count());
+    }
+  }
 
   /**
+   * Requires a proof of every property that can be translated.
+   *
    * @throws UnprovableException if the original cannot be said to Z3
    */
   public MutantProof(Spec original) {
-    encoding(original, encoding -> {
+    this(original, property -> false);
+  }
+
+  /**
+   * @param mayBeLeft says of the name of a property whether it may fall back to TLC
+   * @throws UnprovableException if the original cannot be said to Z3
+   */
+  public MutantProof(Spec original, Predicate<String> mayBeLeft) {
+    Set<String> candidates = new HashSet<>();
+    encoding(original, Set.of(), encoding -> {
       encoding.initialAndSteps().forEach(step -> encoding.questions(step).forEach(question -> {
         if (isLeft(encoding, step, question)) {
           left.add(question.goal().formula().at());
         } else if (question.counts()) {
           counting.add(question.goal().property());
         }
+        if (question.isOptional() || isLeft(encoding, step, question)) {
+          candidates.add(question.goal().property());
+        }
       }));
       return left;
     });
+    if (candidates.stream().anyMatch(mayBeLeft)) {
+      Prover.Fallback fallback = Prover.fallback(original);
+      List<Goal> all = Goal.of(original);
+      Predicate<Goal> isAllowed = goal -> mayBeLeft.test(goal.property());
+      fallback.optional().stream().filter(isAllowed).forEach(goal -> optional.add(Part.of(goal, all)));
+      fallback.left().stream().filter(isAllowed).forEach(goal -> fallenBack.add(Part.of(goal, all)));
+    }
   }
 
-  private static <T> T encoding(Spec spec, Function<Encoding, T> work) {
+  private static <T> T encoding(Spec spec, Set<Goal> unproved, Function<Encoding, T> work) {
     Map<String, String> sorts = new HashMap<>();
     return Prover.translating(sorts, () -> {
-      try (Encoding encoding = new Encoding(spec, sorts, Map.of())) {
+      try (Encoding encoding = new Encoding(spec, sorts, Map.of(), unproved)) {
         return work.apply(encoding);
       }
     });
@@ -71,7 +104,19 @@ public final class MutantProof {
    * @throws UnprovableException if the mutant cannot be said to Z3
    */
   public Optional<Gap> firstGap(Spec mutant, String definition, String likely) {
-    return encoding(mutant, encoding -> {
+    return firstGap(mutant, definition, likely, fallenBack);
+  }
+
+  /** The same, but empty also if the proof holds with all optional properties left to TLC. */
+  public Optional<Gap> firstRequiredGap(Spec mutant, String definition, String likely) {
+    return firstGap(mutant, definition, likely)
+        .flatMap(gap -> optional.isEmpty() ? Optional.of(gap) : firstGap(mutant, definition, likely, optional));
+  }
+
+  private Optional<Gap> firstGap(Spec mutant, String definition, String likely, Set<Part> skipped) {
+    List<Goal> all = Goal.of(mutant);
+    Set<Goal> unproved = all.stream().filter(goal -> skipped.contains(Part.of(goal, all))).collect(Collectors.toSet());
+    return encoding(mutant, unproved, encoding -> {
       Uses uses = new Uses(definition, Set.of());
       Uses aroundActions = new Uses(definition,
           encoding.steps.stream().map(Step::action).filter(Objects::nonNull).collect(Collectors.toSet()));
@@ -88,7 +133,9 @@ public final class MutantProof {
           Predicate<Goal> wanted =
               turn.and(goal -> isEverywhere || uses.in(step.action()) || properties.contains(goal.property()));
           Optional<Gap> gap =
-              encoding.logic.trial(() -> gap(mutant, encoding, step, encoding.questions(step, wanted), likely));
+              encoding.logic.trial(() -> gap(mutant, encoding, step, encoding.questions(step, wanted).stream()
+                  .filter(question -> question.unknown().isEmpty() || !unproved.contains(question.goal())).toList(),
+                  likely));
           if (gap.isPresent()) {
             return gap;
           }

@@ -8,6 +8,7 @@ import dev.rollcall.conformance.prove.Steps.Assertion;
 import dev.rollcall.conformance.prove.Steps.Step;
 import dev.rollcall.conformance.prove.Untranslatable.SortsMeet;
 import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.Expression.Instance;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Tlc;
@@ -48,7 +49,6 @@ public final class Prover {
   private static final Set<String> LEFT_TO_TLC =
       Set.of("CHECK_DEADLOCK", "POSTCONDITION", "POSTCONDITIONS", "_POSSIBLE");
 
-  private final TlcRun run;
   private final Spec spec;
   private final int workers;
   private final BiConsumer<Integer, Integer> progress;
@@ -60,9 +60,8 @@ public final class Prover {
   private final Map<String, String> reasons = new HashMap<>();
   private volatile Hypotheses hypotheses = new Hypotheses();
 
-  private Prover(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
-    this.run = run;
-    this.spec = Tlc.read(run);
+  private Prover(Spec spec, int workers, BiConsumer<Integer, Integer> progress) {
+    this.spec = spec;
     this.workers = workers;
     this.progress = progress;
   }
@@ -86,7 +85,7 @@ public final class Prover {
    * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if it cannot be loaded
    */
   public static Proof prove(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
-    return new Prover(run, workers, progress).prove(otherChecks(run));
+    return new Prover(Tlc.read(run), workers, progress).prove(run, otherChecks(run));
   }
 
   /**
@@ -109,17 +108,43 @@ public final class Prover {
     return checks;
   }
 
-  private Proof prove(List<Property> otherChecks) {
+  private Proof prove(TlcRun run, List<Property> otherChecks) {
     long start = System.nanoTime();
     return translating(sorts, () -> {
-      unproved.clear();
-      reasons.clear();
-      List<Result> first = settledResults();
-      Set<Goal> optional = first.stream().filter(Result::isOptional).map(Result::goal).collect(Collectors.toSet());
+      List<Result> first = firstResults();
+      Set<Goal> optional = optional(first);
       List<Result> last = withoutOpen(optional, first);
       // If the proof fails even so, the counterexamples of the first round show the cause.
-      return proof(last.stream().anyMatch(Result::isOpen) ? first : last, gaps(first), optional, otherChecks, start);
+      return proof(last.stream().anyMatch(Result::isOpen) ? first : last, gaps(run, first), optional, otherChecks, start);
     });
+  }
+
+  /** The goals that TLC may check if they are not proved, and those that it does check. */
+  record Fallback(Set<Goal> optional, Set<Goal> left) {}
+
+  static Fallback fallback(Spec spec) {
+    Prover prover = new Prover(spec, 1, (done, all) -> {});
+    return translating(prover.sorts, () -> {
+      List<Result> first = prover.firstResults();
+      Set<Goal> optional = optional(first);
+      boolean fails = prover.withoutOpen(optional, first).stream().anyMatch(Result::isOpen);
+      return new Fallback(optional, fails ? Set.of() : Set.copyOf(prover.unproved));
+    });
+  }
+
+  private List<Result> firstResults() {
+    unproved.clear();
+    reasons.clear();
+    return settledResults();
+  }
+
+  /** An action property, or an invariant of an instance, is optional as a whole if a part is optional or left. */
+  private static Set<Goal> optional(List<Result> results) {
+    Set<String> partly = results.stream().filter(result -> result.isOptional || result.status == Proof.Status.LEFT)
+        .map(result -> result.goal.property()).collect(Collectors.toSet());
+    return results.stream().filter(result -> result.isOptional || (partly.contains(result.goal.property())
+        && (result.goal.kind() == Goal.Kind.STEP || result.goal.formula() instanceof Instance)))
+        .map(Result::goal).collect(Collectors.toSet());
   }
 
   /** A goal that one step leaves to TLC was assumed before the others, so those are proved again without it. */
@@ -173,19 +198,14 @@ public final class Prover {
   }
 
   /** The result for a goal after a step. */
-  private record Result(
-      int step, String action, Goal goal, boolean counts, boolean isAssumed, Proof.Status status, String reason) {
+  private record Result(int step, String action, Goal goal, boolean counts, boolean isOptional, boolean isAssumed,
+      Proof.Status status, String reason) {
     boolean isOpen() {
       return status == Proof.Status.OPEN;
     }
 
     boolean isOpenInvariant() {
       return isOpen() && goal.kind() == Goal.Kind.INVARIANT;
-    }
-
-    /** Returns whether TLC may check the goal if it is not proved: existing proofs rely on that for these forms. */
-    boolean isOptional() {
-      return counts || (goal.kind() == Goal.Kind.STEP && goal.unchanged() == null);
     }
 
     String whyOpen() {
@@ -240,7 +260,8 @@ public final class Prover {
         String reason = status != Proof.Status.LEFT ? ""
             : reasons.getOrDefault(goal.property(), question.unknown().entrySet().stream().findFirst()
                 .map(part -> part.getValue() + " (" + part.getKey() + ")").orElseThrow());
-        results.add(new Result(index, action, goal, question.counts(), encoding.isGranted(goal), status, reason));
+        results.add(new Result(index, action, goal, question.counts(), question.isOptional(),
+            encoding.isGranted(goal), status, reason));
       }
     }
     return results;
@@ -271,7 +292,7 @@ public final class Prover {
         hypotheses.clauses(spec));
   }
 
-  private List<Gap> gaps(List<Result> results) {
+  private List<Gap> gaps(TlcRun run, List<Result> results) {
     Map<String, String> left = new TreeMap<>();
     results.stream().filter(result -> result.status == Proof.Status.LEFT && result.goal.kind() == Goal.Kind.INVARIANT)
         .forEach(result -> left.putIfAbsent(result.goal.property(), result.reason));

@@ -39,6 +39,7 @@ final class Sequences {
     } else if (!isOne(term)) {
       throw logic.unexpected(term, "a sequence");
     }
+    logic.noteMixedUse();
     Mapping function = (Mapping) term;
     return new Sequence(
         function.domain().extent() instanceof Extent.Interval indices ? logic.atLeastZero(indices.last())

@@ -52,6 +52,9 @@ final class Sets {
 
   Container of(List<Term> elements) {
     Type type = elements.stream().map(element -> logic.typeOf(element).general()).reduce(Basic.ANY, Type::or);
+    if (type instanceof Type.Sequence && elements.stream().noneMatch(Sequence.class::isInstance)) {
+      logic.noteMixedUse();
+    }
     return among(type, elements, Collections.nCopies(elements.size(), logic.yes));
   }
 
@@ -150,6 +153,9 @@ final class Sets {
   Container product(List<Container> sets) {
     return logic.set(new Type.Tuple(sets.stream().map(Container::element).toList()), areFinite(sets), value -> {
       Sequence sequence = value instanceof Tuple ? null : logic.sequences.of(value);
+      if (sequence != null) {
+        logic.noteMixedUse();
+      }
       if (sequence == null ? ((Tuple) value).parts().size() != sets.size() : sequence.element() == Basic.ANY) {
         return logic.no;
       }
@@ -229,6 +235,8 @@ final class Sets {
       return function;
     } else if (!Sequences.isOne(term)) {
       throw logic.unexpected(term, "a function");
+    } else if (term instanceof Tuple) {
+      logic.noteMixedUse();
     }
     Sequence sequence = logic.sequences.of(term);
     return new Mapping(sequence.element() == Basic.ANY ? of(List.of()) : interval(logic.z3.mkInt(1), sequence.length()),

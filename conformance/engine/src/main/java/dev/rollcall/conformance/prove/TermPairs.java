@@ -31,7 +31,15 @@ final class TermPairs {
     this.logic = logic;
   }
 
+  private void noteForms(Term a, Term b) {
+    boolean areLists = !(a instanceof Mapping || b instanceof Mapping) && areSequences(a, b);
+    if (a != null && b != null && a.getClass() != b.getClass() && !(a.isName() && b.isName()) && !areLists) {
+      logic.noteMixedUse();
+    }
+  }
+
   Term either(BoolExpr condition, Term then, Term otherwise) {
+    noteForms(then, otherwise);
     if (otherwise == null || then != null && (condition.equals(logic.yes) || then.equals(otherwise))) {
       return then;
     } else if (then == null || condition.equals(logic.no)) {
@@ -57,6 +65,9 @@ final class TermPairs {
       return a.isSame(b) ? a : logic.set(a.element().or(b.element()), a.isFinite() && b.isFinite(),
           element -> logic.choose(condition, a.contains().apply(element), b.contains().apply(element)));
     } else if (areSequences(then, otherwise)) {
+      if (then instanceof Tuple && otherwise instanceof Tuple) {
+        logic.noteMixedUse();
+      }
       return logic.sequences.either(condition, logic.sequences.of(then), logic.sequences.of(otherwise));
     }
     Mapping a = function(then, otherwise);
@@ -94,6 +105,7 @@ final class TermPairs {
   }
 
   BoolExpr equal(Term a, Term b) {
+    noteForms(a, b);
     if (a.equals(b)) {
       return logic.yes;
     } else if (a instanceof Union union) {

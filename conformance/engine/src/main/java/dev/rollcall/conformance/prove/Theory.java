@@ -53,8 +53,10 @@ final class Theory {
     spec.constants().forEach((constant, value) -> defineSimple(constant, value));
     assumptions.forEach(this::defineTyped);
     spec.constants().keySet().stream().filter(constant -> translator.constant(constant) == null)
-        .forEach(constant -> shape(constant, spec)
-            .ifPresent(type -> define(constant, logic.named(constant, type), Hypothesis.of(type))));
+        .forEach(constant -> shape(constant, spec).ifPresent(type -> {
+          define(constant, logic.named(constant, type), Hypothesis.of(type));
+          translator.structured.add(constant);
+        }));
     assumptions.forEach(assumption -> facts.add(translator.truth(assumption, null, null)));
     translator.takeUnknown();
   }

@@ -25,6 +25,7 @@ import dev.rollcall.conformance.tlc.Expression.Use;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,10 +43,13 @@ import java.util.stream.Stream;
 final class Translator {
   /** The reason of a size that is known only by the laws of finite sets. */
   static final String COUNTS = "counts a set that is too large to list";
+  private static final Set<String> MIXED = Set.of(":>", "@@", "IsFiniteSet");
   private static final Pattern ABSTRACTION = Pattern.compile("@(\\d+)");
 
   final Logic logic;
   final Sets sets;
+  /** The functions, records and tuples that have their types from the configuration. */
+  final Set<Symbol> structured = new HashSet<>();
   private final Search variables = Search.forVariables();
   private final Map<Symbol, Term> constants = new HashMap<>();
   private final Map<Place, String> unknown = new LinkedHashMap<>();
@@ -158,6 +162,8 @@ final class Translator {
     Term constant = constants.get(symbol);
     if (constant == null || !args.isEmpty() && !(constant instanceof Mapping)) {
       throw new Untranslatable("uses the constant " + symbol + ", whose type is unknown; state it in an ASSUME");
+    } else if (structured.contains(symbol)) {
+      logic.noteMixedUse();
     }
     return args.isEmpty() ? constant
         : ((Mapping) constant).at().apply(args.size() == 1 ? args.get(0) : new Tuple(args));
@@ -200,6 +206,9 @@ final class Translator {
     }
 
     Term value() {
+      if (MIXED.contains(apply.operator())) {
+        logic.noteMixedUse();
+      }
       return switch (apply.operator()) {
         case "TRUE" -> new Truth(logic.yes);
         case "FALSE" -> new Truth(logic.no);
