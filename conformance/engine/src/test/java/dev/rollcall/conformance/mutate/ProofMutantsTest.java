@@ -8,6 +8,7 @@ import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.mutate.ProofMutants.Result;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,24 @@ class ProofMutantsTest {
     Manifest.Mutant listed = mutant("Acquire.free", "OneIsInside", "counts");
     assertThat(run(listed)).containsExactly(new Result(listed, false,
         "OneIsInside may not hold after Acquire, though models.json says why it is proved: counts"));
+  }
+
+  @Test
+  void when_a_property_may_fall_back_to_tlc_then_it_does_so_for_mutants_unless_a_proof_is_required() {
+    door.replacing("Door.tla", "UsesAreLimited ==", """
+        Nested(S) == []((\\A a, b \\in S : a = b) /\\ \\A c \\in Clients : uses[c] > MaxUses => holder = {})
+        NotInductive == Nested(holder)
+        UsesAreLimited ==""")
+        .with("Any.cfg", "SPECIFICATION Spec", "CONSTANTS Clients = {c1, c2} MaxUses = 2", "INVARIANT TypeOK",
+            "PROPERTY NotInductive");
+    Manifest.Mutant listed = mutant("Acquire.free", "NotInductive", "left to TLC");
+    Manifest.Mutant unlisted = mutant("Acquire.free", "NotInductive", null);
+    Manifest.Proof strict = new Manifest.Proof("Any", "Door", "Any.cfg", ModelSet.QUICK, Set.of(), null);
+
+    assertThat(run(listed, unlisted)).extracting(Result::finding)
+        .containsExactly("proved, too: left to TLC", "NotInductive may not hold after Acquire");
+    assertThat(new ProofMutants(door.directory(), List.of(strict), temp.resolve("work")).run(List.of(listed), 1,
+        result -> {})).singleElement().extracting(Result::finding).asString().startsWith("inconclusive");
   }
 
   @Test

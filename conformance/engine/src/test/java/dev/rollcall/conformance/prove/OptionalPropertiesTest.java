@@ -8,6 +8,7 @@ import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Property;
 import dev.rollcall.conformance.prove.Proof.Status;
 import dev.rollcall.conformance.prove.Proof.Verdict;
+import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OptionalPropertiesTest {
   private static final String ROOM = """
       ---- MODULE Room ----
-      EXTENDS FiniteSets, Naturals
+      EXTENDS FiniteSets, Naturals, Sequences, TLC
       CONSTANTS Clients, None
       VARIABLES holder, inside
       Init == holder = None /\\ inside = {}
@@ -41,6 +42,16 @@ class OptionalPropertiesTest {
       Stays == \\A c \\in Clients : [][(c \\in inside) => c \\in inside']_inside
       Moves == [][holder' # holder]_inside
       Mixed == Moves /\\ \\A c \\in Clients : c \\notin inside /\\ Alone(c) /\\ <>(c \\in inside)
+      Single == \\A a, b \\in inside : DOMAIN (a :> 1 @@ b :> 1) = {a}
+      Finite == \\A a, b \\in inside : IsFiniteSet(inside) => a = b
+      Union == \\A a, b \\in inside : (IF a = b THEN 1 ELSE None) = 1
+      Listed == \\A a, b \\in inside : [i \\in 1 .. 1 |-> a] = <<b>>
+      Indexed == \\A a, b \\in inside : \\A i \\in 1 .. 2 : <<a, b>>[i] = a
+      Measured == \\A a, b \\in inside : Head([i \\in 1 .. 1 |-> a]) = b
+      Each == \\A a \\in Clients : [](a \\in inside => inside = {a})
+      Keeps(S) == [][\\A a, b \\in S' : a = b]_inside
+      Called == Keeps(inside)
+      Beside == [][(\\A a, b \\in inside' : a = b) /\\ Cardinality(inside) >= 0]_inside
       ====
       """;
 
@@ -66,6 +77,23 @@ class OptionalPropertiesTest {
         new Property("NotMany", Status.LEFT, "depends on Few"));
     assertThat(proof.leftGaps()).singleElement().extracting(Gap::property, Gap::verdict)
         .containsExactly("Few", Verdict.CONFIRMED);
+  }
+
+  @Test
+  void when_open_properties_use_other_optional_forms_then_they_are_left_too() throws IOException {
+    Proof proof = Prover.prove(run("PROPERTIES Called Beside"), 1, (done, all) -> {});
+    assertThat(proof.holds()).isTrue();
+    assertThat(proof.optional()).containsExactlyInAnyOrder("Called", "Beside");
+    assertThat(Prover.fallback(Tlc.read(run("Single Finite Union Listed Indexed Measured AtMostTwo PROPERTY Each")))
+        .optional()).extracting(Goal::property)
+        .containsOnly("Single", "Finite", "Union", "Listed", "Indexed", "Measured", "Each");
+    assertThat(prove("Single").properties()).extracting(Property::status).containsExactly(Status.PROVED, Status.LEFT);
+  }
+
+  @Test
+  void when_a_proof_is_cross_checked_then_it_keeps_its_hypotheses() throws IOException {
+    assertThat(prove("").hypotheses())
+        .containsExactly("Clients is a finite set of model values", "None is a model value outside Clients");
   }
 
   @Test

@@ -74,7 +74,7 @@ class ProveCommandTest {
   void when_all_follows_from_the_invariants_then_it_says_for_which_constants_and_what_is_left() {
     CommandRun done = prove();
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
-    assertThat(done.out()).startsWith("ok   AnyClients: 2 of 3 properties proved for any Clients; ")
+    assertThat(done.out()).startsWith("ok   AnyClients: 2 of 3 properties proved for any Clients, where ")
         .contains("\n     left to TLC: FewHolders, because it uses RECURSIVE Size (Lock.tla, line 18)\n")
         .contains("\n     TLC cross-check: no violation in all 5 states and ");
   }
@@ -93,7 +93,7 @@ class ProveCommandTest {
     write("Lock.tla", SPEC.replace("  /\\ holders = {}\n", ""));
     CommandRun done = prove("Lock");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
-    assertThat(done.out()).startsWith("FAIL AnyClients: 0 of 3 properties proved for any Clients; ")
+    assertThat(done.out()).startsWith("FAIL AnyClients: 0 of 3 properties proved for any Clients, where ")
         .contains("after Acquire(c = ", "OneHolder may not hold (Lock.tla, line 14)",
             "a state in which all invariants hold:\n             holders = {c", "holders: {c",
             "TLC confirms this counterexample.",

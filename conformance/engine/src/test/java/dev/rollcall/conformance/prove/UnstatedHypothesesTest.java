@@ -1,0 +1,156 @@
+package dev.rollcall.conformance.prove;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.prove.Proof.Property;
+import dev.rollcall.conformance.prove.Proof.Status;
+import dev.rollcall.conformance.prove.Prover.UnprovableException;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A proof assumes nothing that neither the module nor the verdict states. There is no cross-check here. A property
+ * named Bad… is false for some constants, or TLC cannot evaluate it.
+ */
+class UnstatedHypothesesTest {
+  @TempDir
+  private Path directory;
+
+  private Proof prove(String text, String config) throws IOException {
+    return Prover.prove(TlcRun.of(
+        Files.writeString(directory.resolve("Root.tla"),
+            "---- MODULE Root ----\nEXTENDS Integers, FiniteSets, Sequences, TLC\n" + text + "====\n"),
+        Files.writeString(directory.resolve("Root.cfg"), "SPECIFICATION Spec\n" + config + "\n")), 1,
+        (done, all) -> {});
+  }
+
+  private List<String> proved(String text, String config) throws IOException {
+    return prove(text, config).properties().stream().filter(property -> property.status() == Status.PROVED)
+        .map(Property::name).toList();
+  }
+
+  @Test
+  void an_optional_field_may_hold_a_number_as_well_as_none() throws IOException {
+    assertThat(proved("""
+        CONSTANT None
+        VARIABLE m
+        Spec == m = [a |-> 0] /\\ [][m' = [a |-> 0, b |-> None] \\/ m' = [a |-> 0, b |-> 1]]_m
+        Bad == []["b" \\in DOMAIN m => m.b = None]_m
+        Good == [][m'.a = 0]_m
+        """, "CONSTANT None = None PROPERTIES Bad Good")).containsExactly("Good");
+  }
+
+  @Test
+  void a_constant_function_does_not_fix_the_set_that_is_its_domain() throws IOException {
+    assertThat(proved("""
+        CONSTANTS Nodes, Ids, Zone, Rank
+        ASSUME DOMAIN Zone = Nodes /\\ DOMAIN Rank = Ids
+        Zones == [n \\in Nodes |-> 1]
+        Ranks == [i \\in Ids |-> 1]
+        VARIABLE x
+        Spec == x = 0 /\\ [][x' = x]_x
+        BadNodes == x = 0 => \\A a, b \\in Nodes : a = b
+        BadIds == x = 0 => 2 \\notin Ids
+        Good == x = 0 => \\A n \\in Nodes : n \\in DOMAIN Zone
+        """, "CONSTANTS Nodes = {\"a\"} Ids = {1} Zone <- Zones Rank <- Ranks PROPERTIES BadNodes BadIds Good"))
+        .containsExactly("Good");
+  }
+
+  @Test
+  void nothing_follows_from_none_used_as_another_kind_of_value() throws IOException {
+    assertThat(proved("""
+        CONSTANTS Nodes, None, Lost
+        VARIABLES x, numbers
+        Or(v) == IF Lost THEN None ELSE v
+        Spec == x = 0 /\\ numbers = (IF Lost THEN {None} ELSE {1}) /\\ [][UNCHANGED <<x, numbers>>]_<<x, numbers>>
+        BadSet == Or(Nodes) \\subseteq Nodes /\\ x = 0
+        BadType == Or({x}) \\subseteq Int
+        BadEmpty == x \\notin Or({})
+        BadFinite == IsFiniteSet(Or({x}))
+        BadRecord == Or([a |-> x]).a = 0
+        BadFunction == \\A n \\in Nodes : Or([m \\in Nodes |-> x])[n] = 0
+        BadDomain == DOMAIN Or([m \\in Nodes |-> x]) = Nodes
+        BadSequence == Len(Or(<<x>>)) = 1
+        BadTuple == Or(<<x, 1>>)[2] = 1
+        BadNumber == \\A n \\in numbers : n >= 0
+        BadBoolean == Or(x = 0)
+        Good == ~Lost => Or({x}) \\subseteq {0} /\\ Or([a |-> x]).a = 0 /\\ Len(Or(<<x>>)) = 1 /\\ Or(x = 0)
+        """, """
+        CONSTANTS Nodes = {n1} None = None Lost = FALSE
+        PROPERTIES BadSet BadType BadEmpty BadFinite BadRecord BadFunction BadDomain BadSequence BadTuple BadNumber
+          BadBoolean Good""")).containsExactly("Good");
+  }
+
+  @Test
+  void a_step_that_equals_the_initial_predicate_is_checked_against_action_properties() throws IOException {
+    assertThat(proved("""
+        VARIABLE x
+        Spec == x = 0 /\\ [][x' = 0 \\/ x' = x + 1]_x
+        Bad == [][x' > x]_x
+        """, "PROPERTY Bad")).isEmpty();
+  }
+
+  @Test
+  void an_action_whose_case_may_have_no_true_arm_is_refused() throws IOException {
+    String module = """
+        CONSTANT Max
+        VARIABLE x
+        Spec == x = 0 /\\ [][x <= %s /\\ CASE x < 3 -> x' = x + 1 [] x = 3 -> x' = 4]_x
+        Small == x <= 4
+        """;
+    String config = "CONSTANT Max = 3 INVARIANT Small";
+
+    assertThatThrownBy(() -> prove(module.formatted("Max"), config)).isInstanceOf(UnprovableException.class)
+        .hasMessageContainingAll("has a CASE of which no arm may be true", "(Root.tla, line 5)");
+    assertThat(proved(module.formatted("3"), config)).containsExactly("Small");
+  }
+
+  @Test
+  void the_type_in_an_assume_takes_precedence_over_the_configured_value() throws IOException {
+    assertThat(proved("""
+        CONSTANTS Drift, Limit, Unset, None
+        ASSUME Drift \\in Int /\\ Limit \\in Nat \\cup {None} /\\ Unset \\in Nat \\cup {None}
+        VARIABLE x
+        Spec == x = 0 /\\ [][x' = x]_x
+        BadDrift == Drift >= x
+        BadLimit == x = 0 => Limit # None
+        BadUnset == x = 0 => Unset = None
+        Good == Limit # None => Limit >= x
+        """, "CONSTANTS Drift = 1 Limit = 1 Unset = None None = None PROPERTIES BadDrift BadLimit BadUnset Good"))
+        .containsExactly("Good");
+  }
+
+  @Test
+  void the_verdict_states_types_disjointness_and_overrides() throws IOException {
+    assertThat(prove("""
+        CONSTANTS Nodes, Standby, None, Nil, Max, Floor, Drift, Unused
+        ASSUME Drift \\in Int /\\ Drift >= Floor
+        Few == 0 .. 3
+        Step == 1
+        VARIABLE x
+        Spec == x = 0 /\\ [][\\E n \\in Nat : {Standby, None, Nil} \\cap Nodes = {} /\\ x' = n + Max + Drift + Step]_x
+        Positive == x >= 0
+        """, """
+        CONSTANTS Nodes = {n1} Standby = n2 None = None Nil = None Max = 1 Floor = 0 Drift = 1 Unused = 1
+          Nat <- Few Step = 2
+        INVARIANT Positive""").text()).startsWith("1 of 1 properties proved for any Drift, Max, Nodes, where "
+        + "Floor and Max are in Nat, Nil and Standby are distinct model values outside Nodes, "
+        + "Nodes is a finite set of model values, None equals Nil, Nat <- Few, Step = 2; ");
+  }
+
+  @Test
+  void a_proof_under_an_override_is_not_called_unbounded() throws IOException {
+    assertThat(prove("""
+        Few == 0 .. 3
+        VARIABLE x
+        Spec == x = 0 /\\ [][x' \\in Nat]_x
+        Small == x <= 3
+        """, "CONSTANT Nat <- Few INVARIANT Small").text()).startsWith("1 of 1 properties proved where Nat <- Few; ");
+  }
+}
