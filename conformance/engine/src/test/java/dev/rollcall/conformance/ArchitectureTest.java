@@ -30,7 +30,8 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule onlyOneTableDeclaresSymbolsOfZ3 = noClasses()
       .that().doNotHaveFullyQualifiedName("dev.rollcall.conformance.prove.Symbols")
-      .should().accessTargetWhere(ofZ3("mk(\\w*Const\\w*|\\w*FuncDecl|(Uninterpreted|Enum|Tuple|List|Datatype)Sorts?)"));
+      .should()
+      .accessTargetWhere(ofZ3("mk(\\w*Const\\w*|\\w*FuncDecl|(Uninterpreted|Enum|Tuple|List|Datatype)Sorts?)"));
 
   @ArchTest
   static final ArchRule onlyOneClassSetsUpZ3 = noClasses()

@@ -91,8 +91,8 @@ final class Logic extends Connectives {
   }
 
   /**
-   * Notes a construct that makes a property optional: {@code :>}, {@code @@}, IsFiniteSet, a structured constant without
-   * an ASSUME, or values of different forms together, such as a number and None, or a tuple and a function.
+   * Notes a construct that makes a property optional: {@code :>}, {@code @@}, IsFiniteSet, a structured constant
+   * without an ASSUME, or values of different forms together, such as a number and None.
    */
   void noteMixedUse() {
     mixedUses++;

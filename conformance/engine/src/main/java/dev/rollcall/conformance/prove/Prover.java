@@ -115,7 +115,8 @@ public final class Prover {
       Set<Goal> optional = optional(first);
       List<Result> last = withoutOpen(optional, first);
       // If the proof fails even so, the counterexamples of the first round show the cause.
-      return proof(last.stream().anyMatch(Result::isOpen) ? first : last, gaps(run, first), optional, otherChecks, start);
+      return proof(last.stream().anyMatch(Result::isOpen) ? first : last, gaps(run, first), optional, otherChecks,
+          start);
     });
   }
 

@@ -19,7 +19,7 @@ final class Solvers {
 
   /**
    * Returns a context that frees nothing until it is closed. Z3 reuses the identifiers of freed expressions and its
-   * search depends on them, so its work would vary with Java's garbage collector. A solver is large: reset it after use.
+   * search depends on them, so its work would vary with Java's garbage collector. Reset a solver after use.
    */
   static Context context() {
     Context z3 = new Context();

@@ -159,7 +159,8 @@ final class Theory {
           spec.constants().keySet().stream().filter(other -> name.equals(translator.constant(other))).findFirst()
               .map(same -> new Hypothesis(null, "equals " + same, "equal " + same))
               .orElseGet(() -> Hypothesis
-                  .modelValue(sets.keySet().stream().filter(this::isOfModelValues).map(Symbol::name).sorted().toList())));
+                  .modelValue(
+                      sets.keySet().stream().filter(this::isOfModelValues).map(Symbol::name).sorted().toList())));
     } else {
       define(constant, logic.named(constant, Basic.WORD), new Hypothesis("", "is a string", "are strings"));
     }

@@ -41,7 +41,7 @@ class UnstatedHypothesesTest {
         CONSTANT None
         VARIABLE m
         Spec == m = [a |-> 0] /\\ [][m' = [a |-> 0, b |-> None] \\/ m' = [a |-> 0, b |-> 1]]_m
-        Bad == []["b" \\in DOMAIN m => m.b = None]_m
+        Bad == []["b" \\in DOMAIN m => m.b # 1]_m
         Good == [][m'.a = 0]_m
         """, "CONSTANT None = None PROPERTIES Bad Good")).containsExactly("Good");
   }
