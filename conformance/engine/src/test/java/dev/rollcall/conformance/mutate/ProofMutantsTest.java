@@ -80,6 +80,14 @@ class ProofMutantsTest {
   }
 
   @Test
+  void when_a_mutant_has_a_case_without_a_true_arm_then_it_leaves_a_gap() {
+    door.with("mutants/Acquire.case.mutant", "What: w", "In: Acquire", "Replace: /\\ holder = {}",
+        "With: /\\ (CASE holder = {} -> holder' = {c})");
+    assertThat(run(mutant("Acquire.case", "OneIsInside", null))).singleElement().extracting(Result::finding).asString()
+        .startsWith("the Assert or CASE (Door.tla, line ");
+  }
+
+  @Test
   void when_a_mutant_does_not_parse_then_it_fails_alone() {
     door.with("mutants/Acquire.typo.mutant", "What: w", "In: Acquire", "Replace: /\\ holder = {}", "With: /\\ hodler");
     assertThat(run(mutant("Acquire.typo", "OneIsInside", null), FREE)).extracting(Result::passed)
