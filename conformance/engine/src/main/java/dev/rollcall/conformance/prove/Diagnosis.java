@@ -125,7 +125,7 @@ final class Diagnosis {
   }
 
   /** TLC's messages quote whole values in their middle. */
-  private static String brief(String error) {
+  static String brief(String error) {
     String line = error.strip().replaceAll("\\s+", " ").replaceFirst("\\.$", "");
     return line.length() <= LONGEST_ERROR ? line
         : line.substring(0, LONGEST_ERROR / 2) + " ... " + line.substring(line.length() - LONGEST_ERROR / 2);

@@ -4,9 +4,13 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** A temporary module that extends the root module of a run, so that the user's files stay as they are. */
@@ -17,20 +21,37 @@ final class Extension {
 
   /** Calls a function with a run that has further definitions, and further entries in its configuration. */
   static <T> T apply(TlcRun run, String definitions, String entries, Function<TlcRun, T> work) {
+    return apply(run, definitions, config -> config + "\n" + entries + "\n", work);
+  }
+
+  /** The same with any change to the text of the configuration. The run may be an extension itself. */
+  static <T> T apply(TlcRun run, String definitions, UnaryOperator<String> edit, Function<TlcRun, T> work) {
+    String name = run.rootModule().equals(NAME) ? NAME + "Extended" : NAME;
     try {
       Path directory = Files.createTempDirectory("rollcall-infer");
-      Path module = directory.resolve(NAME + ".tla");
+      Map<Path, String> files = new LinkedHashMap<>();
+      if (run.overlayDir().isPresent()) {
+        try (DirectoryStream<Path> modules = Files.newDirectoryStream(run.overlayDir().get(), "*.tla")) {
+          for (Path module : modules) {
+            files.put(directory.resolve(String.valueOf(module.getFileName())), TextFile.read(module));
+          }
+        }
+      }
       Path config = directory.resolve(run.model() + ".cfg");
+      files.put(config, edit.apply(TextFile.read(run.configFile())));
+      files.put(directory.resolve(name + ".tla"),
+          "---- MODULE " + name + " ----\nEXTENDS " + run.rootModule() + "\n" + definitions + "\n====\n");
       // For Ctrl-C. The JVM deletes in the reverse order.
-      Stream.of(directory, module, config).forEach(path -> path.toFile().deleteOnExit());
+      Stream.concat(Stream.of(directory), files.keySet().stream()).forEach(path -> path.toFile().deleteOnExit());
       try {
-        Files.writeString(module,
-            "---- MODULE " + NAME + " ----\nEXTENDS " + run.rootModule() + "\n" + definitions + "\n====\n");
-        Files.writeString(config, TextFile.read(run.configFile()) + "\n" + entries + "\n");
-        return work.apply(run.withRootModule(NAME).withOverlay(directory).withConfigFile(config));
+        for (Map.Entry<Path, String> file : files.entrySet()) {
+          Files.writeString(file.getKey(), file.getValue());
+        }
+        return work.apply(run.withRootModule(name).withOverlay(directory).withConfigFile(config));
       } finally {
-        Files.deleteIfExists(module);
-        Files.deleteIfExists(config);
+        for (Path file : files.keySet()) {
+          Files.deleteIfExists(file);
+        }
         Files.delete(directory);
       }
     } catch (IOException e) {

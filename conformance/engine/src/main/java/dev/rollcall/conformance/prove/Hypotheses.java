@@ -85,7 +85,7 @@ final class Hypotheses {
         .sorted(), spec.overrides().stream()).toList();
   }
 
-  private Hypothesis of(Symbol constant) {
+  Hypothesis of(Symbol constant) {
     return all.getOrDefault(constant, NONE);
   }
 }

@@ -66,7 +66,8 @@ public final class Inferrer {
     } else if (proof.crossCheck().failed()) {
       return without(Result.CROSS_CHECK_FAILED, proof, (proof.crossCheck().outcome() instanceof Outcome.Violated
           ? "the specification has a bug, so no lemma can complete the proof\n"
-          : "no search for lemmas, because TLC cannot check the configuration\n")
+          : !proof.crossCheck().translation().dropped().isEmpty() ? "no search for lemmas\n"
+              : "no search for lemmas, because TLC cannot check the configuration\n")
           + proof.crossCheck().problem(entry).orElseThrow());
     } else if (!Inference.mayHelp(proof)) {
       return without(Result.NOT_FOUND, proof, "no lemma can complete the proof, because it fails in an initial state\n"
@@ -87,7 +88,7 @@ public final class Inferrer {
     Proof proof =
         Prover.prove(model, workers, (done, all) -> progress.accept(activity + ", " + done + " of " + all + " steps"));
     progress.accept("cross-checking with TLC");
-    return CrossCheck.always(proof, model, CrossCheck.BOUND);
+    return CrossCheck.always(proof, model, CrossCheck.Effort.FULL);
   }
 
   private Inference search(Proof failed, Map<String, String> sorts, Budget budget) {
@@ -137,6 +138,10 @@ public final class Inferrer {
     String module = String.join("\n", definitions);
     String line = "INVARIANTS " + String.join(" ", names);
     Proof proof = Extension.apply(run, module, line, model -> prove(model, "proving with lemmas"));
+    if (proof.crossCheck().failed()) {
+      return Optional.of(without(Result.CROSS_CHECK_FAILED, proof, proof.crossCheck().problem(entry).orElseThrow()))
+          .filter(failure -> proof.gaps().isEmpty());
+    }
     String text = "the proof holds with " + (lemmas.size() == 1 ? "1 lemma" : lemmas.size() + " lemmas")
         + (budget.isSpent() ? ", which were not minimized within the time limit\n" : "\n") + proof.text()
         + "\n\nAdd to " + run.rootModule() + ".tla, above its closing line (====):\n\n" + module

@@ -102,6 +102,7 @@ public final class Summary {
               Collectors.mapping(Verdict.ProvedProperty::name, Collectors.toList())));
       left.forEach((reason, names) -> table.row(NOTE + "left to TLC (" + reason + "): " + String.join(", ", names)));
       table.row(NOTE + row.crossCheck().text());
+      row.crossCheck().details().forEach(line -> table.row(NOTE + line));
     }
     if (!verdict.proofs().isEmpty()) {
       table.row(NOTE + "What is proved holds for any values of the constants, so for systems of any size.");

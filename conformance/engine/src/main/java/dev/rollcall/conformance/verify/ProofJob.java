@@ -5,6 +5,7 @@ import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.mutate.ProofMutants;
 import dev.rollcall.conformance.prove.CrossCheck;
+import dev.rollcall.conformance.prove.CrossCheck.Effort;
 import dev.rollcall.conformance.prove.GapReport;
 import dev.rollcall.conformance.prove.Inference;
 import dev.rollcall.conformance.prove.Proof;
@@ -36,9 +37,8 @@ final class ProofJob {
     return String.valueOf(ProofJob.class.getResource("/com/microsoft/z3/Context.class"));
   }
 
-  /** Returns the number of transitions after which a cross-check stops. */
-  static long bound(ModelSet set) {
-    return set.includes(ModelSet.FULL) ? CrossCheck.BOUND : CrossCheck.QUICK_BOUND;
+  static Effort effort(ModelSet set) {
+    return set.includes(ModelSet.FULL) ? Effort.FULL : set.includes(ModelSet.STANDARD) ? Effort.STANDARD : Effort.QUICK;
   }
 
   /** @param workers more than a few only take time to prepare */
@@ -52,7 +52,7 @@ final class ProofJob {
           throw new CancellationException(entry.name());
         }
       });
-      return finding(entry, CrossCheck.of(proof, run, bound(options.set())));
+      return finding(entry, CrossCheck.of(proof, run, effort(options.set())));
     } catch (UnprovableException e) {
       return without(entry, "", List.of(entry.name() + " cannot be proved: " + e.getMessage()));
     } catch (SpecErrorException e) {
@@ -100,8 +100,12 @@ final class ProofJob {
     }
     List<Verdict.ProvedProperty> properties = proof.properties().stream().map(property -> new Verdict.ProvedProperty(
         property.name(), property.status().name().toLowerCase(Locale.ROOT), property.reason())).toList();
+    // A result is not cached if another run may get further.
+    boolean isTimedOut =
+        !check.failed() && check.instances().stream().anyMatch(run -> run.result().equals("timed_out"));
     Verdict.CrossCheckRow checked = new Verdict.CrossCheckRow(
-        check.result().name().toLowerCase(Locale.ROOT), check.states(), check.transitions(), check.text());
+        (isTimedOut ? CrossCheck.Result.TIMED_OUT : check.result()).name().toLowerCase(Locale.ROOT), check.states(),
+        check.transitions(), check.summary(), check.details());
     return new SpecFindings.Proof(new Verdict.ProofRow(entry.name(), proof.holds(), properties, proof.obligations(),
         proof.seconds() + check.seconds(), checked), "", problems.stream().distinct().toList());
   }

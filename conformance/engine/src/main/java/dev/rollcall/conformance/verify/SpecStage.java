@@ -119,7 +119,7 @@ final class SpecStage {
   private List<Job> jobs(Dependencies on) {
     List<Job> all = new ArrayList<>();
     manifest.proofsOf(options.set()).forEach(proof -> all.add(new Job(proof.name(), proof, Turn.PROOFS,
-        SpecFindings.Proof.class, () -> on.hash(proof, ProofJob.library(), ProofJob.bound(options.set())),
+        SpecFindings.Proof.class, () -> on.hash(proof, ProofJob.library(), ProofJob.effort(options.set())),
         progress -> new ProofJob(options).run(proof, workersOfProof()))));
     List<Manifest.Model> models = manifest.modelsOf(options.set());
     models.stream().sorted(Comparator.comparingLong(Manifest.Model::transitions)).forEach(model -> all.add(new Job(

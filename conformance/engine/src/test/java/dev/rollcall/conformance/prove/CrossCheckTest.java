@@ -64,7 +64,7 @@ class CrossCheckTest {
     TlcRun run = run(COUNTER + "Safe == x < 100", SAFE);
     Proof proof = CrossCheck.of(FORGED, run, 100);
     assertThat(proof.holds()).isTrue();
-    assertThat(proof.text()).endsWith("\nTLC cross-check: no violation in the first 100 states and 99 transitions; "
+    assertThat(proof.text()).contains("\nTLC cross-check: no violation in the first 100 states and 99 transitions; "
         + "further states and temporal properties are not checked");
     assertThat(CrossCheck.of(FORGED, run, 101).properties()).contains(new Property("Safe", Status.OPEN, ""));
   }
@@ -106,7 +106,7 @@ class CrossCheckTest {
     TlcRun run = run("Init == x = 0\nNext == x < 3 /\\ x' = x + 1\nSafe == x <= 3", SAFE);
     Proof proof = Proofs.prove(run, 1, (done, all) -> {});
     assertThat(proof.holds()).isTrue();
-    assertThat(proof.text()).endsWith("\nTLC cross-check: no violation in all 4 states and 3 transitions");
+    assertThat(proof.text()).contains("\nTLC cross-check: no violation in all 4 states and 3 transitions\n");
   }
 
   @Test

@@ -51,7 +51,6 @@ class RandomSpecsTest {
     assertThat(result.lacking()).as("steps that only TLC takes %s", spec).isEmpty();
     assertThat(result.additional()).as("actions with steps that TLC does not take %s", spec).isEmpty();
     assertThat(result.open()).as("actions that are not translated exactly %s", spec).isEmpty();
-    assertThat(result.ignored()).as("variables that are not compared %s", spec).isEmpty();
     assertThat(result.actions()).as("actions that TLC takes %s", spec).isNotEmpty();
   }
 }

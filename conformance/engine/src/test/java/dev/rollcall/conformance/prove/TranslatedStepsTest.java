@@ -92,7 +92,6 @@ class TranslatedStepsTest {
     Result result = compare("prove", "Untyped", "  TRUE\n", "Nodes = {n1, n2, n3} None = None");
 
     assertThat(result.actions()).containsExactlyInAnyOrder("Tick", "Insert", "Form", "Fill", "Pop", "Point");
-    assertThat(result.ignored()).isEmpty();
     assertExact(result);
   }
 

@@ -49,7 +49,8 @@ final class Verdicts {
                     new Verdict.ProvedProperty("Votes", "left", "counts (Cluster.tla, line 9)")),
                 1234, 3.5,
                 new Verdict.CrossCheckRow("complete", 12, 34,
-                    "TLC cross-check: no violation in all 12 states and 34 transitions"))),
+                    "TLC cross-check: no violation in all 12 states and 34 transitions",
+                    List.of("with Nodes = {a}: no violation in all 2 states and 2 transitions")))),
         64.25);
   }
 }

@@ -118,6 +118,8 @@ class ProofsTest {
           .containsExactly("Few", "left");
       assertThat(proof.row().crossCheck()).extracting(CrossCheckRow::result, CrossCheckRow::states)
           .containsExactly("complete", 3L);
+      assertThat(proof.row().crossCheck().details()).map(line -> line.split(":", 2)[0])
+          .containsExactly("translation check", "with Clients = {c1}", "with Clients = {c1, c2, c3}");
     });
     SpecFindings second = run(false);
     assertThat(second.kept()).containsExactly("Safety");

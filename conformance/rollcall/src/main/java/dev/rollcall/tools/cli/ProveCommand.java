@@ -32,7 +32,8 @@ import picocli.CommandLine.Parameters;
         "Proves safety with Z3, for any number of nodes.",
         "",
         "Proves that the properties of the specification hold for all values of its constants. TLC cross-checks "
-            + "each proof on the same module and configuration, within a bound.",
+            + "each proof on the same module and configuration, and with neighbouring constants, within a bound. "
+            + "Samples of its steps must satisfy the translation for Z3.",
         "",
         "If a proof fails, the command prints the counterexample to induction, which is a step that may break the "
             + "property, and writes it as an ITF trace for 'report'.",

@@ -39,6 +39,5 @@ class ProvedStepsTest {
     assertThat(result.lacking()).as("with -Dseed=" + SEED).isEmpty();
     assertThat(result.additional()).as("with -Dseed=" + SEED).isEmpty();
     assertThat(result.open()).isEmpty();
-    assertThat(result.ignored()).isEmpty();
   }
 }

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Says of a term that it has a value of TLC. */
+/** Builds formulas which say that a term has a value that TLC computed. Not thread-safe. */
 final class Comparison {
   private final Logic logic;
   private final Sets sets;
@@ -38,10 +38,6 @@ final class Comparison {
       }
     });
     this.sets = new Sets(logic);
-  }
-
-  BoolExpr all(Stream<BoolExpr> formulas) {
-    return logic.and(formulas);
   }
 
   /**
@@ -179,8 +175,8 @@ final class Comparison {
   }
 
   private Term element(String name, Type.Atom type) {
-    return logic.elements(type).get().stream()
-        .filter(element -> Universe.nameOf(((Term.Atom) element).value()).equals(name)).findFirst().get();
+    return logic.elements(type).orElseThrow().stream()
+        .filter(element -> Universe.nameOf(((Term.Atom) element).value()).equals(name)).findFirst().orElseThrow();
   }
 
   private Mapping function(SortedMap<Value, Value> entries, Type.Function type) {

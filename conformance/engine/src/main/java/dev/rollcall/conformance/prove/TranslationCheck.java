@@ -1,0 +1,238 @@
+package dev.rollcall.conformance.prove;
+
+import com.microsoft.z3.BoolExpr;
+import com.microsoft.z3.Solver;
+import com.microsoft.z3.Status;
+import dev.rollcall.conformance.prove.CrossCheck.Translation;
+import dev.rollcall.conformance.prove.Steps.Step;
+import dev.rollcall.conformance.replay.Difference;
+import dev.rollcall.conformance.tlc.Expression;
+import dev.rollcall.conformance.tlc.Expression.Literal;
+import dev.rollcall.conformance.tlc.Expression.Spec;
+import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.tlc.Expression.Use;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the encoding allows what TLC has done with the configured constants. An encoding that drops a behaviour
+ * proves too much, even if no property is violated at this size. Not thread-safe.
+ */
+final class TranslationCheck {
+  /** The work that Z3 may do for one check, in its own unit: about a second, however busy the machine is. */
+  private static final int MAX_WORK = 3_000_000;
+  /** A larger value is not compared, because the formula for a set grows with the square of its size. */
+  private static final int MAX_PARTS = 300;
+
+  final Encoding encoding;
+  final Comparison comparison;
+  /** Has the facts about the constants, and their values. */
+  final Solver solver;
+  private final Spec spec;
+  /** The strings and model values that the constants and the behaviour name. */
+  private final Set<String> names;
+  private final Map<List<Object>, BoolExpr> formulas = new HashMap<>();
+
+  private TranslationCheck(Spec spec, Encoding encoding) {
+    this.spec = spec;
+    this.encoding = encoding;
+    this.names = names(Stream.concat(spec.constants().values().stream().filter(Objects::nonNull), literals(spec)));
+    this.comparison = new Comparison(encoding.logic, spec.constants());
+    this.solver = encoding.solver(MAX_WORK);
+    solver.add(encoding.known(true, List.of()).toArray(BoolExpr[]::new));
+    spec.constants().forEach((constant, value) -> {
+      // Without a finite value, as for an operator, a constant may have any that the facts allow.
+      if (value != null && encoding.translator.constant(constant) != null && isComparable(value)) {
+        Comparison.add(solver, comparison.is(encoding.translator.constant(constant), value));
+      }
+    });
+  }
+
+  /** @param samples each is an initial state, or the states before and after a step */
+  static Translation of(Spec spec, List<List<TraceState>> samples) {
+    try {
+      return using(spec, samples.stream().flatMap(List::stream).map(TraceState::vars).toList(),
+          check -> check.all(samples));
+    } catch (Prover.UnprovableException | NoSuchElementException e) {
+      return new Translation(0, samples.size(), "");
+    }
+  }
+
+  /** Does work on an encoding whose sorts are finite, and have the names that occur in these states. */
+  static <T> T using(Spec spec, List<Map<String, Value>> states, Function<TranslationCheck, T> work) {
+    Set<String> names = names(Stream.of(spec.constants().values().stream().filter(Objects::nonNull), literals(spec),
+        states.stream().flatMap(state -> state.values().stream())).flatMap(values -> values));
+    Map<String, String> sorts = new HashMap<>();
+    return Prover.translating(sorts, () -> {
+      Map<String, Set<String>> universe = universe(spec, sorts, names);
+      try {
+        return using(spec, sorts, universe, work);
+      } catch (NoSuchElementException e) {
+        // A variable holds a name that no formula compares with it. Larger sorts are slower, so they come second.
+        Set<String> all = universe.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
+        universe.values().forEach(sort -> sort.addAll(all));
+        return using(spec, sorts, universe, work);
+      }
+    });
+  }
+
+  private static <T> T using(
+      Spec spec, Map<String, String> sorts, Map<String, Set<String>> universe, Function<TranslationCheck, T> work) {
+    Map<String, List<String>> lists = new TreeMap<>();
+    // A sort must not be empty.
+    universe.forEach((sort, names) -> lists.put(sort, names.isEmpty() ? List.of("a") : List.copyOf(names)));
+    try (Encoding encoding = new Encoding(spec, sorts, lists)) {
+      return work.apply(new TranslationCheck(spec, encoding));
+    }
+  }
+
+  /** Returns for each sort the elements of its constant sets, and the strings and model values that it meets. */
+  private static Map<String, Set<String>> universe(Spec spec, Map<String, String> sorts, Set<String> names) {
+    Map<String, Set<String>> universe = new TreeMap<>();
+    Function<String, Set<String>> sortOf =
+        set -> universe.computeIfAbsent(sorts.getOrDefault(set, set), sort -> new TreeSet<>());
+    try (Encoding general = new Encoding(spec, sorts, Map.of())) {
+      general.logic.words().forEach((sort, words) -> sortOf.apply(sort).addAll(words));
+    }
+    sortOf.apply(Logic.STRINGS).addAll(names);
+    spec.constants().forEach((constant, value) -> {
+      if (value instanceof Value.Set set) {
+        Set<String> sort = sortOf.apply(constant.name());
+        // The sets of a family, such as quorums, each have an index in its sort.
+        set.elements().stream().filter(element -> element instanceof Value.Str || element instanceof Value.Set)
+            .forEach(element -> sort.add(element instanceof Value.Str name ? name.value() : "#" + sort.size()));
+      }
+    });
+    return universe;
+  }
+
+  private static Stream<Value> literals(Spec spec) {
+    Set<Symbol> seen = new HashSet<>();
+    return Stream.of(spec.behavior(), spec.init(), spec.next()).filter(Objects::nonNull)
+        .flatMap(symbol -> literals(symbol.body(), seen));
+  }
+
+  private static Stream<Value> literals(Expression formula, Set<Symbol> seen) {
+    Stream<Expression> body = formula instanceof Use use && seen.add(use.symbol())
+        ? Stream.ofNullable(use.symbol().body()) : Stream.empty();
+    return formula instanceof Literal literal ? Stream.of(literal.value())
+        : Stream.concat(body, formula.parts()).flatMap(part -> literals(part, seen));
+  }
+
+  private static Set<String> names(Stream<Value> values) {
+    return values.flatMap(TranslationCheck::parts).filter(Value.Str.class::isInstance).map(Value::toString)
+        .collect(Collectors.toSet());
+  }
+
+  private static Stream<Value> parts(Value value) {
+    return Stream.concat(Stream.of(value), Stream.concat(value.parts().stream(), value.asFunction().keySet().stream())
+        .flatMap(TranslationCheck::parts));
+  }
+
+  /** TLC's values show neither an infinite set, nor whether None is the model value or a string of that name. */
+  private boolean isComparable(Value value) {
+    return parts(value).skip(MAX_PARTS).findAny().isEmpty()
+        && parts(value).noneMatch(part -> part instanceof Value.Unserializable
+            || (part instanceof Value.Str name && names.contains('"' + name.value() + '"')));
+  }
+
+  private Translation all(List<List<TraceState>> samples) {
+    if (solver.check() == Status.UNSATISFIABLE) {
+      return new Translation(0, 0, "the constants of the configuration");
+    }
+    assumeInvariants();
+    int checked = 0;
+    int undecided = 0;
+    for (List<TraceState> sample : samples) {
+      Status status = check(sample);
+      if (status == Status.UNSATISFIABLE) {
+        return new Translation(checked, undecided, describe(sample));
+      }
+      checked += status == Status.SATISFIABLE ? 1 : 0;
+      undecided += status == Status.UNKNOWN ? 1 : 0;
+    }
+    return new Translation(checked, undecided, "");
+  }
+
+  private String describe(List<TraceState> sample) {
+    Map<String, Value> from = sample.get(0).vars();
+    String state =
+        from.entrySet().stream().map(variable -> "\n        " + variable.getKey() + " = " + variable.getValue())
+            .collect(Collectors.joining());
+    if (check(() -> are(encoding.before, from)) == Status.UNSATISFIABLE) {
+      return "a reachable state, by its types or invariants:" + state;
+    }
+    return sample.size() == 1 ? "an initial state:" + state
+        : "a step that TLC takes from this state:" + state + "\n" + sample.get(1).step() + ":"
+            + Difference.changes(from, sample.get(1).vars()).stream().map(change -> "\n        " + change)
+                .collect(Collectors.joining());
+  }
+
+  void assumeInvariants() {
+    List<BoolExpr> known = encoding.known(false, List.of());
+    solver.add(known.subList(encoding.known(true, List.of()).size(), known.size()).toArray(BoolExpr[]::new));
+  }
+
+  /** Any step of the encoding will do, since TLC may name an action differently. Its namesakes are tried first. */
+  private Status check(List<TraceState> sample) {
+    TraceState last = sample.get(sample.size() - 1);
+    Status result = Status.UNSATISFIABLE;
+    for (Step step : (sample.size() == 1 ? encoding.initial : encoding.steps).stream()
+        .sorted(Comparator.comparing(step -> !step.name().equals(last.action()))).toList()) {
+      Status status = allows(step, sample.get(0).vars(), last.vars());
+      if (status == Status.SATISFIABLE) {
+        return status;
+      }
+      result = status == Status.UNKNOWN ? status : result;
+    }
+    return result;
+  }
+
+  /** Returns whether a step of the encoding can lead from one state to the other. An initial state is both. */
+  Status allows(Step step, Map<String, Value> from, Map<String, Value> to) {
+    // Most steps are ruled out without Z3, by a variable that they leave unchanged.
+    boolean changesOthers = encoding.before.entrySet().stream()
+        .filter(variable -> variable.getValue().equals(step.values().get(variable.getKey())))
+        .map(variable -> variable.getKey().name()).anyMatch(name -> !from.get(name).equals(to.get(name)));
+    return changesOthers ? Status.UNSATISFIABLE : check(() -> encoding.logic.and(
+        Stream.concat(Stream.of(are(encoding.before, from), are(step.values(), to)), step.conditions().stream())));
+  }
+
+  private Status check(Supplier<BoolExpr> formula) {
+    solver.push();
+    try {
+      Comparison.add(solver, formula.get());
+      return solver.check();
+    } catch (Untranslatable e) {
+      return Status.UNKNOWN;
+    } finally {
+      solver.pop();
+    }
+  }
+
+  /** Returns that the variables have these values. */
+  BoolExpr are(Map<Symbol, Term> state, Map<String, Value> values) {
+    return encoding.logic.and(spec.variables().stream().map(variable -> {
+      Value value = values.get(variable.name());
+      if (!isComparable(value)) {
+        throw new Untranslatable("cannot compare the value of " + variable);
+      }
+      return formulas.computeIfAbsent(List.of(state.get(variable), value),
+          key -> comparison.is(state.get(variable), value));
+    }));
+  }
+}
