@@ -85,6 +85,7 @@ final class SmallCase {
   private static Optional<Model> model(Encoding encoding, List<BoolExpr> formulas) {
     Solver any = solver(encoding, formulas);
     Status status = any.check();
+    Optional<Model> first = takeModel(any, status);
     if (status == Status.UNSATISFIABLE) {
       return Optional.empty();
     }
@@ -97,11 +98,18 @@ final class SmallCase {
         symbols.stream().filter(symbol -> symbol.getRange() instanceof BoolSort)
             .map(symbol -> isSmall(encoding.logic, symbol, near)))) {
       Solver small = solver(encoding, Stream.concat(formulas.stream(), bounds).toList());
-      if (small.check() == Status.SATISFIABLE) {
-        return Optional.of(small.getModel());
+      Optional<Model> model = takeModel(small, small.check());
+      if (model.isPresent()) {
+        return model;
       }
     }
-    return status == Status.SATISFIABLE ? Optional.of(any.getModel()) : Optional.empty();
+    return first;
+  }
+
+  private static Optional<Model> takeModel(Solver solver, Status status) {
+    Optional<Model> model = status == Status.SATISFIABLE ? Optional.of(solver.getModel()) : Optional.empty();
+    solver.reset();
+    return model;
   }
 
   private static Solver solver(Encoding encoding, List<BoolExpr> formulas) {
@@ -113,7 +121,8 @@ final class SmallCase {
   /** Says that the values of a function, or the elements of a set, contain only small numbers or the given ones. */
   private static BoolExpr isSmall(Logic logic, FuncDecl<?> symbol, Set<BigInteger> others) {
     Context z3 = logic.z3;
-    Expr<?>[] args = Stream.of(symbol.getDomain()).map(sort -> z3.mkFreshConst("arg", sort)).toArray(Expr[]::new);
+    Expr<?>[] args =
+        Stream.of(symbol.getDomain()).map(sort -> logic.symbols.fresh("arg", sort)).toArray(Expr[]::new);
     Expr<?> value = symbol.apply(args);
     BoolExpr areSmall = logic.and((value.isBool() ? Stream.of(args) : Stream.<Expr<?>>of(value)).filter(Expr::isInt)
         .map(Logic::number).map(number -> logic.or(

@@ -46,11 +46,12 @@ final class Steps {
   }
 
   /**
-   * The condition of an Assert.
+   * A condition without which TLC reports an error: that of an Assert, or that a CASE has a true arm.
    *
    * @param reached the conditions under which TLC gets to it
+   * @param problem what is wrong if it is not proved
    */
-  record Assertion(BoolExpr condition, List<BoolExpr> reached, boolean isInitial, Place at) {}
+  record Assertion(BoolExpr condition, List<BoolExpr> reached, boolean isInitial, Place at, String problem) {}
 
   /**
    * A way to make a step.
@@ -62,42 +63,40 @@ final class Steps {
    * @param values of the variables after it
    * @param taken definitions without parameters that are true of it
    */
-  record Step(Symbol action, List<Term> args, List<Term> choices, List<BoolExpr> conditions, Map<Symbol, Term> values,
-      Set<Symbol> taken, List<Put> waiting) {
-    private static final Step NONE = new Step(null, List.of(), List.of(), List.of(), Map.of(), Set.of(), List.of());
-
+  record Step(boolean isInitial, Symbol action, List<Term> args, List<Term> choices, List<BoolExpr> conditions,
+      Map<Symbol, Term> values, Set<Symbol> taken, List<Put> waiting) {
     /** The action's name; that of the next-state relation is none. */
     String name() {
       return action == null ? TraceState.NO_ACTION : action.name();
     }
 
     private Step named(Symbol name, List<Term> arguments) {
-      return new Step(name, arguments, choices, conditions, values, taken, waiting);
+      return new Step(isInitial, name, arguments, choices, conditions, values, taken, waiting);
     }
 
     private Step when(BoolExpr condition) {
-      return new Step(action, args, choices, with(conditions, condition), values, taken, waiting);
+      return new Step(isInitial, action, args, choices, with(conditions, condition), values, taken, waiting);
     }
 
     private Step choosing(Element element) {
-      return new Step(action, args, with(choices, element.value()), conditions, values, taken, waiting)
+      return new Step(isInitial, action, args, with(choices, element.value()), conditions, values, taken, waiting)
           .when(element.condition());
     }
 
     private Step setting(Symbol variable, Term value) {
       Map<Symbol, Term> all = new HashMap<>(values);
       all.put(variable, value);
-      return new Step(action, args, choices, conditions, all, taken, waiting);
+      return new Step(isInitial, action, args, choices, conditions, all, taken, waiting);
     }
 
     private Step taking(Symbol definition) {
       Set<Symbol> all = new HashSet<>(taken);
       all.add(definition);
-      return new Step(action, args, choices, conditions, values, all, waiting);
+      return new Step(isInitial, action, args, choices, conditions, values, all, waiting);
     }
 
     private Step waitingFor(List<Put> formulas) {
-      return new Step(action, args, choices, conditions, values, taken, formulas);
+      return new Step(isInitial, action, args, choices, conditions, values, taken, formulas);
     }
 
     private static <T> List<T> with(List<T> list, T last) {
@@ -109,7 +108,8 @@ final class Steps {
 
   /** All ways to make all these formulas true. */
   List<Step> of(List<Put> formulas, Set<Symbol> variables) {
-    List<Step> steps = conjoined(formulas, Step.NONE).stream().flatMap(step -> finished(step).stream()).toList();
+    Step empty = new Step(former == null, null, List.of(), List.of(), List.of(), Map.of(), Set.of(), List.of());
+    List<Step> steps = conjoined(formulas, empty).stream().flatMap(step -> finished(step).stream()).toList();
     for (Step step : steps) {
       variables.stream().filter(variable -> !step.values.containsKey(variable)).findFirst().ifPresent(variable -> {
         throw new Untranslatable(
@@ -269,7 +269,7 @@ final class Steps {
         return steps;
       }
       case "$Case" -> {
-        return cases(args, scope, step);
+        return cases(formula, scope, step);
       }
       case "UNCHANGED" -> {
         return unchanged(args.get(0), scope, step);
@@ -289,7 +289,8 @@ final class Steps {
         }
       }
       case "Assert" -> {
-        assertions.add(new Assertion(truth(args.get(0), scope, step), step.conditions, former == null, formula.at()));
+        assertions.add(new Assertion(truth(args.get(0), scope, step), step.conditions, former == null, formula.at(),
+            "has an Assert that does not follow from the invariants: correct it, or add an invariant that implies it"));
         return List.of(step);
       }
       default -> {}
@@ -300,21 +301,23 @@ final class Steps {
   /** A variable in {@code Nat \cup {None}} has some number even where it is None: {@code busy => x > 0} needs one. */
   private Term shaped(Symbol variable, Term value) {
     return former != null && former.get(variable) instanceof Term.Union union && value.isName()
-        ? new Term.Union(logic.yes, value, logic.unspecified(union.other())) : value;
+        ? new Term.Union(logic.yes, value, logic.unspecified(logic.typeOf(union.other()))) : value;
   }
 
-  private List<Step> cases(List<Expression> pairs, Scope scope, Step step) {
+  private List<Step> cases(Apply formula, Scope scope, Step step) {
     List<Step> steps = new ArrayList<>();
     Step others = step;
-    for (Expression pair : pairs) {
+    for (Expression pair : formula.args()) {
       List<Expression> parts = ((Apply) pair).args();
       BoolExpr condition = parts.size() == 1 ? logic.yes : truth(parts.get(0), scope, step);
       when(condition, others).forEach(at -> steps.addAll(steps(parts.get(parts.size() - 1), scope, at)));
       if (condition.equals(logic.yes)) {
-        break;
+        return steps;
       }
       others = others.when(logic.not(condition));
     }
+    assertions.add(new Assertion(logic.no, others.conditions, former == null, formula.at(),
+        "has a CASE of which no arm may be true: add OTHER, or an invariant that implies one of the conditions"));
     return steps;
   }
 

@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
+import dev.rollcall.conformance.prove.Hypotheses.Hypothesis;
 import dev.rollcall.conformance.prove.Term.Container;
 import dev.rollcall.conformance.prove.Term.Mapping;
 import dev.rollcall.conformance.prove.Term.Whole;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  */
 final class Theory {
   final Translator translator;
+  final Hypotheses hypotheses = new Hypotheses();
   private final Spec spec;
   private final Logic logic;
   private final List<BoolExpr> facts = new ArrayList<>();
@@ -41,11 +43,20 @@ final class Theory {
         spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null)).toList();
     assumptions.forEach(this::defineFixed);
     spec.constants().forEach((constant, value) -> defineAtoms(constant, value));
+    spec.constants().forEach((constant, value) -> {
+      if (!hasAssumedType(constant, spec) || value instanceof Value.Set || isNamedElement(constant, value)) {
+        defineSimple(constant, value);
+      }
+    });
+    assumptions.forEach(this::defineTyped);
+    // The set in an ASSUME may be untranslatable, or depend on a constant that was not defined yet.
     spec.constants().forEach((constant, value) -> defineSimple(constant, value));
     assumptions.forEach(this::defineTyped);
     spec.constants().keySet().stream().filter(constant -> translator.constant(constant) == null)
-        .forEach(constant -> shape(constant, spec)
-            .ifPresent(type -> translator.define(constant, logic.named(constant.name(), type, List.of()))));
+        .forEach(constant -> shape(constant, spec).ifPresent(type -> {
+          define(constant, logic.named(constant, type), Hypothesis.of(type));
+          translator.structured.add(constant);
+        }));
     assumptions.forEach(assumption -> facts.add(translator.truth(assumption, null, null)));
     translator.takeUnknown();
   }
@@ -54,32 +65,25 @@ final class Theory {
   private void defineFixed(Expression assumption) {
     Symbol constant = fixed(assumption);
     if (constant != null) {
-      translator.define(constant, translator.value(((Apply) assumption).args().get(1), null, null));
+      define(constant, translator.value(((Apply) assumption).args().get(1), null, null), Hypotheses.FIXED);
     }
   }
 
   /** Returns the constant whose number an assumption says; null if it says none. */
-  static Symbol fixed(Expression assumption) {
+  private static Symbol fixed(Expression assumption) {
     return assumption instanceof Apply equation && equation.operator().equals("=")
         && equation.args().get(0) instanceof Use use && use.symbol().kind() == Kind.CONSTANT
         && equation.args().get(1) instanceof Literal literal && literal.value() instanceof Value.Int ? use.symbol()
             : null;
   }
 
-  /**
-   * Returns how a constant is named after "for any": with the set that the configuration puts it into, since the proof
-   * assumes that. Empty for any other model value, which stands for itself alone.
-   */
-  static Optional<String> range(Symbol constant, Spec spec) {
-    if (!(spec.constants().get(constant) instanceof Value.Str word)) {
-      // The length of a configured sequence is part of its type, which "for any" alone would hide.
-      return Optional.of(constant.name() + shape(constant, spec)
-          .filter(type -> type.contains(Type.Tuple.class::isInstance)).map(type -> " \\in " + type).orElse(""));
-    }
-    return spec.constants().entrySet().stream()
-        .filter(set -> isOfAtoms(set.getValue()) && ((Value.Set) set.getValue()).contains(word)).findFirst()
-        .map(set -> constant.name() + " \\in " + set.getKey().name())
-        .or(() -> Optional.of(constant.name()).filter(name -> !spec.modelValues().contains(word.value())));
+  private void define(Symbol constant, Term value, Hypothesis hypothesis) {
+    translator.define(constant, value);
+    hypotheses.add(constant, hypothesis);
+  }
+
+  private boolean isOfModelValues(Symbol set) {
+    return spec.constants().get(set).parts().stream().map(Value::toString).allMatch(spec.modelValues()::contains);
   }
 
   private static boolean isOfAtoms(Value value) {
@@ -90,34 +94,41 @@ final class Theory {
   private void defineAtoms(Symbol constant, Value value) {
     if (isOfAtoms(value)) {
       Container any =
-          (Container) logic.named(constant.name(), new Type.SetOf(logic.atoms(constant.name()), true), List.of());
+          (Container) logic.named(constant, new Type.SetOf(logic.atoms(constant.name()), true));
       sets.put(constant, any);
-      translator.define(constant, any);
+      define(constant, any, Hypothesis.setOf(isOfModelValues(constant) ? "model values" : "strings"));
     }
+  }
+
+  /** Returns whether it is a model value of its own name, or the configuration puts it into a set. */
+  private boolean isNamedElement(Symbol constant, Value value) {
+    return value instanceof Value.Str word && (word.value().equals(constant.name()) || setOf(word).isPresent());
+  }
+
+  private Optional<Symbol> setOf(Value.Str word) {
+    return sets.keySet().stream().filter(set -> ((Value.Set) spec.constants().get(set)).contains(word)).findFirst();
   }
 
   private void defineSimple(Symbol constant, Value value) {
     if (translator.constant(constant) != null) {
       return;
     } else if (value instanceof Value.Str word) {
-      translator.define(constant, sets.keySet().stream()
-          .filter(set -> ((Value.Set) spec.constants().get(set)).contains(word)).findFirst()
-          .map(set -> element(constant, set)).orElseGet(() -> spec.modelValues().contains(word.value())
-              ? new Word(word.value()) : logic.named(constant.name(), Basic.WORD, List.of())));
+      defineName(constant, word);
     } else if (value instanceof Value.Int number) {
-      Whole any = (Whole) logic.named(constant.name(), Basic.INTEGER, List.of());
-      translator.define(constant, any);
-      if (number.value().signum() >= 0) {
+      Whole any = (Whole) logic.named(constant, Basic.INTEGER);
+      boolean isNatural = number.value().signum() >= 0;
+      define(constant, any, Hypothesis.in(isNatural ? "Nat" : Basic.INTEGER));
+      if (isNatural) {
         facts.add(logic.z3.mkGe(any.value(), logic.z3.mkInt(0)));
       }
     } else if (value instanceof Value.Bool) {
-      translator.define(constant, logic.named(constant.name(), Basic.BOOLEAN, List.of()));
+      define(constant, logic.named(constant, Basic.BOOLEAN), Hypothesis.in(Basic.BOOLEAN));
     } else if (value instanceof Value.Set family && !family.elements().isEmpty()
         && family.elements().stream().allMatch(Value.Set.class::isInstance)) {
       defineFamily(constant, family);
     } else if (value instanceof Value.Set set && set.elements().stream().allMatch(Value.Int.class::isInstance)
         && !set.elements().isEmpty()) {
-      translator.define(constant, logic.named(constant.name(), new Type.SetOf(Basic.INTEGER, true), List.of()));
+      define(constant, logic.named(constant, new Type.SetOf(Basic.INTEGER, true)), Hypothesis.setOf("integers"));
     }
   }
 
@@ -130,15 +141,29 @@ final class Theory {
           Type.Atom index = logic.atoms(constant.name());
           Type members = new Type.Function(index, new Type.SetOf(sets.get(set).element(), true), null);
           Mapping member = (Mapping) logic.named(constant.name() + ".member", members, List.of());
-          Container indices = (Container) logic.named(constant.name(), new Type.SetOf(index, true), List.of());
-          translator.define(constant, translator.sets.all(indices, member.at()));
+          Container indices = (Container) logic.named(constant, new Type.SetOf(index, true));
+          define(constant, translator.sets.all(indices, member.at()),
+              Hypothesis.setOf("finite sets of strings or model values"));
         });
   }
 
-  private Term element(Symbol constant, Symbol set) {
-    Term any = logic.named(constant.name(), sets.get(set).element(), List.of());
-    facts.add(sets.get(set).contains().apply(any));
-    return any;
+  private void defineName(Symbol constant, Value.Str word) {
+    Optional<Symbol> set = setOf(word);
+    if (set.isPresent()) {
+      Term any = logic.named(constant, sets.get(set.get()).element());
+      facts.add(sets.get(set.get()).contains().apply(any));
+      define(constant, any, new Hypothesis(" \\in " + set.get(), "", ""));
+    } else if (spec.modelValues().contains(word.value())) {
+      Word name = new Word(word.value());
+      define(constant, name,
+          spec.constants().keySet().stream().filter(other -> name.equals(translator.constant(other))).findFirst()
+              .map(same -> new Hypothesis(null, "equals " + same, "equal " + same))
+              .orElseGet(() -> Hypothesis
+                  .modelValue(
+                      sets.keySet().stream().filter(this::isOfModelValues).map(Symbol::name).sorted().toList())));
+    } else {
+      define(constant, logic.named(constant, Basic.WORD), new Hypothesis("", "is a string", "are strings"));
+    }
   }
 
   /**
@@ -162,7 +187,7 @@ final class Theory {
             .map(name -> logic.sets.container(translator.value(bound.set(), null, null)).element())).toList();
         type = new Type.Function(args.size() == 1 ? args.get(0) : new Type.Tuple(args), type, null);
       }
-      translator.define(use.symbol(), logic.named(use.symbol().name(), type, List.of()));
+      define(use.symbol(), logic.named(use.symbol(), type), Hypotheses.NONE);
     } catch (Untranslatable e) {
       // The constant stays unknown, and each use of it says so.
     }
@@ -170,16 +195,21 @@ final class Theory {
 
   /** Returns the type of a constant's value in the configuration, unless an ASSUME names a set for the constant. */
   static Optional<Type> shape(Symbol constant, Spec spec) {
-    boolean isAssumed = spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
+    return hasAssumedType(constant, spec) ? Optional.empty()
+        : shape(spec.constants().get(constant), spec).filter(type -> !type.contains(part -> part == Basic.ANY));
+  }
+
+  private static boolean hasAssumedType(Symbol constant, Spec spec) {
+    return spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
         .anyMatch(assumption -> constant.equals(typed(assumption)));
-    return isAssumed ? Optional.empty()
-        : shape(spec.constants().get(constant)).filter(type -> !type.contains(part -> part == Basic.ANY));
   }
 
   /** Empty if there is no value, or it has no type. */
-  static Optional<Type> shape(Value value) {
+  static Optional<Type> shape(Value value, Spec spec) {
+    List<Value.Set> sets =
+        spec.constants().values().stream().filter(Value.Set.class::isInstance).map(Value.Set.class::cast).toList();
     try {
-      return Optional.ofNullable(value).map(Type::of);
+      return Optional.ofNullable(value).map(known -> Type.of(known, sets));
     } catch (Untranslatable e) {
       return Optional.empty();
     }
@@ -226,8 +256,7 @@ final class Theory {
     all.addAll(logic.known());
     all.add(logic.wordsDiffer());
     sets.forEach((constant, set) -> {
-      Value.Set value = (Value.Set) spec.constants().get(constant);
-      if (spec.modelValues().containsAll(value.elements().stream().map(Value::toString).toList())) {
+      if (isOfModelValues(constant)) {
         logic.words(((Type.Atom) set.element()).sort())
             .forEach(word -> all.add(logic.not(set.contains().apply(word))));
       }
