@@ -43,10 +43,12 @@ public record ClosedModel(
    * @param name what the model is called in traces
    * @param sets the {@linkplain ExplorableSystem.Factory#sets sets} that the system asks for
    * @return empty if the model can only be explored beside TLC, as it has a VIEW or several initial states
-   * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if the spec cannot be loaded
+   * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if the spec cannot be loaded, or an ASSUME is
+   *     false
    */
   public static Optional<ClosedModel> read(TlcRun run, String name, Set<String> sets) {
     return Tlc.evaluate(run.withSets(sets), evaluator -> {
+      evaluator.checkAssumptions();
       SpecInfo spec = evaluator.spec();
       List<TraceState> initial = evaluator.initialStates().stream()
           .map(state -> new TraceState(0, TraceState.INIT, Map.of(), state.values())).toList();

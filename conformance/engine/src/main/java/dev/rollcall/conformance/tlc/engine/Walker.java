@@ -64,6 +64,9 @@ final class Walker {
     }
     Outcome outcome = new Outcome.Passed();
     try {
+      SpecEvaluator.falseAssumption(tool).ifPresent(assumption -> {
+        throw violated(Kind.ASSUMPTION, assumption.getLocation().toString(), List.of());
+      });
       SplittableRandom random = new SplittableRandom(options.seed());
       StateVec initial = tool.getInitStates();
       for (int i = 0; i < options.count(); i++) {
