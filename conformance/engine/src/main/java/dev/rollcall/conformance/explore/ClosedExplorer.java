@@ -55,6 +55,7 @@ public final class ClosedExplorer implements AutoCloseable {
   private final List<ClosedWorker> workers = new ArrayList<>();
   private final ExecutorService pool;
   private final long begin = System.nanoTime();
+  private long reported = begin;
 
   /**
    * How to explore.
@@ -63,7 +64,7 @@ public final class ClosedExplorer implements AutoCloseable {
    * @param properties the {@linkplain ClosedSystem#violatedByStep action properties} that no step may break; needless where
    *     TLC checks the same graph
    * @param progress called about once a second
-   * @param cancelled asked a few times a second; true ends the search
+   * @param cancelled asked every few states; true ends the search
    * @param time after which the search ends, if present
    * @param states the search ends soon after it has found more; a system without a guard may have infinitely many
    */
@@ -151,20 +152,13 @@ public final class ClosedExplorer implements AutoCloseable {
     List<Future<?>> running = new ArrayList<>();
     for (ClosedWorker worker : workers) {
       running.add(pool.submit(() -> {
-        long reported = System.nanoTime();
         for (int from = next.getAndAdd(BATCH); from < level.length; from = next.getAndAdd(BATCH)) {
-          if (frontier.reached() > options.states() || frontier.isFull()) {
-            outcome.set(new Outcome.Cancelled());
-          }
+          cut(level.length - from, depth).ifPresent(outcome::set);
           if (finding.get() != null || !(outcome.get() instanceof Outcome.Passed)) {
             return;
           }
           for (int i = from; i < Math.min(level.length, from + BATCH); i++) {
             worker.expand(level[i]).ifPresent(found -> finding.compareAndSet(null, found));
-          }
-          if (worker == workers.get(0) && System.nanoTime() - reported > REPORT_NANOS) {
-            reported = System.nanoTime();
-            outcome.set(report(level.length - from, depth));
           }
         }
       }));
@@ -173,15 +167,18 @@ public final class ClosedExplorer implements AutoCloseable {
     return finding.get() == null ? outcome.get() : new Outcome.Cancelled();
   }
 
-  private Outcome report(int queued, int depth) {
-    long generated = workers.stream().mapToLong(ClosedWorker::performed).sum();
-    options.progress().onProgress(
-        new ProgressListener.Progress(generated, frontier.reached(), queued, depth, seconds()));
-    if (options.cancelled().getAsBoolean()) {
-      return new Outcome.Cancelled();
+  /** Returns why the search has to end, if it has to, and reports progress. One worker at a time calls the options. */
+  private synchronized Optional<Outcome> cut(int queued, int depth) {
+    if (System.nanoTime() - reported > REPORT_NANOS) {
+      reported = System.nanoTime();
+      long generated = workers.stream().mapToLong(ClosedWorker::performed).sum();
+      options.progress().onProgress(
+          new ProgressListener.Progress(generated, frontier.reached(), queued, depth, seconds()));
     }
-    boolean isOver = options.time().filter(limit -> seconds() > limit.toMillis() / 1e3).isPresent();
-    return isOver ? new Outcome.TimedOut() : new Outcome.Passed();
+    if (frontier.reached() > options.states() || frontier.isFull() || options.cancelled().getAsBoolean()) {
+      return Optional.of(new Outcome.Cancelled());
+    }
+    return options.time().filter(limit -> seconds() > limit.toMillis() / 1e3).map(limit -> new Outcome.TimedOut());
   }
 
   private double seconds() {

@@ -9,6 +9,7 @@ import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -133,5 +134,14 @@ class ClosedExplorerTest {
     assertThat(found.tlc().outcome()).isInstanceOf(Outcome.Cancelled.class);
     assertThat(found.tlc().stats().distinct()).isGreaterThan(8000);
     assertThat(notices).hasSize(2).last().asString().contains("states fill the heap");
+  }
+
+  @Test
+  void a_search_with_short_levels_ends_when_it_is_cancelled_or_its_time_is_over() {
+    ClosedExplorer.Options how = ClosedExplorer.Options.DEFAULT;
+    assertThat(Explorer.run(model, Door.factory(), STEPS, List.of(), how.withCancellation(() -> true)).tlc().outcome())
+        .isInstanceOf(Outcome.Cancelled.class);
+    assertThat(Explorer.run(model, Door.factory(), STEPS, List.of(), how.withTime(Duration.ZERO)).tlc().outcome())
+        .isInstanceOf(Outcome.TimedOut.class);
   }
 }
