@@ -3,6 +3,8 @@ package dev.rollcall.conformance.validate;
 import dev.rollcall.conformance.trace.Value;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Values as logs show them: of a function, maybe only the part that is known. */
 final class PartialValue {
@@ -23,11 +25,13 @@ final class PartialValue {
         entry -> all.containsKey(entry.getKey()) && isPart(entry.getValue(), all.get(entry.getKey())));
   }
 
-  /** Returns the whole, with the known part put in its place. */
+  /** Returns the whole, with the known part put in its place. The part may add arguments, but removes none. */
   static Value merged(Value part, Value whole) {
-    Map<Value, Value> all = new HashMap<>(whole.asFunction());
-    Map<Value, Value> shown = part.asFunction();
-    if (part instanceof Value.Seq || shown.isEmpty() || !all.keySet().containsAll(shown.keySet())) {
+    SortedMap<Value, Value> all = new TreeMap<>(whole.asFunction());
+    SortedMap<Value, Value> shown = part.asFunction();
+    // Arguments of another type belong to another function, as when a record follows a tuple.
+    if (part instanceof Value.Seq || shown.isEmpty() || all.isEmpty()
+        || !all.firstKey().getClass().isInstance(shown.firstKey())) {
       return part;
     }
     shown.forEach((key, value) -> all.merge(key, value, (old, known) -> isPart(known, old) ? old : merged(known, old)));

@@ -159,7 +159,9 @@ final class WayFinder {
 
   private List<Way> through(TraceState event, Way before) {
     if (event.action().equals(TraceValidator.GIVEN)) {
-      return List.of(before.through(spec.with(before.to(), event.vars())));
+      Map<String, Value> given = new HashMap<>(event.vars());
+      given.replaceAll((name, part) -> PartialValue.merged(part, before.to().values().get(name)));
+      return List.of(before.through(spec.with(before.to(), given)));
     }
     List<Way> ways = new ArrayList<>();
     for (ActionLabel action : index.named(event, before.to())) {

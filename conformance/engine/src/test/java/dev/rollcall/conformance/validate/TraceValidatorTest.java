@@ -338,4 +338,11 @@ class TraceValidatorTest {
     assertThat(PartialValue.isPart(Value.funOf(Map.of(Value.of(2), Value.of(8))), sequence)).isTrue();
     assertThat(PartialValue.isPart(Value.seqOf(Value.of(7)), sequence)).isFalse();
   }
+
+  @Test
+  void a_function_that_is_given_in_part_keeps_its_other_entries() throws IOException {
+    logged("Choose").entered("bob", 1, coins("bob", 1)).logged(TraceValidator.GIVEN, Map.of(), coins("ann", 0));
+    logged(TraceValidator.GIVEN, Map.of(), coins("eve", 0));
+    assertThat(entered("bob", 1, coins("bob", 2)).validate().rejection()).isEmpty();
+  }
 }
