@@ -5,6 +5,7 @@ import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.StoreFault;
 import dev.rollcall.conformance.explore.StoreFault.Kind;
 import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
@@ -22,7 +23,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** An object driven by its annotations. Not thread-safe. */
-final class AnnotatedInstance implements ExplorableSystem {
+final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFingerprint {
   private final Actions actions;
   private final VariableMap.Names names;
   private final List<Function<Object, Value>> variables = new ArrayList<>();

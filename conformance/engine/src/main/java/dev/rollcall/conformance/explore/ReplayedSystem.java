@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.explore;
 
 import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
@@ -28,7 +29,7 @@ import java.util.function.Function;
  * system that has refused a step therefore takes no other. Without snapshots, as in a walk or the replay of a trace,
  * one system takes all steps. Not thread-safe.
  */
-public final class ReplayedSystem implements ExplorableSystem {
+public final class ReplayedSystem implements ExplorableSystem, StepCheck.DeclaredFingerprint {
   private static final int EARLY_STEPS = 64;
   private static final int REPEATS = 8;
 

@@ -129,7 +129,8 @@ final class StateTracker {
       before = disabling.isEmpty() ? null : system.fingerprint();
       result = move.wanted().isEmpty() ? system.perform(step.action(), step.params())
           : system.perform(step.action(), step.params(), move.wanted());
-      hasChanged = result instanceof StepResult.Refused && before != null && !before.equals(system.fingerprint());
+      hasChanged = result instanceof StepResult.Refused && before != null
+          && check.hasChanged(before, observed(disabling.get(0)));
     } catch (RuntimeException | Error e) {
       Mismatch crash = StepCheck.crashed(e).orElseThrow();
       return successors.isEmpty() ? diverged(from, Check.REFUSAL, disabling.get(0), step, crash)

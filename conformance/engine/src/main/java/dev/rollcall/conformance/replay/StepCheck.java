@@ -34,6 +34,12 @@ public final class StepCheck {
     this.same = same;
   }
 
+  /**
+   * A system whose fingerprint is what the implementation declares as its state. That may leave out something that a
+   * variable or an invariant reads, so these are compared too after a refusal.
+   */
+  public interface DeclaredFingerprint extends SystemUnderTest {}
+
   /** The difference between a step and the spec. */
   public record Mismatch(Kind kind, Details details) {
     /** Returns the same with more to say, below what is said already. */
@@ -140,7 +146,7 @@ public final class StepCheck {
       if (!(result instanceof StepResult.Refused refused)) {
         return Optional.of(new Mismatch(Kind.PERFORMED_THOUGH_DISABLED, changed(before, vars, "")));
       }
-      if (!before.equals(system.fingerprint())) {
+      if (hasChanged(before, vars)) {
         return Optional.of(new Mismatch(Kind.CHANGED_THOUGH_REFUSED, changed(before, vars, refused.reason())));
       }
       counts.count(step.action(), refused.reason());
@@ -148,6 +154,11 @@ public final class StepCheck {
     } catch (RuntimeException | Error e) {
       return crashed(e);
     }
+  }
+
+  /** Returns whether the system is no longer as it was when it had this fingerprint and these variables. */
+  public boolean hasChanged(Object before, Map<String, Value> vars) {
+    return !before.equals(system.fingerprint()) || (system instanceof DeclaredFingerprint && compare(vars).isPresent());
   }
 
   /**

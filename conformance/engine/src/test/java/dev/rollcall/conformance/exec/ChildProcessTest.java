@@ -8,6 +8,7 @@ import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.replay.ReplayResult;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceSource;
@@ -179,5 +180,13 @@ class ChildProcessTest {
   void when_project_is_answered_without_the_state_then_that_is_said() throws IOException {
     failure(sh("while read r; do echo '{}'; done"), options())
         .hasMessageContainingAll("answered without \"state\"", "{\"op\":\"project\"}");
+  }
+
+  @Test
+  void when_a_refusal_changes_a_variable_but_not_the_snapshot_then_it_diverges() throws IOException {
+    String child = COUNTER.formatted("\"snapshots\":true", GUARD).replace("else echo", "else n=3; echo")
+        .replace("snapshot\\\":$n", "snapshot\\\":$((n < 2 ? n : 2))");
+    assertThat(explore("VARIABLE n\nInit == n = 0\n" + UP, child).divergence().orElseThrow().diverged().kind())
+        .isEqualTo(ReplayResult.Kind.CHANGED_THOUGH_REFUSED);
   }
 }
