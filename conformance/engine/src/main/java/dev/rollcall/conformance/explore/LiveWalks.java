@@ -8,6 +8,7 @@ import dev.rollcall.conformance.replay.ActionCoverage.RefusalCounts;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.PrefixShrinker;
 import dev.rollcall.conformance.replay.PrefixShrinker.Failure;
+import dev.rollcall.conformance.replay.RefusalPass;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.StepCheck;
@@ -89,25 +90,30 @@ final class LiveWalks {
     }
     TransitionGraph all = graph.build();
     for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
-      List<TraceState> way = new ArrayList<>();
-      Optional<Diverged> diverged = take(walk, all, way);
-      if (diverged.isPresent()) {
-        // Only now that the walk's system is closed: it may hold files or ports that the next one needs.
-        return Optional.of(shrunk(way, diverged.get()));
+      walks++;
+      RefusalPass first = new RefusalPass();
+      Optional<Divergence> found = take(walk, all, first).or(() -> first.repeat(pass -> take(walk, all, pass)));
+      if (found.isPresent()) {
+        return found;
       }
     }
     return Optional.empty();
   }
 
+  private Optional<Divergence> take(Walk walk, TransitionGraph all, RefusalPass pass) {
+    List<TraceState> way = new ArrayList<>();
+    // Shrinks only when the walk's system is closed: it may hold files or ports that the next one needs.
+    return take(walk, all, pass, way).map(diverged -> shrunk(way, pass.noted(diverged)));
+  }
+
   /** @param way receives the states of the walk */
-  private synchronized Optional<Diverged> take(Walk walk, TransitionGraph all, List<TraceState> way) {
-    walks++;
+  private synchronized Optional<Diverged> take(Walk walk, TransitionGraph all, RefusalPass pass, List<TraceState> way) {
     StateHandle at = states.get(all.key(walk.start()));
     way.add(state(0, TraceState.INIT, Map.of(), at));
     try (SystemUnderTest system = factory.start(header, way.get(0))) {
       StepCheck check = new StepCheck(system, new KnownEquals());
       for (int i = 0; i < walk.length(); i++) {
-        Optional<Diverged> notRefused = refuseAll(system, check, at, way);
+        Optional<Diverged> notRefused = tryDisabled(system, check, at, pass, way);
         if (notRefused.isPresent()) {
           return notRefused;
         }
@@ -136,9 +142,9 @@ final class LiveWalks {
         }
         way.add(state(way.size(), step.action(), params, to));
         if (mismatch.isPresent()) {
-          return Optional.of(Diverged.at(way.get(way.size() - 1), noted(mismatch.get())));
+          return Optional.of(Diverged.at(way.get(way.size() - 1), noted(mismatch.get(), pass)));
         }
-        taken++;
+        taken += pass.isFirst() ? 1 : 0;
         if (choice.isPresent() && choice.get().isExcluded()) {
           return Optional.empty();
         }
@@ -154,16 +160,17 @@ final class LiveWalks {
     return triesRefusals ? state.withEnabled(at.enabled()) : state;
   }
 
-  /** Tries each step that the spec disables, on the system that then takes the next step. */
-  private Optional<Diverged> refuseAll(
-      SystemUnderTest system, StepCheck check, StateHandle at, List<TraceState> way) {
+  /** Tries steps that the spec disables, on the system that then takes the next step. */
+  private Optional<Diverged> tryDisabled(
+      SystemUnderTest system, StepCheck check, StateHandle at, RefusalPass pass, List<TraceState> way) {
     if (!triesRefusals) {
       return Optional.empty();
     }
-    for (ActionInstance step : disabled.computeIfAbsent(at.fingerprint(), any -> disabled(at, system))) {
+    List<ActionInstance> all = disabled.computeIfAbsent(at.fingerprint(), any -> disabled(at, system));
+    for (ActionInstance step : pass.select(all, each -> each)) {
       Optional<Mismatch> mismatch = check.refuse(step, system.fingerprint(), at.values(), new RefusalCounts());
       if (mismatch.isPresent()) {
-        return Optional.of(Diverged.trying(step, way.get(way.size() - 1), noted(mismatch.get())));
+        return Optional.of(Diverged.trying(step, way.get(way.size() - 1), noted(mismatch.get(), pass)));
       }
     }
     return Optional.empty();
@@ -175,8 +182,8 @@ final class LiveWalks {
     return system.instances().stream().filter(step -> !enabled.contains(step)).toList();
   }
 
-  private Mismatch noted(Mismatch mismatch) {
-    return triesRefusals ? mismatch.withNote(AFTER_REFUSALS) : mismatch;
+  private Mismatch noted(Mismatch mismatch, RefusalPass pass) {
+    return triesRefusals && pass.isFirst() ? mismatch.withNote(AFTER_REFUSALS) : mismatch;
   }
 
   /** A replay compares the returned value with the trace, which therefore needs the parameters that the system chose. */

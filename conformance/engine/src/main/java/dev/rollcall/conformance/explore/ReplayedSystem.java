@@ -365,6 +365,11 @@ public final class ReplayedSystem implements ExplorableSystem, StepCheck.Declare
   }
 
   @Override
+  public boolean showsHiddenState() {
+    return false;
+  }
+
+  @Override
   public List<String> changesSince(Object fingerprint) {
     return List.of();
   }

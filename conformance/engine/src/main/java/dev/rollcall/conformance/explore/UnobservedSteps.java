@@ -9,6 +9,7 @@ import dev.rollcall.conformance.explore.PossibleStates.Possible;
 import dev.rollcall.conformance.explore.StateTracker.Observation;
 import dev.rollcall.conformance.explore.TransitionGraph.TransitionGraphBuilder;
 import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.RefusalPass;
 import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
@@ -29,6 +30,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -188,18 +190,19 @@ final class UnobservedSteps {
 
   /** Repeats a divergence on one system, as each observation on the way may have come from another. */
   private Divergence confirmed(Divergence found, Way way) {
-    return follow(way.initial, way.moves())
+    return follow(way.initial, way.moves(), new RefusalPass())
         .orElseThrow(() -> new UnreplayableTraceException("a divergence at step " + ShortestPath.length(found)
             + " does not recur on a new instance, so the implementation is not deterministic in what is not observed."
             + " Let the engine steer its choices with @Wanted, or copy its state with @SpecState"));
   }
 
   /** Has a new system take steps without going back. */
-  private Optional<Divergence> follow(StateHandle initial, List<Move> way) {
+  private Optional<Divergence> follow(StateHandle initial, List<Move> way, RefusalPass pass) {
     try (ExplorableSystem system = tracker.start(initial)) {
       Observation seen = tracker.begin(system, initial);
       for (int i = 0; i < way.size() && seen.divergence().isEmpty() && seen.next().isInModel(); i++) {
-        Optional<Divergence> notRefused = walks > 0 && replays ? refuseAll(system, seen.next()) : Optional.empty();
+        Optional<Divergence> notRefused =
+            walks > 0 && replays ? tryDisabled(system, seen.next(), pass) : Optional.empty();
         if (notRefused.isPresent()) {
           return notRefused;
         }
@@ -207,18 +210,18 @@ final class UnobservedSteps {
         if (tracker.canTake(system, seen.next(), way.get(i).step())) {
           length = seen.next().length() + 1;
           seen = tracker.take(system, seen.next(), way.get(i));
-          walked += walks > 0 ? 1 : 0;
+          walked += walks > 0 && pass.isFirst() ? 1 : 0;
         }
       }
       return seen.divergence();
     }
   }
 
-  /** Tries each step that no possible state allows: only later steps can show that its refusal has changed something. */
-  private Optional<Divergence> refuseAll(ExplorableSystem system, PossibleStates possible) {
-    for (Move move : tracker.moves(system, possible)) {
-      Optional<Divergence> divergence =
-          move.wanted().isEmpty() ? tracker.take(system, possible, move).divergence() : Optional.empty();
+  /** Tries steps that no possible state allows: only later steps can show that a refusal has changed something. */
+  private Optional<Divergence> tryDisabled(ExplorableSystem system, PossibleStates possible, RefusalPass pass) {
+    List<Move> disabled = tracker.moves(system, possible).stream().filter(move -> move.wanted().isEmpty()).toList();
+    for (Move move : pass.select(disabled, Move::step)) {
+      Optional<Divergence> divergence = tracker.take(system, possible, move).divergence();
       if (divergence.isPresent()) {
         length = possible.length() + 1;
         return divergence;
@@ -268,10 +271,14 @@ final class UnobservedSteps {
     TransitionGraph all = graph.build();
     for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
       walks++;
-      Optional<Divergence> divergence = follow(starts.get(all.key(walk.start())), IntStream.range(0, walk.length())
-          .mapToObj(i -> moves.get(Integer.parseInt(all.label(walk.edge(i))))).toList());
+      List<Move> way =
+          IntStream.range(0, walk.length()).mapToObj(i -> moves.get(Integer.parseInt(all.label(walk.edge(i))))).toList();
+      Function<RefusalPass, Optional<Divergence>> take = pass -> follow(starts.get(all.key(walk.start())), way, pass)
+          .map(found -> new Divergence(Check.LIVE_WALK, found.trace(), pass.noted(found.diverged())));
+      RefusalPass first = new RefusalPass();
+      Optional<Divergence> divergence = take.apply(first).or(() -> first.repeat(take));
       if (divergence.isPresent()) {
-        return divergence.map(found -> new Divergence(Check.LIVE_WALK, found.trace(), found.diverged()));
+        return divergence;
       }
     }
     return Optional.empty();

@@ -5,11 +5,13 @@ import dev.rollcall.conformance.replay.ReplayResult.Conforms;
 import dev.rollcall.conformance.replay.ReplayResult.Diverged;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
 import dev.rollcall.conformance.trace.Picks;
+import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.TraceStream;
 import dev.rollcall.conformance.trace.Value;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,8 @@ import java.util.TreeSet;
  * Drives a new system through a trace, and after each step compares what production shows with what the spec says.
  * Where the trace says what the spec enables, everything else is tried too and must be refused: without this,
  * production that lost a guard would conform, because a trace holds only steps that the guard allows. Nothing is put
- * into the system but steps. Holds one state in memory. Safe for use by several threads if the factory is.
+ * into the system but steps. Holds one state in memory, unless the trace has to be {@linkplain RefusalPass repeated}.
+ * Safe for use by several threads if the factory is.
  */
 public final class Replayer {
   private final SystemUnderTest.Factory factory;
@@ -46,11 +49,23 @@ public final class Replayer {
 
   /** As {@link #replay(TraceSource, ActionCoverage)}, on a stream that has not been advanced. */
   public ReplayResult replay(TraceStream trace, ActionCoverage coverage) {
-    Run run = new Run(trace, coverage);
+    Run first = new Run(trace, coverage, new RefusalPass());
+    ReplayResult result = replay(first);
+    if (result instanceof Diverged || first.kept.isEmpty()) {
+      return result;
+    }
+    Trace kept = new Trace(trace.header(), first.kept);
+    return first.pass.<ReplayResult>repeat(
+        pass -> replay(new Run(kept.stream(trace.name()), new ActionCoverage(), pass)) instanceof Diverged diverged
+            ? Optional.of(pass.noted(diverged)) : Optional.empty())
+        .orElse(result);
+  }
+
+  private ReplayResult replay(Run run) {
     try {
       return run.of(factory);
     } catch (UnreplayableTraceException e) {
-      e.locate(trace.name(), run.state.index());
+      e.locate(run.trace.name(), run.state.index());
       throw e;
     }
   }
@@ -58,9 +73,14 @@ public final class Replayer {
   private static final class Run {
     private final TraceStream trace;
     private final ActionCoverage coverage;
+    private final RefusalPass pass;
+    /** The states so far, if further passes need them. */
+    private final List<TraceState> kept = new ArrayList<>();
+    private boolean keeps;
     private TraceState state;
 
-    Run(TraceStream trace, ActionCoverage coverage) {
+    Run(TraceStream trace, ActionCoverage coverage, RefusalPass pass) {
+      this.pass = pass;
       this.trace = trace;
       this.coverage = coverage;
       this.state = trace.next();
@@ -155,23 +175,26 @@ public final class Replayer {
      * Tries what the spec disables in this state, if the trace says so: production has to refuse it and stay as it is.
      */
     private Optional<Diverged> tryDisabled(SystemUnderTest system, StepCheck check) {
-      if (state.enabled().isEmpty()) {
-        return Optional.empty();
-      }
       List<ActionInstance> instances;
       Object before;
       try {
+        keeps |= state.index() == 0 && state.enabled().isPresent() && pass.isFirst() && !system.showsHiddenState();
+        if (keeps) {
+          kept.add(state);
+        }
+        if (state.enabled().isEmpty()) {
+          return Optional.empty();
+        }
         instances = system.instances();
         before = system.fingerprint();
       } catch (RuntimeException | Error e) {
         return StepCheck.crashed(e).map(crash -> Diverged.at(state, crash));
       }
-      for (ActionInstance instance : instances) {
-        if (!isEnabled(instance, system)) {
-          Optional<Mismatch> mismatch = check.refuse(instance, before, state.vars(), coverage.refusals());
-          if (mismatch.isPresent()) {
-            return Optional.of(Diverged.trying(instance, state, mismatch.get()));
-          }
+      List<ActionInstance> disabled = instances.stream().filter(step -> !isEnabled(step, system)).toList();
+      for (ActionInstance instance : pass.select(disabled, step -> step)) {
+        Optional<Mismatch> mismatch = check.refuse(instance, before, state.vars(), coverage.refusals());
+        if (mismatch.isPresent()) {
+          return Optional.of(Diverged.trying(instance, state, mismatch.get()));
         }
       }
       return Optional.empty();

@@ -73,6 +73,14 @@ public interface SystemUnderTest extends AutoCloseable {
   }
 
   /**
+   * Returns whether the {@link #fingerprint} shows more than the variables. If not, a replay takes its trace several
+   * times, so that later steps can show what a single refusal has changed.
+   */
+  default boolean showsHiddenState() {
+    return !fingerprint().equals(project());
+  }
+
+  /**
    * Returns what has changed since an earlier {@link #fingerprint}, one line for each place, for a report. The default
    * compares the fingerprints, and looks into records and collections.
    */

@@ -1,0 +1,92 @@
+package dev.rollcall.conformance.adopting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.Conformance;
+import dev.rollcall.conformance.ConformanceTests;
+import dev.rollcall.conformance.adopt.AnnotatedSystem;
+import dev.rollcall.conformance.adopt.In;
+import dev.rollcall.conformance.adopt.SpecAction;
+import dev.rollcall.conformance.adopt.SpecVariable;
+import dev.rollcall.conformance.adopt.Unobserved;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+
+/** A refusal that changes the object is found, also if the next refusal undoes the change. */
+class FaultyRefusalsTest {
+  private static final Path SPEC = Path.of("src/test/resources/adopting/Fifo.tla");
+  private static final Path CFG = Path.of("src/test/resources/adopting/Fifo.cfg");
+
+  /** Each refused put switches the end from which items are taken. A full queue refuses two. */
+  static class Switching {
+    final Deque<Integer> items = new ArrayDeque<>();
+    private boolean takesLast;
+
+    @SpecAction
+    boolean put(@In("Items") int i) {
+      takesLast ^= items.size() == 2;
+      return items.size() < 2 && items.add(i);
+    }
+
+    @SpecAction
+    boolean take() {
+      return (takesLast ? items.pollLast() : items.pollFirst()) != null;
+    }
+
+    @SpecVariable
+    List<Integer> held() {
+      return List.copyOf(items);
+    }
+  }
+
+  /** Each refused put blocks or unblocks the queue. */
+  @Unobserved("held")
+  static class Blocking {
+    private int size;
+    private boolean isBlocked;
+
+    @SpecAction
+    boolean put(@In("Items") int i) {
+      if (size == 2) {
+        isBlocked = !isBlocked;
+        return false;
+      }
+      size++;
+      return true;
+    }
+
+    @SpecAction
+    boolean take() {
+      if (size == 0 || isBlocked) {
+        return false;
+      }
+      size--;
+      return true;
+    }
+  }
+
+  @Test
+  void refusals_that_cancel_out_are_found_in_a_walk() {
+    assertThatThrownBy(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Switching::new))::check)
+        .isInstanceOf(AssertionError.class).hasMessageContainingAll("DIVERGED", "was also asked for Put(i = ");
+  }
+
+  @Test
+  void refusals_that_cancel_out_are_found_with_unobserved_variables() {
+    assertThatThrownBy(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Blocking::new))::check)
+        .isInstanceOf(AssertionError.class).hasMessageContainingAll("DIVERGED", "was also asked for Put(i = ");
+  }
+
+  @Test
+  void refusals_that_cancel_out_are_found_in_a_replay() {
+    List<DynamicTest> traces =
+        ConformanceTests.perTrace(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Switching::new))).toList();
+    assertThat(traces).anySatisfy(
+        trace -> assertThatThrownBy(trace.getExecutable()::execute).hasMessageContaining("was also asked for Put"));
+  }
+}
