@@ -273,6 +273,9 @@ final class Driver {
         refuse(instances.get(i), state instanceof Expanded expanded ? expanded.refusal(i) : null);
       }
     }
+    if (explorer.readsGuards) {
+      readGuards();
+    }
     if (explorer.options.has(Check.LATE_SETTLEMENT)) {
       late.begin(snapshot, taken, disabled);
       for (int step = 0; step < taken.size(); step++) {
@@ -280,6 +283,19 @@ final class Driver {
       }
       variants.forEach(variant -> variant.settleLate(snapshot, taken, disabled));
     }
+  }
+
+  private void readGuards() {
+    Map<ActionInstance, List<ActionLabel>> offered = counts.guards.offered(system, state);
+    if (!explorer.options.has(Check.REFUSAL)) {
+      return;
+    }
+    offered.forEach((step, labels) -> {
+      int place = instanceOf.getOrDefault(step.step(), -1);
+      if (place >= 0 && !enabled.get(place)) {
+        counts.guards.refused(Map.of(state, labels));
+      }
+    });
   }
 
   /** @param reason for which the system has refused the step in this state already; null if it has not been tried */

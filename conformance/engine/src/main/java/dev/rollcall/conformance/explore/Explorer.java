@@ -50,6 +50,8 @@ public final class Explorer implements TransitionListener {
   final ExploreOptions options;
   final Frontier frontier;
   final Optional<HiddenAudit> audit;
+  /** Whether the spec's guards are read. Not for a verification, whose mutants show that each guard is tried. */
+  final boolean readsGuards;
   private final VariantKills kills;
   private final Map<Integer, ActionLabel> labels = new ConcurrentHashMap<>();
   private final AtomicReference<StepFinding> finding = new AtomicReference<>();
@@ -69,11 +71,12 @@ public final class Explorer implements TransitionListener {
   private volatile StateHandle first;
   private volatile boolean lacksStates;
 
-  Explorer(
-      String module, String model, ExplorableSystem.Factory factory, ExploreOptions options, List<Variant> variants) {
+  Explorer(String module, String model, ExplorableSystem.Factory factory, ExploreOptions options,
+      List<Variant> variants, boolean readsGuards) {
     if (!variants.isEmpty() && !factory.unobserved().isEmpty()) {
       throw new IllegalArgumentException("variants can only be tried if every variable is observed");
     }
+    this.readsGuards = readsGuards;
     this.module = module;
     this.model = model;
     this.factory = factory;
@@ -92,7 +95,7 @@ public final class Explorer implements TransitionListener {
    * @throws OutOfMemoryException if the heap is too small even without snapshots
    */
   public static Exploration run(TlcRun run, ExplorableSystem.Factory factory, ExploreOptions options) {
-    Exploration found = new Explorer(run.rootModule(), run.model(), factory, options, List.of()).run(run, true);
+    Exploration found = new Explorer(run.rootModule(), run.model(), factory, options, List.of(), true).run(run, true);
     if (run.workers() > 1 && found.unobserved().isEmpty()
         && found.divergence().filter(first -> first.check() != Check.LIVE_WALK).isPresent()) {
       // Several workers do not go strictly breadth first.
@@ -102,10 +105,15 @@ public final class Explorer implements TransitionListener {
     return found;
   }
 
-  /** Does the same under another name of the model, and tries variants of the system on the way. */
+  /** Does the same under another name of the model, and only once, whatever the number of workers. */
+  public static Exploration run(TlcRun run, String model, ExplorableSystem.Factory factory, ExploreOptions options) {
+    return new Explorer(run.rootModule(), model, factory, options, List.of(), true).run(run);
+  }
+
+  /** Does the same, but tries variants of the system on the way, and does not read the spec's guards. */
   public static Exploration run(
       TlcRun run, String model, ExplorableSystem.Factory factory, ExploreOptions options, List<Variant> variants) {
-    return new Explorer(run.rootModule(), model, factory, options, variants).run(run);
+    return new Explorer(run.rootModule(), model, factory, options, variants, false).run(run);
   }
 
   Exploration run(TlcRun run) {
@@ -154,7 +162,8 @@ public final class Explorer implements TransitionListener {
   }
 
   private StateTracker tracker() {
-    return new StateTracker(header, factory, initials.values(), options);
+    return new StateTracker(header, factory, initials.values(), options,
+        readsGuards ? Optional.of(counts.guards) : Optional.empty());
   }
 
   /** Takes the steps of a system that leaves variables unobserved, once TLC has checked the model. */
@@ -176,7 +185,7 @@ public final class Explorer implements TransitionListener {
         found -> audit.isPresent() && found.check() != Check.LIVE_WALK ? found : shorten(run, found, steps.length()));
     return new Exploration(end.get().map(result::withOutcome).orElse(result), divergence, counts.coverage,
         counts.faults, kills.all(), counts.choices, steps.walked(), steps.reached(), counts.excluded, 0, 0, 0,
-        Optional.empty(), counts.effects, List.copyOf(factory.unobserved()));
+        Optional.empty(), counts.effects, List.copyOf(factory.unobserved()), counts.guards.untried());
   }
 
   /** Closes the workers' systems. A failure to do so does not replace an earlier finding. */
@@ -206,7 +215,7 @@ public final class Explorer implements TransitionListener {
     } else if (variants.isEmpty() && ClosedExplorer.CHECKS.containsAll(options.checks())) {
       return ClosedExplorer.run(model, factory, options, how);
     }
-    Explorer explorer = new Explorer(model.header().module(), model.header().model(), factory, options, variants);
+    Explorer explorer = new Explorer(model.header().module(), model.header().model(), factory, options, variants, false);
     try (ClosedExplorer closed = new ClosedExplorer(
         model, factory, options.withChecks(Set.of()), how, Optional.of(explorer))) {
       return explorer.run(closed, model);

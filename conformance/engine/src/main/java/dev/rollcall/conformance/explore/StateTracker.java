@@ -14,6 +14,7 @@ import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.StepResult.Returned;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnaskedStepException;
+import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.trace.Trace;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Narrows the {@link PossibleStates} by what an implementation does. A performed step keeps the successors that have
@@ -45,11 +47,13 @@ final class StateTracker {
   private final Collection<StateHandle> initials;
   private final boolean triesRefusals;
   private final Set<String> unobserved;
+  private final Optional<GuardCoverage> guards;
   private final Map<Map<String, Value>, Map<ActionInstance, List<Transition>>> allowed = new HashMap<>();
   private final Map<Map<String, Value>, Map<String, Value>> observed = new HashMap<>();
 
-  StateTracker(
-      TraceHeader header, ExplorableSystem.Factory factory, Collection<StateHandle> initials, ExploreOptions options) {
+  StateTracker(TraceHeader header, ExplorableSystem.Factory factory, Collection<StateHandle> initials,
+      ExploreOptions options, Optional<GuardCoverage> guards) {
+    this.guards = guards;
     this.header = header;
     this.factory = factory;
     this.initials = initials;
@@ -92,6 +96,7 @@ final class StateTracker {
   List<Move> moves(SystemUnderTest system, PossibleStates from) {
     Set<ActionInstance> steps = new LinkedHashSet<>();
     from.states().values().forEach(each -> steps.addAll(allowed(system, each).keySet()));
+    from.states().values().forEach(each -> offered(system, each));
     if (triesRefusals) {
       steps.addAll(system.instances());
     }
@@ -101,6 +106,16 @@ final class StateTracker {
       moves.addAll(wanted.isEmpty() ? List.of(new Move(step, Map.of())) : wanted);
     }
     return moves;
+  }
+
+  private Map<ActionInstance, List<ActionLabel>> offered(SystemUnderTest system, Possible in) {
+    return guards.map(coverage -> coverage.offered(system, in.state)).orElse(Map.of());
+  }
+
+  /** Records the guards for which a system has refused a step that no possible state allows. */
+  void recordRefusal(SystemUnderTest system, PossibleStates in, ActionInstance step) {
+    guards.ifPresent(coverage -> coverage.refused(in.states().values().stream()
+        .collect(Collectors.toMap(each -> each.state, each -> offered(system, each).getOrDefault(step, List.of())))));
   }
 
   /** Returns a step once for each successor of the given states. */

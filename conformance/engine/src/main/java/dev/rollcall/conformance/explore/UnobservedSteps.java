@@ -167,6 +167,9 @@ final class UnobservedSteps {
       PossibleStates next = seen.next();
       if (seen.refusal().isPresent()) {
         counts.coverage.refusals().count(step.action(), seen.refusal().get());
+        if (move.wanted().isEmpty()) {
+          tracker.recordRefusal(system, node.possible, step);
+        }
       } else {
         counts.coverage.count(step.action());
         counts.excluded += next.isInModel() ? 0 : 1;

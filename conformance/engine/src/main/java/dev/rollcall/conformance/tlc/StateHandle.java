@@ -2,6 +2,7 @@ package dev.rollcall.conformance.tlc;
 
 import dev.rollcall.conformance.trace.VariableMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * One state of a run, converted only when asked. Safe to keep after the callback and after the run;
@@ -26,5 +27,21 @@ public interface StateHandle {
   /** Returns the steps that the spec allows in this state, in its order, each as {@link ActionLabel#step} writes it. */
   default List<String> enabled() {
     return steps().stream().map(step -> step.label().step()).distinct().toList();
+  }
+
+  /**
+   * Returns the named steps that the next-state relation offers in this state, whether or not their guards hold. All
+   * states return the same list object if only constants decide what is offered. Empty if that is not known.
+   */
+  default List<ActionLabel> offered() {
+    return List.of();
+  }
+
+  /**
+   * Returns the guards of an offered step, each as its text and place, with whether it alone disables the step in this
+   * state. A guard that cannot be evaluated counts as true.
+   */
+  default Map<String, Boolean> guards(ActionLabel step) {
+    return Map.of();
   }
 }

@@ -11,9 +11,17 @@ import java.util.TreeMap;
  * @param events how many events a behaviour of the spec has, from the first on
  * @param unlogged how many steps without an event were filled in, by the name of the action
  * @param rejection the first event that no behaviour explains
+ * @param given how many {@linkplain TraceValidator#GIVEN Given} events set each variable. The spec does not check them
  */
-public record Validation(long events, Map<String, Long> unlogged, Optional<Rejection> rejection) {
+public record Validation(long events, Map<String, Long> unlogged, Optional<Rejection> rejection,
+    Map<String, Long> given) {
   public Validation {
     unlogged = Collections.unmodifiableMap(new TreeMap<>(unlogged));
+    given = Collections.unmodifiableMap(new TreeMap<>(given));
+  }
+
+  /** The result for a log without Given events. */
+  public Validation(long events, Map<String, Long> unlogged, Optional<Rejection> rejection) {
+    this(events, unlogged, rejection, Map.of());
   }
 }

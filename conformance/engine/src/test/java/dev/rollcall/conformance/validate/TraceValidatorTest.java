@@ -345,4 +345,10 @@ class TraceValidatorTest {
     logged(TraceValidator.GIVEN, Map.of(), coins("eve", 0));
     assertThat(entered("bob", 1, coins("bob", 2)).validate().rejection()).isEmpty();
   }
+
+  @Test
+  void a_pass_counts_the_variables_that_were_given() throws IOException {
+    logged(TraceValidator.GIVEN, Map.of(), coins("ann", 3)).logged(TraceValidator.GIVEN, Map.of(), coins("bob", 3));
+    assertThat(logged("Guard").validate().given()).isEqualTo(Map.of("coins", 2L));
+  }
 }

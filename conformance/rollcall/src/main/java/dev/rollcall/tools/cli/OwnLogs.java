@@ -61,6 +61,8 @@ final class OwnLogs {
     System.out.printf(Locale.ROOT, "VERIFIED  %s is a behaviour of %s: %,d %s%s%n", file, model.rootModule(),
         found.events(), found.events() == 1 ? "event" : "events",
         filled.isEmpty() ? "" : ", and these unlogged steps: " + filled);
+    found.given().forEach((variable, count) -> System.out.printf(Locale.ROOT,
+        "          not checked: %s, as set by %,d Given %s%n", variable, count, count == 1 ? "event" : "events"));
     return true;
   }
 }

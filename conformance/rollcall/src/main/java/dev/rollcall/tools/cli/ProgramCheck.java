@@ -67,7 +67,7 @@ final class ProgramCheck {
       long start = System.nanoTime();
       ExploreOptions options = ExploreOptions.ALL.without(omitted.keySet().toArray(Check[]::new));
       found = Workspace.show("explore", name,
-          shown -> Explorer.run(run.withProgress(shown), name, program, options, List.of()));
+          shown -> Explorer.run(run.withProgress(shown), name, program, options));
       seconds = (System.nanoTime() - start) / 1e9;
       program.impossibleChecks().forEach(omitted::putIfAbsent);
       notChecked.addAll(program.notChecked());
@@ -132,6 +132,7 @@ final class ProgramCheck {
     }
     found.choices().counts().forEach((action, choice) -> System.out.printf(Locale.ROOT,
         "     %s ended in %,d of %,d allowed ways%n", action, choice.produced(), choice.allowed()));
+    found.untriedGuards().forEach(guard -> System.out.println("     guard not tried: " + guard));
     found.tlc().warnings().forEach(warning -> System.out.println("     warning: " + warning));
   }
 

@@ -1,10 +1,12 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.tlc.engine.GuardReader.Scoped;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -44,9 +46,12 @@ final class ActionSplitter {
   private final OpDefNode next;
   /** The configuration puts an action in the place of something else, so no level can be trusted. */
   private final boolean raisesLevel;
+  /** Present if the parts also find the actions that the next-state relation puts behind a false guard. */
+  private final Optional<GuardReader> guardReader;
   private final Deque<OpDefNode> open = new ArrayDeque<>();
 
-  ActionSplitter(FastTool tool) {
+  ActionSplitter(FastTool tool, Optional<GuardReader> guardReader) {
+    this.guardReader = guardReader;
     this.tool = tool;
     this.next = next(tool.getNextStateSpec());
     this.raisesLevel = isRaisedAbove(LevelConstants.VariableLevel);
@@ -69,9 +74,19 @@ final class ActionSplitter {
         && BuiltInOPs.getOpCode(definition.getName()) == 0 ? definition : null;
   }
 
+  /** A condition that the next-state relation puts before an action, and the value that it must have. */
+  record Guard(Scoped condition, boolean expected) {}
+
+  /** An action with the guards before it that were not evaluated. */
+  record Offer(Action action, List<Guard> guards) {
+    Offer behind(Guard guard) {
+      return new Offer(action, Stream.concat(Stream.of(guard), guards.stream()).toList());
+    }
+  }
+
   interface Splitter {
     /** Finds the actions of a part in a state, with their parameters in their contexts. */
-    void split(Context context, TLCState state, Consumer<Action> found);
+    void split(Context context, TLCState state, Consumer<Offer> found);
   }
 
   /**
@@ -89,7 +104,7 @@ final class ActionSplitter {
       return splitter instanceof Whole;
     }
 
-    void split(Context context, TLCState state, Consumer<Action> found) {
+    void split(Context context, TLCState state, Consumer<Offer> found) {
       splitter.split(context, state, found);
     }
   }
@@ -97,8 +112,8 @@ final class ActionSplitter {
   /** What is split no further. */
   record Whole(SemanticNode formula, OpDefNode name) implements Splitter {
     @Override
-    public void split(Context context, TLCState state, Consumer<Action> found) {
-      found.accept(new Action(formula, context, name));
+    public void split(Context context, TLCState state, Consumer<Offer> found) {
+      found.accept(new Offer(new Action(formula, context, name), List.of()));
     }
   }
 
@@ -110,16 +125,21 @@ final class ActionSplitter {
   /** Returns TLC's actions, split further where only constants decide: that takes no state. */
   List<Action> actions() {
     List<Action> found = new ArrayList<>();
-    boolean areConstant = !isRaisedAbove(LevelConstants.ConstantLevel);
+    boolean areConstant = areConstantsFixed();
     for (Action action : tool.getActions()) {
       Part part = of(action);
       if (areConstant && part.isFixed() && !part.isWhole()) {
-        part.split(action.con, TLCState.Empty, found::add);
+        part.split(action.con, TLCState.Empty, offer -> found.add(offer.action()));
       } else {
         found.add(action);
       }
     }
     return found;
+  }
+
+  /** Returns false if the configuration replaces a constant by something that depends on the state. */
+  boolean areConstantsFixed() {
+    return !isRaisedAbove(LevelConstants.ConstantLevel);
   }
 
   /** Splits an action as far as a state allows. */
@@ -255,6 +275,9 @@ final class ActionSplitter {
   private Part exists(OpApplNode formula, Part body) {
     return new Part(body, Arrays.stream(formula.getBdedQuantBounds()).allMatch(ActionSplitter::isConstant),
         (context, state, found) -> {
+          if (guardReader.isPresent() && splitFiltered(formula, body, context, state, found)) {
+            return;
+          }
           IContextEnumerator choices = tool.contexts(formula, context, state, TLCState.Empty, EvalControl.Clear);
           for (Context choice = choices.nextElement(); choice != null; choice = choices.nextElement()) {
             body.split(choice, state, found);
@@ -262,7 +285,32 @@ final class ActionSplitter {
         });
   }
 
+  /** In {@code \E m \in {x \in msgs : x.to = n}}, the filter is a guard. Returns false for any other quantifier. */
+  private boolean splitFiltered(OpApplNode exists, Part body, Context context, TLCState state, Consumer<Offer> found) {
+    SemanticNode bound = exists.getBdedQuantBounds()[0];
+    Scoped set = guardReader.orElseThrow().unwrapped(new Scoped(bound, context), state);
+    if (isConstant(bound) || !bindsOneName(exists) || !(set.formula() instanceof OpApplNode filter)
+        || BuiltInOPs.getOpCode(filter.getOperator().getName()) != ToolGlobals.OPCODE_sso || !bindsOneName(filter)) {
+      return false;
+    }
+    for (Scoped condition : guardReader.orElseThrow().choices(filter, set.names(), state)) {
+      Object element = condition.names().lookup(filter.getBdedQuantSymbolLists()[0][0]);
+      body.split(context.cons(exists.getBdedQuantSymbolLists()[0][0], element), state,
+          offer -> found.accept(offer.behind(new Guard(condition, true))));
+    }
+    return true;
+  }
+
+  private static boolean bindsOneName(OpApplNode binder) {
+    FormalParamNode[][] names = binder.getBdedQuantSymbolLists();
+    return names.length == 1 && names[0].length == 1 && !binder.isBdedQuantATuple()[0];
+  }
+
   private Part when(SemanticNode condition, boolean expected, Part then) {
+    if (guardReader.isPresent()) {
+      return new Part(then, true, (context, state, found) -> then.split(context, state,
+          offer -> found.accept(offer.behind(new Guard(new Scoped(condition, context), expected)))));
+    }
     return new Part(then, isConstant(condition), (context, state, found) -> {
       if (((BoolValue) tool.eval(condition, context, state)).val == expected) {
         then.split(context, state, found);
@@ -295,14 +343,17 @@ final class ActionSplitter {
    *
    * @param formula in its place elsewhere: TLC finds no step, or says what is wrong
    */
-  private static Part tried(Part part, SemanticNode formula) {
+  private Part tried(Part part, SemanticNode formula) {
     return new Part(part, true, (context, state, found) -> {
-      List<Action> actions = new ArrayList<>();
+      List<Offer> actions = new ArrayList<>();
       try {
         part.split(context, state, actions::add);
       } catch (RuntimeException e) {
-        found.accept(new Action(formula, context, part.wholes().get(0).name()));
-        return;
+        // Behind a false guard, a set may have no value, and then offers nothing.
+        if (guardReader.isEmpty()) {
+          new Whole(formula, part.wholes().get(0).name()).split(context, state, found);
+          return;
+        }
       }
       actions.forEach(found);
     });

@@ -65,6 +65,8 @@ public final class ActionTable {
   private final List<UniqueString> variables;
   private final VariableMap.Names names;
   private final ValueConverter values = new ValueConverter();
+  /** Null until it is needed. */
+  private OfferedSteps offered;
 
   public ActionTable(FastTool tool) {
     this.tool = tool;
@@ -73,7 +75,7 @@ public final class ActionTable {
         .sorted(Comparator.comparing(UniqueString::toString))
         .toList();
     this.names = new VariableMap.Names(variables.stream().map(UniqueString::toString).toList());
-    ActionSplitter splitter = new ActionSplitter(tool);
+    ActionSplitter splitter = new ActionSplitter(tool, Optional.empty());
     this.actions = splitter.actions();
     new SharedValues().normalize(actions, tool);
     this.parts = actions.stream().map(splitter::of).toList();
@@ -112,16 +114,28 @@ public final class ActionTable {
     }
     List<Named> found = new ArrayList<>();
     for (int i = 0; i < parts.size(); i++) {
-      parts.get(i).split(actions.get(i).con, state, action -> found.add(named(action)));
+      parts.get(i).split(actions.get(i).con, state, offer -> found.add(named(offer.action())));
     }
     return found;
   }
 
   private Named named(Action action) {
+    ActionLabel label = label(action);
+    return new Named(action, label, rows.get(label.action()));
+  }
+
+  private ActionLabel label(Action action) {
     String name = nameOf(action.getOpDef());
-    ActionLabel label = labels.computeIfAbsent(new Step(name, paramsOf(action)),
+    return labels.computeIfAbsent(new Step(name, paramsOf(action)),
         step -> new ActionLabel(nextId.getAndIncrement(), name, step.params, unnamed.contains(name)));
-    return new Named(action, label, rows.get(name));
+  }
+
+  /** Returns the steps that the spec offers, enabled or not. */
+  synchronized OfferedSteps offered() {
+    if (offered == null) {
+      offered = new OfferedSteps(tool, this::label, name -> rows.containsKey(name) && !unnamed.contains(name));
+    }
+    return offered;
   }
 
   /** The object that stands for this value and all that are equal to it in this run. */

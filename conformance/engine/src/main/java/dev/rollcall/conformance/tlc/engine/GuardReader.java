@@ -49,7 +49,7 @@ final class GuardReader {
   }
 
   /** A formula, and what its names stand for. */
-  private record Scoped(SemanticNode formula, Context names) {}
+  record Scoped(SemanticNode formula, Context names) {}
 
   List<FalseConjunct> falseConjuncts(Action action, TLCState state) {
     return of(new Scoped(action.pred, action.con), state);
@@ -90,7 +90,7 @@ final class GuardReader {
     return ways.stream().map(way -> of(way, state)).min(Comparator.comparingInt(List::size)).orElse(List.of());
   }
 
-  private List<Scoped> choices(OpApplNode exists, Context names, TLCState state) {
+  List<Scoped> choices(OpApplNode exists, Context names, TLCState state) {
     List<Scoped> choices = new ArrayList<>();
     IContextEnumerator all = tool.contexts(exists, names, state, TLCState.Empty, EvalControl.Clear);
     for (Context choice = all.nextElement(); choice != null; choice = all.nextElement()) {
@@ -184,7 +184,7 @@ final class GuardReader {
   }
 
   /** The formula for which this one is only another name. */
-  private Scoped unwrapped(Scoped at, TLCState state) {
+  Scoped unwrapped(Scoped at, TLCState state) {
     if (at.formula instanceof LetInNode let) {
       return unwrapped(new Scoped(let.getBody(), at.names), state);
     } else if (at.formula instanceof LabelNode label) {
@@ -208,7 +208,7 @@ final class GuardReader {
     return at;
   }
 
-  private boolean isTrue(SemanticNode formula, Context names, TLCState state) {
+  boolean isTrue(SemanticNode formula, Context names, TLCState state) {
     return tool.eval(formula, names, state) instanceof BoolValue bool && bool.val;
   }
 }

@@ -1,10 +1,12 @@
 package dev.rollcall.conformance.tlc.engine;
 
+import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import java.util.List;
+import java.util.Map;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.value.IValue;
@@ -16,6 +18,7 @@ final class TlcStateHandle implements StateHandle {
   private final ActionTable actions;
   private TlcStateHandle source;
   private VariableMap values;
+  private OfferedSteps.InState offered;
   private long fingerprint;
   private boolean hasFingerprint;
 
@@ -75,5 +78,22 @@ final class TlcStateHandle implements StateHandle {
   public List<Transition> steps() {
     return actions.successors(state).stream().map(next -> new Transition(successor(next.state()), next.action().label(),
         false, !tool.isInModel(next.state()) || !tool.isInActions(state, next.state()))).toList();
+  }
+
+  @Override
+  public List<ActionLabel> offered() {
+    return offers().labels();
+  }
+
+  @Override
+  public Map<String, Boolean> guards(ActionLabel step) {
+    return actions.offered().guards(offers().offers().getOrDefault(step, List.of()), state);
+  }
+
+  private synchronized OfferedSteps.InState offers() {
+    if (offered == null) {
+      offered = actions.offered().in(state);
+    }
+    return offered;
   }
 }

@@ -1,0 +1,69 @@
+package dev.rollcall.conformance.explore;
+
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.tlc.ActionLabel;
+import dev.rollcall.conformance.tlc.StateHandle;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Records which guards of the specification were the only reason for a refusal. An implementation may lack any other
+ * guard and still pass. Not thread-safe.
+ */
+final class GuardCoverage {
+  private final SortedMap<String, Boolean> isTried = new TreeMap<>();
+  private final Map<ActionLabel, ActionInstance> asked = new HashMap<>();
+
+  /** Returns the steps that a state offers, as the system is asked for them, and records their guards. */
+  Map<ActionInstance, List<ActionLabel>> offered(SystemUnderTest system, StateHandle state) {
+    Map<ActionInstance, List<ActionLabel>> steps = new LinkedHashMap<>();
+    for (ActionLabel label : state.offered()) {
+      ActionInstance step = asked.computeIfAbsent(label, unseen -> {
+        soleGuards(state, List.of(label));
+        return ActionInstance.asked(system, label.action(), label.params());
+      });
+      steps.computeIfAbsent(step, key -> new ArrayList<>(1)).add(label);
+    }
+    return steps;
+  }
+
+  /**
+   * Records a refusal. A guard counts if it alone disables the step in each state in which the system may be.
+   *
+   * @param labels for each such state, the offered steps for which the refused one stands
+   */
+  void refused(Map<StateHandle, List<ActionLabel>> labels) {
+    List<Set<String>> sole =
+        labels.entrySet().stream().map(state -> soleGuards(state.getKey(), state.getValue())).toList();
+    sole.get(0).stream().filter(guard -> sole.stream().allMatch(other -> other.contains(guard)))
+        .forEach(guard -> isTried.put(guard, true));
+  }
+
+  private Set<String> soleGuards(StateHandle state, List<ActionLabel> labels) {
+    Set<String> sole = new HashSet<>();
+    labels.forEach(label -> state.guards(label).forEach((text, isSole) -> {
+      String guard = label.action() + ": " + text;
+      isTried.putIfAbsent(guard, false);
+      if (isSole) {
+        sole.add(guard);
+      }
+    }));
+    return sole;
+  }
+
+  void add(GuardCoverage other) {
+    other.isTried.forEach((guard, tried) -> isTried.merge(guard, tried, Boolean::logicalOr));
+  }
+
+  List<String> untried() {
+    return isTried.entrySet().stream().filter(guard -> !guard.getValue()).map(Map.Entry::getKey).toList();
+  }
+}

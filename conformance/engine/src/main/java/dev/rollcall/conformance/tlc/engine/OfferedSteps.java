@@ -1,0 +1,177 @@
+package dev.rollcall.conformance.tlc.engine;
+
+import dev.rollcall.conformance.tlc.ActionLabel;
+import dev.rollcall.conformance.tlc.engine.ActionSplitter.Offer;
+import dev.rollcall.conformance.tlc.engine.ActionSplitter.Part;
+import dev.rollcall.conformance.tlc.engine.GuardReader.Scoped;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.SemanticNode;
+import tlc2.tool.Action;
+import tlc2.tool.BuiltInOPs;
+import tlc2.tool.TLCState;
+import tlc2.tool.ToolGlobals;
+import tlc2.tool.impl.FastTool;
+import tlc2.value.impl.LazyValue;
+
+/**
+ * The named steps that the next-state relation offers in a state, whether or not their guards hold, and those guards.
+ * The sets of its quantifiers say what is offered; every other condition is a guard. Thread-safe.
+ */
+final class OfferedSteps {
+  /** How deep connectives are followed: a recursive definition has no end. */
+  private static final int MAX_DEPTH = 12;
+  private static final int MAX_TEXT = 80;
+
+  private final SourceText source;
+  private final GuardReader reader;
+  private final Function<Action, ActionLabel> labels;
+  private final Predicate<Action> isNamed;
+  private final Action[] actions;
+  private final List<Part> parts;
+  private final boolean isFixed;
+  private final Map<SemanticNode, String> texts = new IdentityHashMap<>();
+  private Optional<InState> fixed = Optional.empty();
+
+  /** The steps of one state. Several offers have one label where an action is split at a disjunction. */
+  record InState(List<ActionLabel> labels, Map<ActionLabel, List<Offer>> offers) {}
+
+  /** @param hasRow whether a named action of the run has this name; it does not if constants disable all its steps */
+  OfferedSteps(FastTool tool, Function<Action, ActionLabel> labels, Predicate<String> hasRow) {
+    this.source = new SourceText(tool.getResolver());
+    this.reader = new GuardReader(tool, source);
+    this.labels = labels;
+    ActionSplitter splitter = new ActionSplitter(tool, Optional.of(reader));
+    this.isNamed = action -> splitter.isNamed(action.getOpDef())
+        || (action.getOpDef() != null && hasRow.test(action.getOpDef().getName().toString()));
+    this.actions = tool.getActions();
+    this.parts = Arrays.stream(actions).map(splitter::of).toList();
+    this.isFixed = parts.stream().allMatch(splitter.areConstantsFixed() ? Part::isFixed : Part::isWhole);
+  }
+
+  /** Returns the same object for all states if only constants decide what is offered. */
+  synchronized InState in(TLCState state) {
+    if (fixed.isPresent()) {
+      return fixed.get();
+    }
+    Map<ActionLabel, List<Offer>> offers = new LinkedHashMap<>();
+    for (int i = 0; i < actions.length; i++) {
+      parts.get(i).split(actions[i].con, state, offer -> {
+        if (isNamed.test(offer.action()) && hasArguments(offer.action())) {
+          offers.computeIfAbsent(labels.apply(offer.action()), label -> new ArrayList<>()).add(offer);
+        }
+      });
+    }
+    InState found = new InState(List.copyOf(offers.keySet()), offers);
+    fixed = isFixed ? Optional.of(found) : Optional.empty();
+    return found;
+  }
+
+  /** No implementation can be asked for a step such as {@code Handle(Head(inbox))} while the inbox is empty. */
+  private static boolean hasArguments(Action action) {
+    return Stream.ofNullable(action.getOpDef().getParams()).flatMap(Arrays::stream)
+        .noneMatch(param -> action.con.lookup(param) instanceof LazyValue);
+  }
+
+  /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#guards}. */
+  synchronized Map<String, Boolean> guards(List<Offer> offers, TLCState state) {
+    Reading reading = new Reading(state);
+    Lack.any(offers.stream().map(reading::of).toList()).sole.forEach(guard -> reading.guards.put(guard, true));
+    return reading.guards;
+  }
+
+  /**
+   * What a formula lacks in a state.
+   *
+   * @param holds whether there is a way to satisfy it on which no guard is false
+   * @param sole the guards that are the only false one on some way
+   */
+  private record Lack(boolean holds, List<String> sole) {
+    static final Lack NOTHING = new Lack(true, List.of());
+
+    static Lack all(List<Lack> conjuncts) {
+      List<Lack> failing = conjuncts.stream().filter(conjunct -> !conjunct.holds).toList();
+      return failing.isEmpty() ? NOTHING : failing.size() == 1 ? failing.get(0) : new Lack(false, List.of());
+    }
+
+    static Lack any(List<Lack> ways) {
+      return ways.stream().anyMatch(Lack::holds) ? NOTHING
+          : new Lack(false, ways.stream().flatMap(way -> way.sole.stream()).toList());
+    }
+  }
+
+  /** Collects the guards of a step while it evaluates them. */
+  private final class Reading {
+    private final TLCState state;
+    private final Map<String, Boolean> guards = new LinkedHashMap<>();
+
+    Reading(TLCState state) {
+      this.state = state;
+    }
+
+    Lack of(Offer offer) {
+      return Lack.all(Stream.concat(
+          offer.guards().stream().map(
+              before -> before.expected() ? of(before.condition(), MAX_DEPTH) : guard(before.condition(), false)),
+          Stream.of(of(new Scoped(offer.action().pred, offer.action().con), MAX_DEPTH))).toList());
+    }
+
+    private Lack of(Scoped at, int depth) {
+      Scoped inner = reader.unwrapped(at, state);
+      if (depth == 0 || !(inner.formula() instanceof OpApplNode use)) {
+        return Lack.NOTHING;
+      } else if (!GuardReader.isConjunction(use) && ActionSplitter.isOfState(use)) {
+        return guard(at, true);
+      }
+      Function<SemanticNode, Lack> part = formula -> of(new Scoped(formula, inner.names()), depth - 1);
+      SemanticNode[] args = use.getArgs();
+      return switch (BuiltInOPs.getOpCode(use.getOperator().getName())) {
+        case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> Lack.all(Arrays.stream(args).map(part).toList());
+        case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> Lack.any(Arrays.stream(args).map(part).toList());
+        case ToolGlobals.OPCODE_ite -> {
+          List<Lack> branches = List.of(part.apply(args[1]), part.apply(args[2]));
+          yield evaluated(() -> branches.get(reader.isTrue(args[0], inner.names(), state) ? 0 : 1));
+        }
+        case ToolGlobals.OPCODE_be -> {
+          // Collects the guards of the body even if the set is empty.
+          of(new Scoped(args[0], inner.names()), depth - 1);
+          yield evaluated(() -> Lack
+              .any(reader.choices(use, inner.names(), state).stream().map(way -> of(way, depth - 1)).toList()));
+        }
+        default -> Lack.NOTHING;
+      };
+    }
+
+    private Lack guard(Scoped at, boolean expected) {
+      String text = (expected ? "" : "not ") + texts.computeIfAbsent(at.formula(), OfferedSteps.this::text);
+      guards.put(text, false);
+      return evaluated(() -> reader.isTrue(at.formula(), at.names(), state) == expected ? Lack.NOTHING
+          : new Lack(false, List.of(text)));
+    }
+
+    /** What has no value here stands behind another guard, as {@code Head(queue) = x} does, or needs the next state. */
+    private Lack evaluated(Supplier<Lack> evaluation) {
+      try {
+        return evaluation.get();
+      } catch (RuntimeException | StackOverflowError e) {
+        return Lack.NOTHING;
+      }
+    }
+  }
+
+  private String text(SemanticNode guard) {
+    String formula = source.of(guard);
+    return (formula.length() > MAX_TEXT ? formula.substring(0, MAX_TEXT) + " ..." : formula) + " ("
+        + guard.getLocation().source() + ".tla, line " + guard.getLocation().beginLine() + ")";
+  }
+}
