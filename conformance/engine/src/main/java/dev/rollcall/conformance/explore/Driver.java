@@ -285,10 +285,15 @@ final class Driver {
     }
   }
 
+  /** Tries the offered steps that the system does not list, and records the guards of all refusals. */
   private void readGuards() {
     Map<ActionInstance, List<ActionLabel>> offered = counts.guards.offered(system, state);
     if (!explorer.options.has(Check.REFUSAL)) {
       return;
+    }
+    for (ActionInstance step : ActionInstance.unlisted(system, offered.keySet())) {
+      refuse(step, null);
+      counts.guards.refused(Map.of(state, offered.get(step)));
     }
     offered.forEach((step, labels) -> {
       int place = instanceOf.getOrDefault(step.step(), -1);

@@ -96,9 +96,11 @@ final class StateTracker {
   List<Move> moves(SystemUnderTest system, PossibleStates from) {
     Set<ActionInstance> steps = new LinkedHashSet<>();
     from.states().values().forEach(each -> steps.addAll(allowed(system, each).keySet()));
-    from.states().values().forEach(each -> offered(system, each));
+    Set<ActionInstance> offered = new LinkedHashSet<>();
+    from.states().values().forEach(each -> offered.addAll(offered(system, each).keySet()));
     if (triesRefusals) {
       steps.addAll(system.instances());
+      steps.addAll(ActionInstance.unlisted(system, offered));
     }
     List<Move> moves = new ArrayList<>();
     for (ActionInstance step : steps) {
@@ -126,7 +128,8 @@ final class StateTracker {
 
   /** Returns whether the outcome of a step can be judged: every possible state allows it, or it may be refused. */
   boolean canTake(SystemUnderTest system, PossibleStates from, ActionInstance step) {
-    return disabling(system, from, step).isEmpty() || (triesRefusals && system.instances().contains(step));
+    return disabling(system, from, step).isEmpty()
+        || (triesRefusals && system.instances().stream().anyMatch(other -> other.action().equals(step.action())));
   }
 
   /** Asks a system for a step that it {@linkplain #canTake can take}. */
@@ -142,7 +145,7 @@ final class StateTracker {
     boolean hasChanged;
     try {
       before = disabling.isEmpty() ? null : system.fingerprint();
-      result = move.wanted().isEmpty() ? system.perform(step.action(), step.params())
+      result = move.wanted().isEmpty() ? check.attempt(step)
           : system.perform(step.action(), step.params(), move.wanted());
       hasChanged = result instanceof StepResult.Refused && before != null
           && check.hasChanged(before, observed(disabling.get(0)));

@@ -2,9 +2,13 @@ package dev.rollcall.conformance.replay;
 
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** An action with its parameters, which a system can be asked to perform. Immutable. */
 public final class ActionInstance {
@@ -28,6 +32,17 @@ public final class ActionInstance {
     Map<String, Value> given = new LinkedHashMap<>(params);
     given.keySet().removeAll(of.chosenParameters(action));
     return new ActionInstance(action, given);
+  }
+
+  /**
+   * Returns those of the spec's steps that a system does not list, although it lists others of their action. A guard
+   * may disable them in every state, and the system must refuse them all the same.
+   */
+  public static List<ActionInstance> unlisted(SystemUnderTest in, Collection<ActionInstance> offered) {
+    Set<ActionInstance> listed = new HashSet<>(in.instances());
+    return offered.stream()
+        .filter(step -> !listed.contains(step) && listed.stream().anyMatch(other -> other.action.equals(step.action)))
+        .toList();
   }
 
   public String action() {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Drives a new system through a trace, and after each step compares what production shows with what the spec says.
@@ -28,9 +29,16 @@ import java.util.TreeSet;
  */
 public final class Replayer {
   private final SystemUnderTest.Factory factory;
+  private final List<ActionInstance> offered;
 
   public Replayer(SystemUnderTest.Factory factory) {
+    this(factory, List.of());
+  }
+
+  /** @param offered steps of the spec that are tried where it disables them, even if the system does not list them */
+  public Replayer(SystemUnderTest.Factory factory, List<ActionInstance> offered) {
     this.factory = factory;
+    this.offered = List.copyOf(offered);
   }
 
   /**
@@ -63,14 +71,14 @@ public final class Replayer {
 
   private ReplayResult replay(Run run) {
     try {
-      return run.of(factory);
+      return run.start();
     } catch (UnreplayableTraceException e) {
       e.locate(run.trace.name(), run.state.index());
       throw e;
     }
   }
 
-  private static final class Run {
+  private final class Run {
     private final TraceStream trace;
     private final ActionCoverage coverage;
     private final RefusalPass pass;
@@ -86,7 +94,7 @@ public final class Replayer {
       this.state = trace.next();
     }
 
-    ReplayResult of(SystemUnderTest.Factory factory) {
+    ReplayResult start() {
       if (!Collections.disjoint(factory.unobserved(), state.vars().keySet())) {
         throw new UnreplayableTraceException("the adapter does not observe " + new TreeSet<>(factory.unobserved())
             + ", and one trace does not tell which other values are possible. Explore the model instead. If the steps"
@@ -190,7 +198,8 @@ public final class Replayer {
       } catch (RuntimeException | Error e) {
         return StepCheck.crashed(e).map(crash -> Diverged.at(state, crash));
       }
-      List<ActionInstance> disabled = instances.stream().filter(step -> !isEnabled(step, system)).toList();
+      List<ActionInstance> disabled = Stream.concat(instances.stream(), unlisted(system).stream())
+          .filter(step -> !isEnabled(step, system)).toList();
       for (ActionInstance instance : pass.select(disabled, step -> step)) {
         Optional<Mismatch> mismatch = check.refuse(instance, before, state.vars(), coverage.refusals());
         if (mismatch.isPresent()) {
@@ -200,12 +209,23 @@ public final class Replayer {
       return Optional.empty();
     }
 
+    private List<ActionInstance> unlisted(SystemUnderTest system) {
+      return offered.isEmpty() ? offered : ActionInstance.unlisted(system,
+          offered.stream().map(step -> ActionInstance.asked(system, step.action(), step.params())).distinct().toList());
+    }
+
     /** If the system chooses parameters of the action, every step that may be meant counts. */
     private boolean isEnabled(ActionInstance instance, SystemUnderTest system) {
       SortedSet<String> enabled = state.enabled().orElseThrow();
       return enabled.contains(instance.step()) || !system.chosenParameters(instance.action()).isEmpty()
           && enabled.stream().anyMatch(step -> step.startsWith(instance.action() + "(") && instance.params().entrySet()
-              .stream().allMatch(param -> step.contains(param.getKey() + " = " + param.getValue())));
+              .stream().allMatch(param -> hasParameter(step, param.getKey() + " = " + param.getValue())));
+    }
+
+    /** A step with {@code k = 10} does not have {@code k = 1}. */
+    private static boolean hasParameter(String step, String parameter) {
+      return Stream.of("(", ", ").anyMatch(
+          before -> step.contains(before + parameter + ", ") || step.endsWith(before + parameter + ")"));
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.rollcall.conformance.replay.ReplayResult.Details;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepResult.Returned;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
 import dev.rollcall.conformance.trace.Value;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +143,7 @@ public final class StepCheck {
   public Optional<Mismatch> refuse(
       ActionInstance step, Object before, Map<String, Value> vars, RefusalCounts counts) {
     try {
-      StepResult result = system.perform(step.action(), step.params());
+      StepResult result = attempt(step);
       if (!(result instanceof StepResult.Refused refused)) {
         return Optional.of(new Mismatch(Kind.PERFORMED_THOUGH_DISABLED, changed(before, vars, "")));
       }
@@ -153,6 +154,18 @@ public final class StepCheck {
       return Optional.empty();
     } catch (RuntimeException | Error e) {
       return crashed(e);
+    }
+  }
+
+  /** Asks for a step that the spec disables. One that is not listed and does not fit the adapter's types is refused. */
+  public StepResult attempt(ActionInstance step) {
+    try {
+      return system.perform(step.action(), step.params());
+    } catch (BadParameterException e) {
+      if (system.instances().contains(step)) {
+        throw e;
+      }
+      return StepResult.refused("its parameters have other types");
     }
   }
 

@@ -189,4 +189,22 @@ class ChildProcessTest {
     assertThat(explore("VARIABLE n\nInit == n = 0\n" + UP, child).divergence().orElseThrow().diverged().kind())
         .isEqualTo(ReplayResult.Kind.CHANGED_THOUGH_REFUSED);
   }
+
+  @Test
+  void when_a_step_is_offered_but_never_enabled_then_it_is_tried() throws IOException {
+    for (String next : List.of("Up(k) == k = 0 /\\ n < 2 /\\ n' = n + 1\nNext == \\E k \\in {0, n + 7} : Up(k)",
+        "Up(k) == n < 2 /\\ n' = n + 1\nNext == \\E k \\in {0, 7} : k = 0 /\\ Up(k)",
+        "Up(k) == n < 2 /\\ n' = n + 1\nNext == \\E k \\in {0, 7} : IF k > n THEN FALSE ELSE Up(k)",
+        "Up(k) == n < 2 /\\ n' = n + 1\nLow == {j \\in {0, 7} : j <= n}\nNext == \\E k \\in Low : Up(k)")) {
+      assertThat(explore(next, "", GUARD).divergence().orElseThrow().text("")).contains("trying Up(k = 7)");
+    }
+  }
+
+  @Test
+  void when_an_argument_has_no_value_behind_a_guard_then_the_step_is_not_asked_for() throws IOException {
+    String next = "Up(k) == n' = k\nNext == n < 2 /\\ Up(<<1, 2>>[n + 1])";
+    Exploration found = explore(next, "", GUARD + " && [ -z \"${r##*\\\"$((n + 1))\\\"*}\" ]");
+    assertThat(found.passed()).isTrue();
+    assertThat(found.coverage().refusals().total()).isEqualTo(4);
+  }
 }

@@ -1,0 +1,89 @@
+package dev.rollcall.conformance.adopting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.Conformance;
+import dev.rollcall.conformance.ConformanceTests;
+import dev.rollcall.conformance.adopt.AnnotatedSystem;
+import dev.rollcall.conformance.adopt.In;
+import dev.rollcall.conformance.adopt.SpecAction;
+import dev.rollcall.conformance.adopt.SpecState;
+import dev.rollcall.conformance.adopt.SpecVariable;
+import dev.rollcall.conformance.adopt.Unobserved;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A step that a guard in Next always disables is tried, even if the adapter lists only the others. */
+class OfferedStepsTest {
+  @TempDir
+  Path directory;
+
+  static class Disk {
+    boolean isWiped;
+    boolean checksUser = true;
+
+    @SpecAction
+    boolean wipe(@In("{1}") int u) {
+      boolean isAllowed = u == 1 || !checksUser;
+      isWiped |= isAllowed;
+      return isAllowed;
+    }
+  }
+
+  static class Replayed extends Disk {
+    @SpecVariable
+    boolean wiped() {
+      return isWiped;
+    }
+  }
+
+  @SpecState(copy = "copy")
+  static final class Copied extends Replayed {
+    Copied copy() {
+      Copied copy = new Copied();
+      copy.isWiped = isWiped;
+      copy.checksUser = checksUser;
+      return copy;
+    }
+  }
+
+  @Unobserved("wiped")
+  static final class Hidden extends Disk {}
+
+  /** The guest does not fit the adapter's type, which counts as a refusal. */
+  private Conformance of(Supplier<Disk> disks, boolean checksUser) throws IOException {
+    return Conformance.of(Files.writeString(directory.resolve("Disk.tla"), """
+        ---- MODULE Disk ----
+        VARIABLE wiped
+        Init == wiped = FALSE
+        Wipe(u) == wiped' = TRUE
+        Next == (\\E u \\in {1, 2} : u = 1 /\\ Wipe(u)) \\/ (FALSE /\\ Wipe("guest"))
+        ====
+        """), Files.writeString(directory.resolve("Disk.cfg"), "INIT Init NEXT Next"), AnnotatedSystem.of(() -> {
+          Disk disk = disks.get();
+          disk.checksUser = checksUser;
+          return disk;
+        }));
+  }
+
+  @Test
+  void exploration_tries_it_with_and_without_copies() throws IOException {
+    for (Supplier<Disk> disks : List.<Supplier<Disk>>of(Replayed::new, Copied::new, Hidden::new)) {
+      assertThat(of(disks, true).check().coverage().refusals().total()).isEqualTo(4);
+      assertThatThrownBy(of(disks, false)::check).hasMessageContaining("trying Wipe(u = 2)");
+    }
+  }
+
+  @Test
+  void a_replay_with_the_model_tries_it() throws Throwable {
+    ConformanceTests.perTrace(of(Replayed::new, true)).toList().get(0).getExecutable().execute();
+    assertThatThrownBy(ConformanceTests.perTrace(of(Replayed::new, false)).toList().get(0).getExecutable()::execute)
+        .hasMessageContaining("trying Wipe(u = 2)");
+  }
+}
