@@ -215,7 +215,8 @@ public final class Explorer implements TransitionListener {
     } else if (variants.isEmpty() && ClosedExplorer.CHECKS.containsAll(options.checks())) {
       return ClosedExplorer.run(model, factory, options, how);
     }
-    Explorer explorer = new Explorer(model.header().module(), model.header().model(), factory, options, variants, false);
+    Explorer explorer =
+        new Explorer(model.header().module(), model.header().model(), factory, options, variants, false);
     try (ClosedExplorer closed = new ClosedExplorer(
         model, factory, options.withChecks(Set.of()), how, Optional.of(explorer))) {
       return explorer.run(closed, model);

@@ -1,7 +1,6 @@
 package dev.rollcall.conformance.explore;
 
 import dev.rollcall.conformance.replay.ActionInstance;
-import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
@@ -29,7 +28,7 @@ import java.util.function.Function;
  * system that has refused a step therefore takes no other. Without snapshots, as in a walk or the replay of a trace,
  * one system takes all steps. Not thread-safe.
  */
-public final class ReplayedSystem implements ExplorableSystem, StepCheck.DeclaredFingerprint {
+public final class ReplayedSystem implements ExplorableSystem {
   private static final int EARLY_STEPS = 64;
   private static final int REPEATS = 8;
 

@@ -275,7 +275,8 @@ final class UnobservedSteps {
     for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
       walks++;
       List<Move> way =
-          IntStream.range(0, walk.length()).mapToObj(i -> moves.get(Integer.parseInt(all.label(walk.edge(i))))).toList();
+          IntStream.range(0, walk.length()).mapToObj(i -> moves.get(Integer.parseInt(all.label(walk.edge(i)))))
+              .toList();
       Function<RefusalPass, Optional<Divergence>> take = pass -> follow(starts.get(all.key(walk.start())), way, pass)
           .map(found -> new Divergence(Check.LIVE_WALK, found.trace(), pass.noted(found.diverged())));
       RefusalPass first = new RefusalPass();

@@ -8,12 +8,15 @@ import dev.rollcall.conformance.ConformanceTests;
 import dev.rollcall.conformance.adopt.AnnotatedSystem;
 import dev.rollcall.conformance.adopt.In;
 import dev.rollcall.conformance.adopt.SpecAction;
+import dev.rollcall.conformance.adopt.SpecState;
 import dev.rollcall.conformance.adopt.SpecVariable;
 import dev.rollcall.conformance.adopt.Unobserved;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +71,39 @@ class FaultyRefusalsTest {
       size--;
       return true;
     }
+  }
+
+  /** Shows an item that it has refused, which it keeps outside its declared state. */
+  static class Leaking {
+    @SpecState
+    List<Integer> items = List.of();
+    private final AtomicInteger refused = new AtomicInteger();
+
+    @SpecAction
+    boolean put(@In("Items") int i) {
+      refused.set(items.size() == 2 ? i : 0);
+      items = Stream.concat(items.stream(), Stream.of(i)).limit(2).toList();
+      return refused.get() == 0;
+    }
+
+    @SpecAction
+    boolean take() {
+      refused.set(0);
+      boolean isTaken = !items.isEmpty();
+      items = items.stream().skip(1).toList();
+      return isTaken;
+    }
+
+    @SpecVariable
+    List<Integer> held() {
+      return refused.get() == 0 ? items : List.of(refused.get());
+    }
+  }
+
+  @Test
+  void a_refusal_that_changes_a_variable_but_not_the_declared_state_diverges() {
+    assertThatThrownBy(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Leaking::new))::check)
+        .isInstanceOf(AssertionError.class).hasMessageContaining("trying Put(i = ");
   }
 
   @Test

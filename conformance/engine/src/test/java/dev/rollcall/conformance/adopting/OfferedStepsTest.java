@@ -56,6 +56,15 @@ class OfferedStepsTest {
   @Unobserved("wiped")
   static final class Hidden extends Disk {}
 
+  static final class Choosing extends Replayed {
+    @SpecAction(value = "Wipe", chooses = "how")
+    @Override
+    boolean wipe(@In("{1, 10}") int u) {
+      isWiped = true;
+      return true;
+    }
+  }
+
   /** The guest does not fit the adapter's type, which counts as a refusal. */
   private Conformance of(Supplier<Disk> disks, boolean checksUser) throws IOException {
     return Conformance.of(Files.writeString(directory.resolve("Disk.tla"), """
@@ -66,10 +75,10 @@ class OfferedStepsTest {
         Next == (\\E u \\in {1, 2} : u = 1 /\\ Wipe(u)) \\/ (FALSE /\\ Wipe("guest"))
         ====
         """), Files.writeString(directory.resolve("Disk.cfg"), "INIT Init NEXT Next"), AnnotatedSystem.of(() -> {
-          Disk disk = disks.get();
-          disk.checksUser = checksUser;
-          return disk;
-        }));
+      Disk disk = disks.get();
+      disk.checksUser = checksUser;
+      return disk;
+    }));
   }
 
   @Test
@@ -85,5 +94,20 @@ class OfferedStepsTest {
     ConformanceTests.perTrace(of(Replayed::new, true)).toList().get(0).getExecutable().execute();
     assertThatThrownBy(ConformanceTests.perTrace(of(Replayed::new, false)).toList().get(0).getExecutable()::execute)
         .hasMessageContaining("trying Wipe(u = 2)");
+  }
+
+  @Test
+  void a_replay_does_not_take_a_step_for_enabled_because_its_text_begins_another() throws IOException {
+    Conformance check = Conformance.of(Files.writeString(directory.resolve("Ten.tla"), """
+        ---- MODULE Ten ----
+        VARIABLE wiped
+        Init == wiped = FALSE
+        Wipe(u, how) == u = 10 /\\ wiped' = TRUE
+        Next == \\E u \\in {1, 10} : Wipe(u, "fast")
+        ====
+        """), Files.writeString(directory.resolve("Ten.cfg"), "INIT Init NEXT Next"),
+        AnnotatedSystem.of(Choosing::new));
+    assertThatThrownBy(ConformanceTests.perTrace(check).toList().get(0).getExecutable()::execute)
+        .hasMessageContaining("trying Wipe(u = 1)");
   }
 }

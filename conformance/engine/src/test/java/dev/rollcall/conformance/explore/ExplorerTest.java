@@ -143,7 +143,8 @@ class ExplorerTest {
     AtomicInteger asked = new AtomicInteger();
     List<String> notices = new ArrayList<>();
     Explorer explorer = new Explorer(run().rootModule(), "Small", Door.factory(),
-        ExploreOptions.ALL.withHeapIsFull(() -> asked.incrementAndGet() > 0).withNotices(notices::add), List.of(), false);
+        ExploreOptions.ALL.withHeapIsFull(() -> asked.incrementAndGet() > 0).withNotices(notices::add), List.of(),
+        false);
     explorer.frontier.spill();
     Exploration found = explorer.run(run());
     assertThat(found.passed()).isTrue();

@@ -61,6 +61,13 @@ class OwnSpecTest {
   }
 
   @Test
+  void when_a_log_with_given_values_passes_then_they_are_listed() throws IOException {
+    CommandRun run = validate("{\"action\": \"Given\", \"state\": {\"count\": {\"b\": 1}}}\n" + UP);
+
+    assertThat(run.out()).as(run.err()).contains("VERIFIED", "not checked: count, as set by 1 Given event");
+  }
+
+  @Test
   void when_an_event_is_impossible_then_its_line_and_the_guard_are_named() throws IOException {
     CommandRun run = validate(UP + "\n" + UP + UP);
 
