@@ -293,12 +293,12 @@ final class Driver {
     }
     for (ActionInstance step : ActionInstance.unlisted(system, offered.keySet())) {
       refuse(step, null);
-      counts.guards.refused(Map.of(state, offered.get(step)));
+      counts.guards.refused(step.action(), Map.of(state, offered.get(step)));
     }
     offered.forEach((step, labels) -> {
       int place = instanceOf.getOrDefault(step.step(), -1);
       if (place >= 0 && !enabled.get(place)) {
-        counts.guards.refused(Map.of(state, labels));
+        counts.guards.refused(step.action(), Map.of(state, labels));
       }
     });
   }

@@ -11,15 +11,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Records which guards of the specification were the only reason for a refusal. An implementation may lack any other
  * guard and still pass. Not thread-safe.
  */
 final class GuardCoverage {
-  private final SortedMap<String, Boolean> isTried = new TreeMap<>();
+  /** By action and guard. */
+  private final Map<String, Map<String, Boolean>> isTried = new HashMap<>();
   private final Map<ActionLabel, ActionInstance> asked = new HashMap<>();
 
   /** Returns the steps that a state offers, as the system is asked for them, and records their guards. */
@@ -40,30 +39,34 @@ final class GuardCoverage {
    *
    * @param labels for each such state, the offered steps for which the refused one stands
    */
-  void refused(Map<StateHandle, List<ActionLabel>> labels) {
+  void refused(String action, Map<StateHandle, List<ActionLabel>> labels) {
     List<Set<String>> sole =
         labels.entrySet().stream().map(state -> soleGuards(state.getKey(), state.getValue())).toList();
     sole.get(0).stream().filter(guard -> sole.stream().allMatch(other -> other.contains(guard)))
-        .forEach(guard -> isTried.put(guard, true));
+        .forEach(guard -> isTried.get(action).put(guard, true));
   }
 
   private Set<String> soleGuards(StateHandle state, List<ActionLabel> labels) {
     Set<String> sole = new HashSet<>();
-    labels.forEach(label -> state.guards(label).forEach((text, isSole) -> {
-      String guard = label.action() + ": " + text;
-      isTried.putIfAbsent(guard, false);
-      if (isSole) {
-        sole.add(guard);
-      }
-    }));
+    for (ActionLabel label : labels) {
+      Map<String, Boolean> known = isTried.computeIfAbsent(label.action(), action -> new HashMap<>());
+      state.guards(label, guard -> !known.getOrDefault(guard, false)).forEach((guard, isSole) -> {
+        known.putIfAbsent(guard, false);
+        if (isSole) {
+          sole.add(guard);
+        }
+      });
+    }
     return sole;
   }
 
   void add(GuardCoverage other) {
-    other.isTried.forEach((guard, tried) -> isTried.merge(guard, tried, Boolean::logicalOr));
+    other.isTried.forEach((action, guards) -> guards.forEach((guard, tried) -> isTried
+        .computeIfAbsent(action, any -> new HashMap<>()).merge(guard, tried, Boolean::logicalOr)));
   }
 
   List<String> untried() {
-    return isTried.entrySet().stream().filter(guard -> !guard.getValue()).map(Map.Entry::getKey).toList();
+    return isTried.entrySet().stream().flatMap(action -> action.getValue().entrySet().stream()
+        .filter(guard -> !guard.getValue()).map(guard -> action.getKey() + ": " + guard.getKey())).sorted().toList();
   }
 }

@@ -116,7 +116,7 @@ final class StateTracker {
 
   /** Records the guards for which a system has refused a step that no possible state allows. */
   void recordRefusal(SystemUnderTest system, PossibleStates in, ActionInstance step) {
-    guards.ifPresent(coverage -> coverage.refused(in.states().values().stream()
+    guards.ifPresent(coverage -> coverage.refused(step.action(), in.states().values().stream()
         .collect(Collectors.toMap(each -> each.state, each -> offered(system, each).getOrDefault(step, List.of())))));
   }
 

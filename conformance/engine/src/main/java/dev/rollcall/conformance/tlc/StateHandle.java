@@ -3,6 +3,7 @@ package dev.rollcall.conformance.tlc;
 import dev.rollcall.conformance.trace.VariableMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * One state of a run, converted only when asked. Safe to keep after the callback and after the run;
@@ -40,8 +41,10 @@ public interface StateHandle {
   /**
    * Returns the guards of an offered step, each as its text and place, with whether it alone disables the step in this
    * state. A guard that cannot be evaluated counts as true.
+   *
+   * @param isWanted the guards for which the answer matters, which are evaluated first
    */
-  default Map<String, Boolean> guards(ActionLabel step) {
+  default Map<String, Boolean> guards(ActionLabel step, Predicate<String> isWanted) {
     return Map.of();
   }
 }

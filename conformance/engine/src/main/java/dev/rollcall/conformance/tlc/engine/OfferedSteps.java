@@ -84,10 +84,15 @@ final class OfferedSteps {
   }
 
   /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#guards}. */
-  synchronized Map<String, Boolean> guards(List<Offer> offers, TLCState state) {
-    Reading reading = new Reading(state);
-    Lack.any(offers.stream().map(reading::of).toList()).sole.forEach(guard -> reading.guards.put(guard, true));
-    return reading.guards;
+  synchronized Map<String, Boolean> guards(List<Offer> offers, TLCState state, Predicate<String> isWanted) {
+    // Mostly no wanted guard is false, and the others need no evaluation.
+    Reading wanted = new Reading(state, isWanted);
+    if (!wanted.findsFalse(offers)) {
+      return wanted.guards;
+    }
+    Reading all = new Reading(state, guard -> true);
+    Lack.any(offers.stream().map(all::of).toList()).sole.forEach(guard -> all.guards.put(guard, true));
+    return all.guards;
   }
 
   /**
@@ -114,9 +119,17 @@ final class OfferedSteps {
   private final class Reading {
     private final TLCState state;
     private final Map<String, Boolean> guards = new LinkedHashMap<>();
+    private final Predicate<String> isEvaluated;
+    private boolean hasFalse;
 
-    Reading(TLCState state) {
+    Reading(TLCState state, Predicate<String> isEvaluated) {
       this.state = state;
+      this.isEvaluated = isEvaluated;
+    }
+
+    boolean findsFalse(List<Offer> offers) {
+      offers.forEach(this::of);
+      return hasFalse;
     }
 
     Lack of(Offer offer) {
@@ -155,8 +168,10 @@ final class OfferedSteps {
     private Lack guard(Scoped at, boolean expected) {
       String text = (expected ? "" : "not ") + texts.computeIfAbsent(at.formula(), OfferedSteps.this::text);
       guards.put(text, false);
-      return evaluated(() -> reader.isTrue(at.formula(), at.names(), state) == expected ? Lack.NOTHING
-          : new Lack(false, List.of(text)));
+      Lack lack = evaluated(() -> !isEvaluated.test(text) || reader.isTrue(at.formula(), at.names(), state) == expected
+          ? Lack.NOTHING : new Lack(false, List.of(text)));
+      hasFalse |= !lack.holds;
+      return lack;
     }
 
     /** What has no value here stands behind another guard, as {@code Head(queue) = x} does, or needs the next state. */

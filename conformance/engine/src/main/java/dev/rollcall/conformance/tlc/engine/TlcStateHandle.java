@@ -7,6 +7,7 @@ import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.value.IValue;
@@ -86,8 +87,8 @@ final class TlcStateHandle implements StateHandle {
   }
 
   @Override
-  public Map<String, Boolean> guards(ActionLabel step) {
-    return actions.offered().guards(offers().offers().getOrDefault(step, List.of()), state);
+  public Map<String, Boolean> guards(ActionLabel step, Predicate<String> isWanted) {
+    return actions.offered().guards(offers().offers().getOrDefault(step, List.of()), state, isWanted);
   }
 
   private synchronized OfferedSteps.InState offers() {
