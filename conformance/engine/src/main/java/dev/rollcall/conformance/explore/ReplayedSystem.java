@@ -364,6 +364,11 @@ public final class ReplayedSystem implements ExplorableSystem {
   }
 
   @Override
+  public boolean showsHiddenState() {
+    return false;
+  }
+
+  @Override
   public List<String> changesSince(Object fingerprint) {
     return List.of();
   }

@@ -14,6 +14,7 @@ import dev.rollcall.conformance.replay.StepResult;
 import dev.rollcall.conformance.replay.StepResult.Returned;
 import dev.rollcall.conformance.replay.SystemUnderTest;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnaskedStepException;
+import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.trace.Trace;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Narrows the {@link PossibleStates} by what an implementation does. A performed step keeps the successors that have
@@ -45,11 +47,13 @@ final class StateTracker {
   private final Collection<StateHandle> initials;
   private final boolean triesRefusals;
   private final Set<String> unobserved;
+  private final Optional<GuardCoverage> guards;
   private final Map<Map<String, Value>, Map<ActionInstance, List<Transition>>> allowed = new HashMap<>();
   private final Map<Map<String, Value>, Map<String, Value>> observed = new HashMap<>();
 
-  StateTracker(
-      TraceHeader header, ExplorableSystem.Factory factory, Collection<StateHandle> initials, ExploreOptions options) {
+  StateTracker(TraceHeader header, ExplorableSystem.Factory factory, Collection<StateHandle> initials,
+      ExploreOptions options, Optional<GuardCoverage> guards) {
+    this.guards = guards;
     this.header = header;
     this.factory = factory;
     this.initials = initials;
@@ -92,8 +96,11 @@ final class StateTracker {
   List<Move> moves(SystemUnderTest system, PossibleStates from) {
     Set<ActionInstance> steps = new LinkedHashSet<>();
     from.states().values().forEach(each -> steps.addAll(allowed(system, each).keySet()));
+    Set<ActionInstance> offered = new LinkedHashSet<>();
+    from.states().values().forEach(each -> offered.addAll(offered(system, each).keySet()));
     if (triesRefusals) {
       steps.addAll(system.instances());
+      steps.addAll(ActionInstance.unlisted(system, offered));
     }
     List<Move> moves = new ArrayList<>();
     for (ActionInstance step : steps) {
@@ -101,6 +108,16 @@ final class StateTracker {
       moves.addAll(wanted.isEmpty() ? List.of(new Move(step, Map.of())) : wanted);
     }
     return moves;
+  }
+
+  private Map<ActionInstance, List<ActionLabel>> offered(SystemUnderTest system, Possible in) {
+    return guards.map(coverage -> coverage.offered(system, in.state)).orElse(Map.of());
+  }
+
+  /** Records the guards for which a system has refused a step that no possible state allows. */
+  void recordRefusal(SystemUnderTest system, PossibleStates in, ActionInstance step) {
+    guards.ifPresent(coverage -> coverage.refused(step.action(), in.states().values().stream()
+        .collect(Collectors.toMap(each -> each.state, each -> offered(system, each).getOrDefault(step, List.of())))));
   }
 
   /** Returns a step once for each successor of the given states. */
@@ -111,7 +128,8 @@ final class StateTracker {
 
   /** Returns whether the outcome of a step can be judged: every possible state allows it, or it may be refused. */
   boolean canTake(SystemUnderTest system, PossibleStates from, ActionInstance step) {
-    return disabling(system, from, step).isEmpty() || (triesRefusals && system.instances().contains(step));
+    return disabling(system, from, step).isEmpty()
+        || (triesRefusals && system.instances().stream().anyMatch(other -> other.action().equals(step.action())));
   }
 
   /** Asks a system for a step that it {@linkplain #canTake can take}. */
@@ -127,9 +145,10 @@ final class StateTracker {
     boolean hasChanged;
     try {
       before = disabling.isEmpty() ? null : system.fingerprint();
-      result = move.wanted().isEmpty() ? system.perform(step.action(), step.params())
+      result = move.wanted().isEmpty() ? check.attempt(step)
           : system.perform(step.action(), step.params(), move.wanted());
-      hasChanged = result instanceof StepResult.Refused && before != null && !before.equals(system.fingerprint());
+      hasChanged = result instanceof StepResult.Refused && before != null
+          && check.hasChanged(before, observed(disabling.get(0)));
     } catch (RuntimeException | Error e) {
       Mismatch crash = StepCheck.crashed(e).orElseThrow();
       return successors.isEmpty() ? diverged(from, Check.REFUSAL, disabling.get(0), step, crash)
