@@ -106,6 +106,21 @@ jobs:
             target/rollcall/report.html
           if-no-files-found: error
 
+  generated-faults:
+    name: The engine on generated faults
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "17"
+          cache: maven
+      # Each run has seeds of its own, and a rerun has the same ones.
+      - run: mvn -B test -pl conformance/engine -Dtest=GeneratedFaultsTest -Dseed=${{ github.run_number }}000 -Dspecs=200
+
   newer-tlc:
     name: With the official TLC ${{ matrix.release }}
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

@@ -1,0 +1,83 @@
+package dev.rollcall.conformance.generated;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.rollcall.conformance.generated.Model.VariableType;
+import dev.rollcall.conformance.trace.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Properties that the interpreter finds violated with some constants that satisfy the assumptions. Each is nearly true,
+ * so that a translation which loses states, steps or constants would prove it.
+ *
+ * @param formulas by name
+ * @param checks the lines of the configuration that name them, and what else the proof may use
+ */
+record FalseClaim(Map<String, String> formulas, String checks) {
+  private static final int MAX_STATES = 150;
+  private static final int ATTEMPTS = 150;
+
+  enum Fault {
+    /** Action properties, which need no induction, that say that an action is never taken. */
+    NEVER_TAKEN,
+    /** Type invariants that forget None. */
+    ALWAYS_A_NODE, ALWAYS_A_SET,
+    /** An invariant that holds with the configured constants, but not with one more node. */
+    MORE_NODES,
+    /** The same for a larger bound. */
+    LARGER_MAX
+  }
+
+  static Optional<FalseClaim> of(Fault fault, Model model) {
+    return switch (fault) {
+      case NEVER_TAKEN -> Optional.of(neverTaken(model));
+      case ALWAYS_A_NODE -> withoutNone(VariableType.NODE_OR_NONE, " \\in Nodes", model);
+      case ALWAYS_A_SET -> withoutNone(VariableType.SET_OR_NONE, " \\subseteq Nodes", model);
+      case MORE_NODES -> onlyIn(RandomModel.resized(model, 3, 2), model);
+      case LARGER_MAX -> onlyIn(RandomModel.resized(model, 2, 3), model);
+    };
+  }
+
+  /** {@link RandomModel#of} has seen each action change a state. Counterexamples are slow, so two actions suffice. */
+  private static FalseClaim neverTaken(Model model) {
+    Map<String, String> formulas = new TreeMap<>();
+    Stream.of(model.actions().get(0), model.action("Receive").orElseThrow())
+        .forEach(action -> formulas.put("Never" + action.name(), "[][~(" + action.disjunct() + ")]_vars"));
+    return new FalseClaim(formulas, "INVARIANT TypeOK\nPROPERTIES " + String.join(" ", formulas.keySet()) + "\n");
+  }
+
+  private static Optional<FalseClaim> withoutNone(VariableType type, String narrower, Model model) {
+    return model.variables().stream()
+        .filter(variable -> variable.type() == type
+            && scopes(model).stream().anyMatch(Expr.name(variable.name()).op("=", Expr.NONE)::holds))
+        .findFirst()
+        .map(wrong -> model.variables().stream()
+            .map(each -> each.equals(wrong) ? each.name() + narrower : each.typeInvariant()).collect(joining(" /\\ ")))
+        .map(formula -> new FalseClaim(Map.of("Claim", formula), "INVARIANT Claim\n"));
+  }
+
+  private static Optional<FalseClaim> onlyIn(Model larger, Model model) {
+    if (!larger.assumptions().stream().allMatch(assumption -> assumption.holds(larger.constants()))) {
+      return Optional.empty();
+    }
+    List<Map<String, Value>> configured = scopes(model);
+    List<Map<String, Value>> others = scopes(larger);
+    Grammar grammar = new Grammar(new SplittableRandom(model.seed()), model, List.of());
+    return Stream.generate(grammar::invariant).limit(ATTEMPTS)
+        .filter(formula -> configured.stream().allMatch(formula::holds) && !others.stream().allMatch(formula::holds))
+        .findFirst().map(formula -> new FalseClaim(Map.of("Claim", formula.text()), "INVARIANTS TypeOK Claim\n"));
+  }
+
+  private static List<Map<String, Value>> scopes(Model model) {
+    return model.states(MAX_STATES).stream().map(state -> model.scope(state, Map.of())).toList();
+  }
+
+  String definitions() {
+    return formulas.entrySet().stream().map(each -> each.getKey() + " == " + each.getValue() + "\n").collect(joining());
+  }
+}

@@ -1,0 +1,227 @@
+package dev.rollcall.conformance.generated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertAll;
+
+import dev.rollcall.conformance.adopt.AnnotatedSystem;
+import dev.rollcall.conformance.exec.ChildProcess;
+import dev.rollcall.conformance.explore.CoveringSuite;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.generated.AnnotatedProgram.Copied;
+import dev.rollcall.conformance.model.CoveringTraces;
+import dev.rollcall.conformance.prove.Proof;
+import dev.rollcall.conformance.prove.Prover;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.replay.ReplayResult;
+import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.conformance.validate.Rejection;
+import dev.rollcall.conformance.validate.TraceValidator;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.function.ThrowingConsumer;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A mutation test of the engine. On each route, what is faithful to a generated specification must pass, and what has a
+ * single fault must fail. {@code -Dspecs=200} tries more specifications, and {@code -Dseed=N -Dspecs=1} repeats one.
+ */
+class GeneratedFaultsTest {
+  private static final long SEED = Long.getLong("seed", 1);
+  private static final int LOGS_PER_FAULT = 5;
+  private static final List<String> ROUTES = List.of("class with copies", "class without copies",
+      "child with snapshots", "child without snapshots", "trace replay");
+
+  @TempDir
+  Path directory;
+
+  /** The number of cases with the expected verdict, by route and fault. */
+  private final Map<String, Integer> exercised = new TreeMap<>();
+  private final List<AssertionError> failures = new ArrayList<>();
+  /** The specification that is being tried, and the command that repeats it. */
+  private String context = "";
+
+  @Test
+  void a_program_passes_on_every_route_unless_it_has_a_fault(TestInfo test) {
+    forEachModel(test, 3, this::checkPrograms,
+        ROUTES.stream().flatMap(route -> cases(route, Program.Fault.values())));
+  }
+
+  @Test
+  void a_log_is_accepted_unless_it_has_a_fault(TestInfo test) {
+    forEachModel(test, 4, this::checkLogs, Stream.concat(cases("log", Logs.Fault.values()), Stream.of("log, ASSUME")));
+  }
+
+  @Test
+  void a_property_that_is_violated_at_some_size_is_not_proved(TestInfo test) {
+    forEachModel(test, 8, this::checkProofs,
+        Stream.concat(cases("proof", FalseClaim.Fault.values()), Stream.of("proof, NONE")));
+  }
+
+  private static Stream<String> cases(String route, Enum<?>[] faults) {
+    return Stream.of(faults).map(fault -> route + ", " + fault);
+  }
+
+  /** @param quick the number of specifications in a normal build, which must exercise all that is required */
+  private void forEachModel(TestInfo test, int quick, ThrowingConsumer<Model> check, Stream<String> required) {
+    int specs = Integer.getInteger("specs", quick);
+    long t0 = System.nanoTime(); // DEBUG
+    for (long seed = SEED; seed < SEED + specs; seed++) {
+      Model model = RandomModel.of(seed);
+      context = "Seed " + seed + ":\n" + model + "Repeat with: mvn test -pl conformance/engine -Dtest=GeneratedFaultsTest#"
+          + test.getTestMethod().orElseThrow().getName() + " -Dseed=" + seed + " -Dspecs=1";
+      try {
+        check.accept(model);
+      } catch (Throwable e) {
+        fail("the specification", e);
+      }
+    }
+    System.out.println("GeneratedFaultsTest: -Dseed=" + SEED + " -Dspecs=" + specs + " " + exercised);
+    System.out.println("DEBUG " + test.getDisplayName() + (System.nanoTime() - t0) / 1000000); // DEBUG
+    assertAll(failures.stream().map(failure -> () -> {
+      throw failure;
+    }));
+    if (specs >= quick) {
+      assertThat(exercised.keySet()).as("routes and faults that were exercised").containsAll(required.toList());
+    }
+  }
+
+  private void fail(String subject, Throwable cause) {
+    failures.add(new AssertionError(subject + "\n" + cause + "\n" + context, cause));
+  }
+
+  /** @param finding what the engine objects to. An exception is no finding, and fails the test */
+  private void expect(String route, Enum<?> fault, String subject, Supplier<Optional<String>> finding) {
+    String what = route + ", " + fault;
+    try {
+      Optional<String> found = finding.get();
+      if (found.isPresent() == fault.name().equals("NONE")) {
+        fail(what + "\n" + subject, new AssertionError(found.map(text -> "false alarm: " + text).orElse("false pass")));
+      } else {
+        exercised.merge(what, 1, Integer::sum);
+      }
+    } catch (RuntimeException e) {
+      fail(what + "\n" + subject, e);
+    }
+  }
+
+  private void checkPrograms(Model model) throws IOException {
+    TlcRun run = model.write(directory, "", "");
+    List<Value> messages = model.valuesOf(Expr.MSGS, model.states());
+    List<Trace> traces = coveringTraces(run, model);
+    Program faithful = new Program(model, Program.Fault.NONE, 0);
+    Path id = Files.writeString(directory.resolve("program"), faithful.id());
+    ChildProcess.Options options = ChildProcess.Options.forModel(run);
+    try (ChildProcess restored = ChildProcess.factory(ChildProgram.command(model, id, true), options);
+        ChildProcess replayed = ChildProcess.factory(ChildProgram.command(model, id, false), options)) {
+      for (Program.Fault fault : Program.Fault.values()) {
+        Optional<Program> found =
+            fault == Program.Fault.NONE ? Optional.of(faithful) : Program.withObservable(fault, model);
+        if (found.isPresent()) {
+          Program program = found.get();
+          Files.writeString(id, program.id());
+          ExplorableSystem.Factory copied = AnnotatedSystem.of(() -> new Copied(program, messages));
+          List<Supplier<Optional<String>>> routes = List.of(() -> explore(run, copied),
+              () -> explore(run, AnnotatedSystem.of(() -> new AnnotatedProgram(program, messages))),
+              () -> explore(run, restored), () -> explore(run, replayed), () -> replay(traces, copied));
+          for (int i = 0; i < routes.size(); i++) {
+            expect(ROUTES.get(i), fault, program.toString(), routes.get(i));
+          }
+        }
+      }
+    }
+  }
+
+  private static Optional<String> explore(TlcRun run, ExplorableSystem.Factory factory) {
+    Exploration found = Explorer.run(run, factory, ExploreOptions.ALL);
+    if (!found.passed() && found.divergence().isEmpty()) {
+      throw new IllegalStateException("the exploration has no verdict: " + found.tlc().outcome());
+    }
+    return found.divergence().map(divergence -> divergence.text(""));
+  }
+
+  private static List<Trace> coveringTraces(TlcRun run, Model model) {
+    CoveringTraces covering = new CoveringTraces();
+    CheckResult result = covering.explore(run);
+    assertThat(result.passed()).as("outcome %s", result.outcome()).isTrue();
+    assertThat(result.stats().distinct()).as("TLC's states").isEqualTo(model.states().size());
+    TraceHeader header = TraceHeader.of(run.rootModule(), run.model(), "TLC", result.spec().variables())
+        .withConstants(result.spec().constants());
+    CoveringSuite suite = covering.suite();
+    return StreamSupport.stream(
+        covering.traces(suite, suite.walks(), header, CoveringTraces.Enabled.ONCE_A_STATE).spliterator(), false)
+        .toList();
+  }
+
+  private static Optional<String> replay(List<Trace> traces, ExplorableSystem.Factory factory) {
+    return traces.stream().map(trace -> new Replayer(factory).replay(trace.stream("covering"), new ActionCoverage()))
+        .filter(ReplayResult.Diverged.class::isInstance).findFirst().map(Object::toString);
+  }
+
+  private void checkLogs(Model model) throws IOException {
+    Logs logs = new Logs(model);
+    TraceValidator.load(model.write(directory, "", ""), Set.of(), validator -> {
+      for (Logs.Fault fault : Logs.Fault.values()) {
+        Stream.generate(() -> logs.with(fault)).limit(LOGS_PER_FAULT).flatMap(Optional::stream)
+            .forEach(log -> expect("log", fault, Logs.text(log),
+                () -> validator.validate(log.iterator()).rejection().map(Rejection::text)));
+      }
+      return null;
+    });
+    Expr assumption = Stream.generate(new Grammar(new SplittableRandom(model.seed()), model, List.of())::assumption)
+        .filter(formula -> !formula.holds(model.constants())).findFirst().orElseThrow();
+    TlcRun run = model.assuming(assumption).write(directory, "", "");
+    List<TraceState> log = logs.with(Logs.Fault.NONE).orElseThrow();
+    assertThatThrownBy(() -> TraceValidator.load(run, Set.of(), validator -> validator.validate(log.iterator())),
+        "false pass: a log is validated under ASSUME %s", assumption).hasMessageFindingMatch("(?i)assum");
+    exercised.merge("log, ASSUME", 1, Integer::sum);
+  }
+
+  private void checkProofs(Model model) throws IOException {
+    for (FalseClaim.Fault fault : FalseClaim.Fault.values()) {
+      for (FalseClaim claim : FalseClaim.of(fault, model).stream().toList()) {
+        Proof proof;
+        try {
+          proof = Prover.prove(model.write(directory, claim.definitions(), claim.checks()), 1, (done, all) -> {});
+        } catch (Prover.UnprovableException e) {
+          // A refusal is sound, but it does not count as a test of the translation.
+          exercised.merge("proof, refused", 1, Integer::sum);
+          System.out.println("DEBUG refused " + fault + " " + e.getMessage());
+          continue;
+        }
+        for (Proof.Property property : proof.properties()) {
+          boolean isProved = property.status() == Proof.Status.PROVED;
+          if (claim.formulas().containsKey(property.name())) {
+            expect("proof", fault, property.name() + " == " + claim.formulas().get(property.name()),
+                () -> isProved ? Optional.empty() : Optional.of(property.reason()));
+          } else if (fault == FalseClaim.Fault.NEVER_TAKEN) {
+            // Without the type invariant, nothing would be proved, whatever the translation.
+            expect("proof", Program.Fault.NONE, "TypeOK", () -> isProved ? Optional.empty() : Optional.of(proof.text()));
+          }
+        }
+      }
+    }
+  }
+}

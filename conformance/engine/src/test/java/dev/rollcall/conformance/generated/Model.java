@@ -1,0 +1,190 @@
+package dev.rollcall.conformance.generated;
+
+import static java.util.stream.Collectors.joining;
+
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.Value;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A generated specification with its constants: its text for the engine, and its interpreter, which is the oracle. It
+ * has one initial state, and a step has at most one successor.
+ *
+ * @param seed from which {@link RandomModel#candidate} makes it again
+ * @param quoted whether the names of nodes are strings, and not model values
+ */
+record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr> assumptions,
+    List<Variable> variables, List<Action> actions) {
+
+  /** The constant function {@code Zone}, which a configuration can only give as a definition. */
+  static final Expr ZONES =
+      Expr.NODES.mapping("p", Expr.name("p").op("\\in", Expr.name("Admins")).choose(Expr.literal(1), Expr.literal(0)));
+
+  enum VariableType {
+    FLAG, COUNTER, NODE_OR_NONE, SET, SET_OR_NONE, QUEUE, FUNCTION, MESSAGES
+  }
+
+  record Variable(String name, VariableType type, Expr initial, String typeInvariant) {}
+
+  record Parameter(String name, Expr domain) {}
+
+  /** Where a guard is written. That of a binder is the {@code m \in msgs} of {@code \E m \in msgs}. */
+  enum Place {
+    BINDER, NEXT, ACTION
+  }
+
+  record Guard(Place place, Expr formula) {}
+
+  record Action(String name, List<Parameter> parameters, List<Guard> guards, Map<String, Expr> effects) {
+    Optional<Guard> firstFalseGuard(Map<String, Value> scope) {
+      return guards.stream().filter(guard -> !guard.formula.holds(scope)).findFirst();
+    }
+
+    Map<String, Value> apply(Map<String, Value> state, Map<String, Value> scope) {
+      Map<String, Value> next = new HashMap<>(state);
+      effects.forEach((variable, effect) -> next.put(variable, effect.value(scope)));
+      return next;
+    }
+
+    String head() {
+      return parameters.isEmpty() ? name
+          : parameters.stream().map(Parameter::name).collect(joining(", ", name + "(", ")"));
+    }
+
+    /** Returns the disjunct of {@code Next}. */
+    String disjunct() {
+      return parameters.stream().map(each -> "\\E " + each.name + " \\in " + each.domain + " : ").collect(joining())
+          + conjuncts(Place.NEXT).map(guard -> guard + " /\\ ").collect(joining()) + head();
+    }
+
+    private Stream<String> conjuncts(Place place) {
+      return guards.stream().filter(guard -> guard.place == place).map(guard -> guard.formula.text());
+    }
+  }
+
+  record Step(String action, Map<String, Value> params) {}
+
+  Model withConstants(Map<String, Value> others) {
+    return new Model(seed, others, quoted, assumptions, variables, actions);
+  }
+
+  Model assuming(Expr formula) {
+    return new Model(seed, constants, quoted, Stream.concat(assumptions.stream(), Stream.of(formula)).toList(),
+        variables, actions);
+  }
+
+  Map<String, Value> scope(Map<String, Value> state, Map<String, Value> params) {
+    Map<String, Value> scope = Expr.with(constants, state);
+    scope.putAll(params);
+    return scope;
+  }
+
+  Map<String, Value> initial() {
+    Map<String, Value> state = new HashMap<>();
+    variables.forEach(variable -> state.put(variable.name, variable.initial.value(constants)));
+    return state;
+  }
+
+  Optional<Action> action(String name) {
+    return actions.stream().filter(action -> action.name.equals(name)).findFirst();
+  }
+
+  /** Returns the successor; empty if the step is disabled. */
+  Optional<Map<String, Value>> next(Map<String, Value> state, Step step) {
+    Map<String, Value> scope = scope(state, step.params);
+    return action(step.action).filter(action -> action.firstFalseGuard(scope).isEmpty())
+        .map(action -> action.apply(state, scope));
+  }
+
+  /** Returns each action with each value that its parameters range over in any of these states, enabled or not. */
+  List<Step> steps(List<Map<String, Value>> states) {
+    List<Step> steps = new ArrayList<>();
+    for (Action action : actions) {
+      List<Map<String, Value>> choices = List.of(Map.of());
+      for (Parameter parameter : action.parameters) {
+        List<Value> values = valuesOf(parameter.domain, states);
+        choices = choices.stream().<Map<String, Value>>flatMap(choice -> values.stream().map(value -> {
+          Map<String, Value> longer = new LinkedHashMap<>(choice);
+          longer.put(parameter.name, value);
+          return longer;
+        })).toList();
+      }
+      choices.forEach(choice -> steps.add(new Step(action.name, choice)));
+    }
+    return steps;
+  }
+
+  List<Value> valuesOf(Expr set, List<Map<String, Value>> states) {
+    return states.stream().flatMap(state -> set.value(scope(state, Map.of())).parts().stream()).distinct().toList();
+  }
+
+  List<Step> enabled(Map<String, Value> state) {
+    return steps(List.of(state)).stream().filter(step -> next(state, step).isPresent()).toList();
+  }
+
+  /** Returns the reachable states, breadth first. Stops once there are more than {@code limit}. */
+  List<Map<String, Value>> states(int limit) {
+    List<Map<String, Value>> states = new ArrayList<>(List.of(initial()));
+    Set<Map<String, Value>> seen = new HashSet<>(states);
+    for (int i = 0; i < states.size() && states.size() <= limit; i++) {
+      Map<String, Value> state = states.get(i);
+      steps(List.of(state)).forEach(step -> next(state, step).filter(seen::add).ifPresent(states::add));
+    }
+    return states;
+  }
+
+  List<Map<String, Value>> states() {
+    return states(Integer.MAX_VALUE);
+  }
+
+  /** Writes the module and its configuration, each with more lines at its end. */
+  TlcRun write(Path directory, String definitions, String checks) throws IOException {
+    return TlcRun.of(Files.writeString(directory.resolve("Generated.tla"), module(definitions)),
+        Files.writeString(directory.resolve("Generated.cfg"), config() + checks)).withWorkers(1);
+  }
+
+  private String module(String definitions) {
+    List<String> lines = new ArrayList<>(List.of("---- MODULE Generated ----",
+        "EXTENDS Integers, FiniteSets, Sequences", "CONSTANTS " + String.join(", ", new TreeMap<>(constants).keySet()),
+        "Zones == " + ZONES));
+    assumptions.forEach(formula -> lines.add("ASSUME " + formula));
+    String names = variables.stream().map(Variable::name).collect(joining(", "));
+    lines.addAll(List.of("VARIABLES " + names, "vars == <<" + names + ">>", "TypeOK =="));
+    variables.forEach(variable -> lines.add("  /\\ " + variable.typeInvariant));
+    lines.add("Init ==");
+    variables.forEach(variable -> lines.add("  /\\ " + variable.name + " = " + variable.initial));
+    for (Action action : actions) {
+      lines.add(action.head() + " ==");
+      action.conjuncts(Place.ACTION).forEach(guard -> lines.add("  /\\ " + guard));
+      variables.stream().map(Variable::name).forEach(name -> lines.add("  /\\ "
+          + (action.effects.containsKey(name) ? name + "' = " + action.effects.get(name) : "UNCHANGED " + name)));
+    }
+    lines.add("Next ==");
+    actions.forEach(action -> lines.add("  \\/ " + action.disjunct()));
+    return String.join("\n", lines) + "\nSpec == Init /\\ [][Next]_vars\n" + definitions + "====\n";
+  }
+
+  private String config() {
+    return new TreeMap<>(constants).entrySet().stream().map(constant -> constant.getKey()
+        + (constant.getKey().equals("Zone") ? " <- Zones"
+            : " = " + constant.getValue().toString().replaceAll("n\\d", quoted ? "\"$0\"" : "$0")))
+        .collect(joining("\n", "SPECIFICATION Spec\nCONSTANTS\n", "\n"));
+  }
+
+  @Override
+  public String toString() {
+    return module("") + config();
+  }
+}
