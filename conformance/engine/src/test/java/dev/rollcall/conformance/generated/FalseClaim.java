@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record FalseClaim(Map<String, String> formulas, String checks) {
   private static final int MAX_STATES = 150;
-  private static final int ATTEMPTS = 150;
+  private static final int ATTEMPTS = 1000;
 
   enum Fault {
     /** Action properties, which need no induction, that say that an action is never taken. */

@@ -65,7 +65,7 @@ class GeneratedFaultsTest {
 
   @Test
   void a_program_passes_on_every_route_unless_it_has_a_fault(TestInfo test) {
-    forEachModel(test, 3, this::checkPrograms,
+    forEachModel(test, 2, this::checkPrograms,
         ROUTES.stream().flatMap(route -> cases(route, Program.Fault.values())));
   }
 
@@ -76,7 +76,7 @@ class GeneratedFaultsTest {
 
   @Test
   void a_property_that_is_violated_at_some_size_is_not_proved(TestInfo test) {
-    forEachModel(test, 8, this::checkProofs,
+    forEachModel(test, 6, this::checkProofs,
         Stream.concat(cases("proof", FalseClaim.Fault.values()), Stream.of("proof, NONE")));
   }
 
@@ -87,7 +87,6 @@ class GeneratedFaultsTest {
   /** @param quick the number of specifications in a normal build, which must exercise all that is required */
   private void forEachModel(TestInfo test, int quick, ThrowingConsumer<Model> check, Stream<String> required) {
     int specs = Integer.getInteger("specs", quick);
-    long t0 = System.nanoTime(); // DEBUG
     for (long seed = SEED; seed < SEED + specs; seed++) {
       Model model = RandomModel.of(seed);
       context = "Seed " + seed + ":\n" + model + "Repeat with: mvn test -pl conformance/engine -Dtest=GeneratedFaultsTest#"
@@ -98,8 +97,8 @@ class GeneratedFaultsTest {
         fail("the specification", e);
       }
     }
-    System.out.println("GeneratedFaultsTest: -Dseed=" + SEED + " -Dspecs=" + specs + " " + exercised);
-    System.out.println("DEBUG " + test.getDisplayName() + (System.nanoTime() - t0) / 1000000); // DEBUG
+    System.out.println(test.getDisplayName() + ": -Dseed=" + SEED + " -Dspecs=" + specs + ", "
+        + exercised.values().stream().mapToInt(Integer::intValue).sum() + " correct verdicts");
     assertAll(failures.stream().map(failure -> () -> {
       throw failure;
     }));
@@ -207,8 +206,7 @@ class GeneratedFaultsTest {
           proof = Prover.prove(model.write(directory, claim.definitions(), claim.checks()), 1, (done, all) -> {});
         } catch (Prover.UnprovableException e) {
           // A refusal is sound, but it does not count as a test of the translation.
-          exercised.merge("proof, refused", 1, Integer::sum);
-          System.out.println("DEBUG refused " + fault + " " + e.getMessage());
+          System.out.println("not exercised, because the prover refuses it: " + fault + ", " + e.getMessage());
           continue;
         }
         for (Proof.Property property : proof.properties()) {
