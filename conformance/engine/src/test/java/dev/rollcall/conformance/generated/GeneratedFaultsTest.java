@@ -201,14 +201,7 @@ class GeneratedFaultsTest {
   private void checkProofs(Model model) throws IOException {
     for (FalseClaim.Fault fault : FalseClaim.Fault.values()) {
       for (FalseClaim claim : FalseClaim.of(fault, model).stream().toList()) {
-        Proof proof;
-        try {
-          proof = Prover.prove(model.write(directory, claim.definitions(), claim.checks()), 1, (done, all) -> {});
-        } catch (Prover.UnprovableException e) {
-          // A refusal is sound, but it does not count as a test of the translation.
-          System.out.println("not exercised, because the prover refuses it: " + fault + ", " + e.getMessage());
-          continue;
-        }
+        Proof proof = Prover.prove(model.write(directory, claim.definitions(), claim.checks()), 1, (done, all) -> {});
         for (Proof.Property property : proof.properties()) {
           boolean isProved = property.status() == Proof.Status.PROVED;
           if (claim.formulas().containsKey(property.name())) {
