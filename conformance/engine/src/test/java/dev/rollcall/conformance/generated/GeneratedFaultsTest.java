@@ -89,8 +89,9 @@ class GeneratedFaultsTest {
     int specs = Integer.getInteger("specs", quick);
     for (long seed = SEED; seed < SEED + specs; seed++) {
       Model model = RandomModel.of(seed);
-      context = "Seed " + seed + ":\n" + model + "Repeat with: mvn test -pl conformance/engine -Dtest=GeneratedFaultsTest#"
-          + test.getTestMethod().orElseThrow().getName() + " -Dseed=" + seed + " -Dspecs=1";
+      context =
+          "Seed " + seed + ":\n" + model + "Repeat with: mvn test -pl conformance/engine -Dtest=GeneratedFaultsTest#"
+              + test.getTestMethod().orElseThrow().getName() + " -Dseed=" + seed + " -Dspecs=1";
       try {
         check.accept(model);
       } catch (Throwable e) {
@@ -209,7 +210,8 @@ class GeneratedFaultsTest {
                 () -> isProved ? Optional.empty() : Optional.of(property.reason()));
           } else if (fault == FalseClaim.Fault.NEVER_TAKEN) {
             // Without the type invariant, nothing would be proved, whatever the translation.
-            expect("proof", Program.Fault.NONE, "TypeOK", () -> isProved ? Optional.empty() : Optional.of(proof.text()));
+            expect("proof", Program.Fault.NONE, "TypeOK",
+                () -> isProved ? Optional.empty() : Optional.of(proof.text()));
           }
         }
       }

@@ -58,7 +58,7 @@ final class Program {
     switch (fault) {
       case DROPPED_GUARD, DROPPED_GUARD_OF_NEXT, DROPPED_GUARD_OF_PARAMETERS -> guards.remove(guard);
       case WEAKENED_GUARD ->
-        guards.set(guards.indexOf(guard), new Guard(guard.place(), guard.formula().or(grammar.guard(1))));
+          guards.set(guards.indexOf(guard), new Guard(guard.place(), guard.formula().or(grammar.guard(1))));
       case EXTRA_GUARD -> guards.add(new Guard(Place.ACTION, grammar.guard(2)));
       case WRONG_EFFECT -> {
         Variable target = pick(random, model.variables());

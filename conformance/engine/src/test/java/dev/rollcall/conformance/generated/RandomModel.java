@@ -113,7 +113,8 @@ final class RandomModel {
 
   private static Action action(String name, Model model, SplittableRandom random) {
     List<Expr> domains = new ArrayList<>(List.of(NODES, NODES, NODES, name("Admins")));
-    model.variables().stream().filter(each -> each.type() == VariableType.SET).forEach(set -> domains.add(name(set.name())));
+    model.variables().stream().filter(each -> each.type() == VariableType.SET)
+        .forEach(set -> domains.add(name(set.name())));
     Parameter n = new Parameter("n", pick(random, domains));
     List<Parameter> parameters = switch (name) {
       case "Tick" -> List.of();
