@@ -5,6 +5,7 @@ import dev.rollcall.conformance.replay.ReplayResult.Details;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepResult.Returned;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
 import dev.rollcall.conformance.trace.Value;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,12 @@ public final class StepCheck {
     this.system = system;
     this.same = same;
   }
+
+  /**
+   * A system whose fingerprint is what the implementation declares as its state. That may leave out something that a
+   * variable or an invariant reads, so these are compared too after a refusal.
+   */
+  public interface DeclaredFingerprint extends SystemUnderTest {}
 
   /** The difference between a step and the spec. */
   public record Mismatch(Kind kind, Details details) {
@@ -136,11 +143,11 @@ public final class StepCheck {
   public Optional<Mismatch> refuse(
       ActionInstance step, Object before, Map<String, Value> vars, RefusalCounts counts) {
     try {
-      StepResult result = system.perform(step.action(), step.params());
+      StepResult result = attempt(step);
       if (!(result instanceof StepResult.Refused refused)) {
         return Optional.of(new Mismatch(Kind.PERFORMED_THOUGH_DISABLED, changed(before, vars, "")));
       }
-      if (!before.equals(system.fingerprint())) {
+      if (hasChanged(before, vars)) {
         return Optional.of(new Mismatch(Kind.CHANGED_THOUGH_REFUSED, changed(before, vars, refused.reason())));
       }
       counts.count(step.action(), refused.reason());
@@ -148,6 +155,23 @@ public final class StepCheck {
     } catch (RuntimeException | Error e) {
       return crashed(e);
     }
+  }
+
+  /** Asks for a step that the spec disables. One that is not listed and does not fit the adapter's types is refused. */
+  public StepResult attempt(ActionInstance step) {
+    try {
+      return system.perform(step.action(), step.params());
+    } catch (BadParameterException e) {
+      if (system.instances().contains(step)) {
+        throw e;
+      }
+      return StepResult.refused("its parameters have other types");
+    }
+  }
+
+  /** Returns whether the system is no longer as it was when it had this fingerprint and these variables. */
+  public boolean hasChanged(Object before, Map<String, Value> vars) {
+    return !before.equals(system.fingerprint()) || (system instanceof DeclaredFingerprint && compare(vars).isPresent());
   }
 
   /**
