@@ -2,7 +2,6 @@ package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
-import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import dev.rollcall.conformance.prove.Goal.Kind;
 import dev.rollcall.conformance.prove.Scope.Put;
@@ -22,17 +21,19 @@ import java.util.stream.Stream;
 
 /** A spec as Z3 sees it: any state that satisfies the invariants, all steps from it, and what is to hold after them. */
 final class Encoding implements AutoCloseable {
-  final Context z3 = new Context();
+  final Context z3 = Solvers.context();
   final Logic logic;
   final Translator translator;
-  final List<Goal> goals = new ArrayList<>();
+  final List<Goal> goals;
   final List<Step> initial;
   final List<Step> steps;
   final List<Assertion> assertions = new ArrayList<>();
   /** Any state that satisfies the invariants. */
   final Map<Symbol, Term> before;
-  private final Theory theory;
+  final Theory theory;
   private final Set<Goal> unproved;
+  /** Whether an invariant declares the type of each variable, and none is a union. */
+  private final boolean hasPlainTypes;
   private final List<BoolExpr> hypotheses = new ArrayList<>();
   private final List<Goal> granted = new ArrayList<>();
 
@@ -42,8 +43,10 @@ final class Encoding implements AutoCloseable {
    * @param stronger a formula from which the goal follows, and that Z3 understands sooner; null if there is none
    * @param unknown parts that cannot be said to Z3, with why; the goal is not proved then
    * @param counts whether it counts a set, or quantifies over sets
+   * @param isOptional whether TLC may check the goal if it is not proved: existing proofs rely on that for these forms
    */
-  record Question(Goal goal, BoolExpr formula, BoolExpr stronger, Map<Place, String> unknown, boolean counts) {}
+  record Question(Goal goal, BoolExpr formula, BoolExpr stronger, Map<Place, String> unknown, boolean counts,
+      boolean isOptional) {}
 
   /**
    * @param sorts constant sets with a set that has elements in common with them
@@ -59,12 +62,14 @@ final class Encoding implements AutoCloseable {
     this.logic = new Logic(z3, sorts, universe);
     this.theory = new Theory(logic, spec);
     this.translator = theory.translator;
-    spec.invariants().forEach(name -> goals.addAll(Goal.ofInvariant(name)));
-    spec.properties().forEach(name -> goals.addAll(Goal.ofProperty(name)));
+    this.goals = Goal.of(spec);
     this.initial = steps(null, behavior(spec, Kind.INIT, spec.init()), spec);
     List<Put> next = behavior(spec, Kind.STEP, spec.next());
-    this.before = new Kinds(logic, spec.variables(),
-        theory.declaredTypes(goals.stream().filter(goal -> goal.kind() == Kind.INVARIANT).map(Goal::formula)))
+    Map<Symbol, Type> declared =
+        theory.declaredTypes(goals.stream().filter(goal -> goal.kind() == Kind.INVARIANT).map(Goal::formula));
+    this.hasPlainTypes = declared.keySet().containsAll(spec.variables())
+        && declared.values().stream().noneMatch(type -> type.contains(Type.Union.class::isInstance));
+    this.before = new Kinds(logic, spec.variables(), declared)
         .anyState(initial, state -> new Steps(translator, state).translatableOf(next, spec.variables()));
     translator.takeUnknown();
     for (Goal goal : goals) {
@@ -136,18 +141,12 @@ final class Encoding implements AutoCloseable {
   }
 
   boolean isInitial(Step step) {
-    return initial.contains(step);
+    return step.isInitial();
   }
 
   /** Returns a solver that gives up after so much work, in Z3's own unit. */
   Solver solver(int most) {
-    Solver solver = z3.mkSolver();
-    Params params = z3.mkParams();
-    params.add("rlimit", most);
-    // Otherwise Z3 handles Ctrl-C itself, and gives up only one formula.
-    params.add("ctrl_c", false);
-    solver.setParameters(params);
-    return solver;
+    return Solvers.general(z3, most);
   }
 
   /** Returns all that is to hold after a step. */
@@ -163,6 +162,7 @@ final class Encoding implements AutoCloseable {
         .flatMap(goal -> {
           Moment both = new Moment(before, after);
           int uses = logic.subsets.uses();
+          int mixedUses = logic.mixedUses();
           BoolExpr formula = goal.kind() == Kind.STEP
               ? logic.or(translator.truth(goal.formula(), null, both), isUnchanged(goal, both))
               : translator.truth(goal.formula(), null, after);
@@ -170,9 +170,11 @@ final class Encoding implements AutoCloseable {
           if (unproved.contains(goal)) {
             unknown = Map.of(goal.formula().at(), "is left to TLC");
           }
-          Question question =
-              new Question(goal, formula, goal.kind() == Kind.STEP ? witnessed(goal, both, step) : null, unknown,
-                  logic.subsets.uses() > uses);
+          boolean counts = logic.subsets.uses() > uses;
+          boolean isOptional = counts || goal.isNested() || (hasPlainTypes
+              && (logic.mixedUses() > mixedUses || (goal.kind() == Kind.INVARIANT && !isGranted(goal))));
+          Question question = new Question(goal, formula, goal.kind() == Kind.STEP ? witnessed(goal, both, step) : null,
+              unknown, counts, isOptional);
           Symbol variable = (question.unknown.isEmpty() && !question.counts) || goal.kind() != Kind.INVARIANT ? null
               : Theory.typedVariable(goal.formula());
           return variable == null ? Stream.of(question) : Stream.of(question, hasType(question, variable, step));
@@ -183,7 +185,7 @@ final class Encoding implements AutoCloseable {
   private Question hasType(Question membership, Symbol variable, Step step) {
     BoolExpr formula = logic.hasType(step.values().get(variable), logic.typeOf(before.get(variable)));
     return new Question(membership.goal,
-        membership.unknown.isEmpty() ? logic.or(formula, membership.formula) : formula, null, Map.of(), false);
+        membership.unknown.isEmpty() ? logic.or(formula, membership.formula) : formula, null, Map.of(), false, false);
   }
 
   /** Returns a stronger formula, which Z3 understands sooner; null if there is none. */

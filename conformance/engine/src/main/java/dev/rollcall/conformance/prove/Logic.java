@@ -5,6 +5,8 @@ import com.microsoft.z3.Context;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.IntSort;
 import com.microsoft.z3.Sort;
+import dev.rollcall.conformance.prove.Symbols.Name;
+import dev.rollcall.conformance.prove.Symbols.Role;
 import dev.rollcall.conformance.prove.Term.Atom;
 import dev.rollcall.conformance.prove.Term.Choice;
 import dev.rollcall.conformance.prove.Term.Container;
@@ -20,6 +22,7 @@ import dev.rollcall.conformance.prove.Term.Union;
 import dev.rollcall.conformance.prove.Term.Whole;
 import dev.rollcall.conformance.prove.Term.Word;
 import dev.rollcall.conformance.prove.Type.Basic;
+import dev.rollcall.conformance.tlc.Expression.Symbol;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +42,7 @@ final class Logic extends Connectives {
   /** The sort of strings that are in no constant set. */
   static final String STRINGS = "STRING";
 
+  final Symbols symbols = new Symbols(z3);
   final Sets sets = new Sets(this);
   final Sequences sequences = new Sequences(this);
   final Subsets subsets = new Subsets(this);
@@ -55,6 +59,7 @@ final class Logic extends Connectives {
   private final List<Expr<?>> bound = new ArrayList<>();
   /** The variable that is being made; null while none is. */
   private Ranging ranging;
+  private int mixedUses;
 
   private record Ranging(List<Expr<?>> parts, List<Field> optional) {}
 
@@ -73,7 +78,7 @@ final class Logic extends Connectives {
   Logic(Context z3, Map<String, String> sorts, Map<String, List<String>> universe) {
     super(z3);
     this.sorts = sorts;
-    this.universe = new Universe(z3, universe);
+    this.universe = new Universe(symbols, universe);
   }
 
   Type.Atom atoms(String set) {
@@ -83,6 +88,18 @@ final class Logic extends Connectives {
   /** Returns whether the constant sets have few elements. */
   boolean isSmall() {
     return universe.isSmall();
+  }
+
+  /**
+   * Notes a construct that makes a property optional: {@code :>}, {@code @@}, IsFiniteSet, a structured constant
+   * without an ASSUME, or values of different forms together, such as a number and None.
+   */
+  void noteMixedUse() {
+    mixedUses++;
+  }
+
+  int mixedUses() {
+    return mixedUses;
   }
 
   /** Returns a number that is greater within a quantifier than around it. */
@@ -193,13 +210,28 @@ final class Logic extends Connectives {
     return any("sample", type);
   }
 
-  /** Returns a value of the same type of which nothing is known, for what TLA+ leaves unspecified. */
-  Term unspecified(Term like) {
-    return named("#unspecified", typeOf(like), List.of());
+  /** Returns a value of which nothing is known but its type, for what TLA+ leaves unspecified. */
+  Term unspecified(Type type) {
+    return named("#unspecified", type, List.of());
+  }
+
+  /** Returns the value for an operator that takes no names. Where it is a name, nothing is known of the result. */
+  Term withoutName(Term term) {
+    return term instanceof Union union ? either(union.hasName(), unspecified(typeOf(union.other())), union.other())
+        : term;
+  }
+
+  /** Returns a constant or a variable of the spec. */
+  Term named(Symbol declared, Type type) {
+    return named(Name.of(declared), type, List.of());
   }
 
   /** Returns the term of this name, which is the same for the same arguments. */
   Term named(String name, Type type, List<Expr<?>> args) {
+    return named(Name.of(name), type, args);
+  }
+
+  private Term named(Name name, Type type, List<Expr<?>> args) {
     if (type == Basic.BOOLEAN) {
       return new Truth((BoolExpr) symbol(name, z3.mkBoolSort(), args));
     } else if (type == Basic.INTEGER) {
@@ -214,19 +246,19 @@ final class Logic extends Connectives {
     } else if (type instanceof Type.Tuple tuple) {
       List<Term> parts = new ArrayList<>();
       for (Type part : tuple.parts()) {
-        parts.add(named(name + "." + (parts.size() + 1), part, args));
+        parts.add(named(name.part(parts.size() + 1), part, args));
       }
       return new Tuple(parts);
     } else if (type instanceof Type.Fields record) {
       SortedMap<String, Field> fields = new TreeMap<>();
-      record.types().forEach((field, of) -> fields.put(field, new Field(named(name + "." + field, of, args),
-          record.optional().contains(field) ? (BoolExpr) symbol(name + "." + field + "?", z3.mkBoolSort(), args)
-              : yes)));
+      record.types().forEach((field, of) -> fields.put(field, new Field(named(name.part(field), of, args),
+          record.optional().contains(field)
+              ? (BoolExpr) symbol(name.part(field).with(Role.IS_PRESENT), z3.mkBoolSort(), args) : yes)));
       record.optional().forEach(field -> optional(fields.get(field)));
       return new Fields(fields);
     } else if (type instanceof Type.Union types) {
-      Union union = new Union((BoolExpr) symbol(name + "?", z3.mkBoolSort(), args),
-          named(name + ".name!", types.name(), args), named(name, types.other(), args));
+      Union union = new Union((BoolExpr) symbol(name.with(Role.HAS_NAME), z3.mkBoolSort(), args),
+          named(name.with(Role.NAME), types.name(), args), named(name.with(Role.OTHER), types.other(), args));
       optional(new Field(union.name(), union.hasName()));
       optional(new Field(union.other(), not(union.hasName())));
       return union;
@@ -246,27 +278,28 @@ final class Logic extends Connectives {
     }
   }
 
-  private Term collection(String name, Type type, List<Expr<?>> args) {
+  private Term collection(Name name, Type type, List<Expr<?>> args) {
+    Name at = name.with(Role.AT);
     if (type instanceof Type.Sequence sequence) {
       return new Sequence(
-          sequence.element() == Basic.ANY ? z3.mkInt(0) : atLeastZero(symbol(name + ".length", z3.mkIntSort(), args)),
-          sequence.element(), index -> named(name, sequence.element(), arguments.with(args, index, Basic.INTEGER)));
+          sequence.element() == Basic.ANY ? z3.mkInt(0)
+              : atLeastZero(symbol(name.with(Role.LENGTH), z3.mkIntSort(), args)),
+          sequence.element(), index -> named(at, sequence.element(), arguments.with(args, index, Basic.INTEGER)));
     } else if (type instanceof Type.SetOf set) {
       return set(set.element(), set.areFinite(), element -> {
         BoolExpr fits = arguments.fits(element, set.element());
         return fits.equals(no) ? no
-            : and(fits, (BoolExpr) symbol(name, z3.mkBoolSort(), arguments.with(args, element, set.element())));
+            : and(fits, (BoolExpr) symbol(at, z3.mkBoolSort(), arguments.with(args, element, set.element())));
       });
     }
     Type.Function function = (Type.Function) type;
     Container domain = function.domain() != null ? function.domain()
-        : (Container) named(name + "#domain", new Type.SetOf(function.from(), false), args);
-    return new Mapping(domain, arg -> named(name, function.to(), arguments.with(args, arg, function.from())));
+        : (Container) named(name.with(Role.DOMAIN), new Type.SetOf(function.from(), false), args);
+    return new Mapping(domain, arg -> named(at, function.to(), arguments.with(args, arg, function.from())));
   }
 
-  <R extends Sort> Expr<R> symbol(String name, R sort, List<Expr<?>> args) {
-    Expr<R> symbol = z3.mkApp(z3.mkFuncDecl(name, args.stream().map(Expr::getSort).toArray(Sort[]::new), sort),
-        args.toArray(Expr[]::new));
+  <R extends Sort> Expr<R> symbol(Name name, R sort, List<Expr<?>> args) {
+    Expr<R> symbol = z3.mkApp(symbols.function(name, args, sort), args.toArray(Expr[]::new));
     if (ranging != null) {
       ranging.parts.add(symbol);
     }
@@ -282,6 +315,9 @@ final class Logic extends Connectives {
   /** @param contains is asked only about names if the elements are names, and about none if none is */
   Container set(Type element, Extent extent, Function<Term, BoolExpr> contains,
       Function<Function<Term, BoolExpr>, BoolExpr> each) {
+    if (element.contains(Type.Union.class::isInstance)) {
+      noteMixedUse();
+    }
     Function<Term, BoolExpr> ofKind =
         value -> element instanceof Type.Union || value.isName() == element.isName() ? contains.apply(value) : no;
     return new Container(element, extent, value -> value instanceof Union union
@@ -374,7 +410,7 @@ final class Logic extends Connectives {
   }
 
   Expr<IntSort> number(Term term) {
-    if (term.withoutName() instanceof Whole number) {
+    if (withoutName(term) instanceof Whole number) {
       return number.value();
     }
     throw unexpected(term, "a number");

@@ -8,6 +8,7 @@ import dev.rollcall.conformance.prove.Steps.Assertion;
 import dev.rollcall.conformance.prove.Steps.Step;
 import dev.rollcall.conformance.prove.Untranslatable.SortsMeet;
 import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.Expression.Instance;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Tlc;
@@ -22,7 +23,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -49,7 +49,6 @@ public final class Prover {
   private static final Set<String> LEFT_TO_TLC =
       Set.of("CHECK_DEADLOCK", "POSTCONDITION", "POSTCONDITIONS", "_POSSIBLE");
 
-  private final TlcRun run;
   private final Spec spec;
   private final int workers;
   private final BiConsumer<Integer, Integer> progress;
@@ -59,10 +58,10 @@ public final class Prover {
   private final Set<Goal> unproved = new HashSet<>();
   /** Why they are left, by property. */
   private final Map<String, String> reasons = new HashMap<>();
+  private volatile Hypotheses hypotheses = new Hypotheses();
 
-  private Prover(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
-    this.run = run;
-    this.spec = Tlc.read(run);
+  private Prover(Spec spec, int workers, BiConsumer<Integer, Integer> progress) {
+    this.spec = spec;
     this.workers = workers;
     this.progress = progress;
   }
@@ -86,7 +85,7 @@ public final class Prover {
    * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if it cannot be loaded
    */
   public static Proof prove(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
-    return new Prover(run, workers, progress).prove(otherChecks(run));
+    return new Prover(Tlc.read(run), workers, progress).prove(run, otherChecks(run));
   }
 
   /**
@@ -109,17 +108,44 @@ public final class Prover {
     return checks;
   }
 
-  private Proof prove(List<Property> otherChecks) {
+  private Proof prove(TlcRun run, List<Property> otherChecks) {
     long start = System.nanoTime();
     return translating(sorts, () -> {
-      unproved.clear();
-      reasons.clear();
-      List<Result> first = settledResults();
-      Set<Goal> optional = first.stream().filter(Result::isOptional).map(Result::goal).collect(Collectors.toSet());
+      List<Result> first = firstResults();
+      Set<Goal> optional = optional(first);
       List<Result> last = withoutOpen(optional, first);
       // If the proof fails even so, the counterexamples of the first round show the cause.
-      return proof(last.stream().anyMatch(Result::isOpen) ? first : last, gaps(first), optional, otherChecks, start);
+      return proof(last.stream().anyMatch(Result::isOpen) ? first : last, gaps(run, first), optional, otherChecks,
+          start);
     });
+  }
+
+  /** The goals that TLC may check if they are not proved, and those that it does check. */
+  record Fallback(Set<Goal> optional, Set<Goal> left) {}
+
+  static Fallback fallback(Spec spec) {
+    Prover prover = new Prover(spec, 1, (done, all) -> {});
+    return translating(prover.sorts, () -> {
+      List<Result> first = prover.firstResults();
+      Set<Goal> optional = optional(first);
+      boolean fails = prover.withoutOpen(optional, first).stream().anyMatch(Result::isOpen);
+      return new Fallback(optional, fails ? Set.of() : Set.copyOf(prover.unproved));
+    });
+  }
+
+  private List<Result> firstResults() {
+    unproved.clear();
+    reasons.clear();
+    return settledResults();
+  }
+
+  /** An action property, or an invariant of an instance, is optional as a whole if a part is optional or left. */
+  private static Set<Goal> optional(List<Result> results) {
+    Set<String> partly = results.stream().filter(result -> result.isOptional || result.status == Proof.Status.LEFT)
+        .map(result -> result.goal.property()).collect(Collectors.toSet());
+    return results.stream().filter(result -> result.isOptional || (partly.contains(result.goal.property())
+        && (result.goal.kind() == Goal.Kind.STEP || result.goal.formula() instanceof Instance)))
+        .map(Result::goal).collect(Collectors.toSet());
   }
 
   /** A goal that one step leaves to TLC was assumed before the others, so those are proved again without it. */
@@ -173,19 +199,14 @@ public final class Prover {
   }
 
   /** The result for a goal after a step. */
-  private record Result(
-      int step, String action, Goal goal, boolean counts, boolean isAssumed, Proof.Status status, String reason) {
+  private record Result(int step, String action, Goal goal, boolean counts, boolean isOptional, boolean isAssumed,
+      Proof.Status status, String reason) {
     boolean isOpen() {
       return status == Proof.Status.OPEN;
     }
 
     boolean isOpenInvariant() {
       return isOpen() && goal.kind() == Goal.Kind.INVARIANT;
-    }
-
-    /** Returns whether TLC may check the goal if it is not proved: existing proofs rely on that for these forms. */
-    boolean isOptional() {
-      return counts || (goal.kind() == Goal.Kind.STEP && goal.unchanged() == null);
     }
 
     String whyOpen() {
@@ -197,19 +218,20 @@ public final class Prover {
   }
 
   private List<Result> results() {
-    AtomicInteger next = new AtomicInteger();
     AtomicInteger done = new AtomicInteger();
     // Other workers may still run when one has found that two sorts meet.
     Map<String, String> known = Map.copyOf(sorts);
     return IntStream.range(0, workers).parallel().boxed().flatMap(worker -> {
       try (Encoding encoding = new Encoding(spec, known, Map.of(), unproved)) {
         if (worker == 0) {
+          hypotheses = encoding.theory.hypotheses;
           Vacuity.refuse(spec, known, encoding);
           encoding.assertions.forEach(assertion -> requireProved(encoding, assertion));
         }
         List<Step> steps = encoding.initialAndSteps();
         List<Result> results = new ArrayList<>();
-        for (int i = next.getAndIncrement(); i < steps.size(); i = next.getAndIncrement()) {
+        // Z3's work on a step depends on the earlier ones of its context, so each worker has a fixed share.
+        for (int i = worker; i < steps.size(); i += workers) {
           int index = i;
           // What is known of one step must not depend on which others this worker has had.
           results.addAll(encoding.logic.trial(() -> prove(encoding, steps.get(index), index)));
@@ -221,29 +243,27 @@ public final class Prover {
   }
 
   private static void requireProved(Encoding encoding, Assertion assertion) {
-    if (!new StepSolver(encoding, encoding.known(assertion.isInitial(), assertion.reached()))
-        .proves(assertion.condition())) {
-      throw new Untranslatable(
-          "has an Assert that does not follow from the invariants: correct it, or add an invariant "
-              + "that implies it")
-          .at(assertion.at());
+    if (!StepSolver.proves(encoding, assertion)) {
+      throw new Untranslatable(assertion.problem()).at(assertion.at());
     }
   }
 
   private List<Result> prove(Encoding encoding, Step step, int index) {
     String action = Gaps.action(spec, encoding, step);
     List<Question> questions = encoding.questions(step);
-    StepSolver solver = new StepSolver(encoding, encoding.known(step));
     List<Result> results = new ArrayList<>();
-    for (Question question : questions) {
-      Goal goal = question.goal();
-      Proof.Status status = encoding.isPlain(step, question) ? Proof.Status.PROVED
-          : !question.unknown().isEmpty() ? Proof.Status.LEFT
-              : solver.proves(question) ? Proof.Status.PROVED : Proof.Status.OPEN;
-      String reason = status != Proof.Status.LEFT ? ""
-          : reasons.getOrDefault(goal.property(), question.unknown().entrySet().stream().findFirst()
-              .map(part -> part.getValue() + " (" + part.getKey() + ")").orElseThrow());
-      results.add(new Result(index, action, goal, question.counts(), encoding.isGranted(goal), status, reason));
+    try (StepSolver solver = new StepSolver(encoding, encoding.known(step))) {
+      for (Question question : questions) {
+        Goal goal = question.goal();
+        Proof.Status status = encoding.isPlain(step, question) ? Proof.Status.PROVED
+            : !question.unknown().isEmpty() ? Proof.Status.LEFT
+                : solver.proves(question) ? Proof.Status.PROVED : Proof.Status.OPEN;
+        String reason = status != Proof.Status.LEFT ? ""
+            : reasons.getOrDefault(goal.property(), question.unknown().entrySet().stream().findFirst()
+                .map(part -> part.getValue() + " (" + part.getKey() + ")").orElseThrow());
+        results.add(new Result(index, action, goal, question.counts(), question.isOptional(),
+            encoding.isGranted(goal), status, reason));
+      }
     }
     return results;
   }
@@ -266,17 +286,14 @@ public final class Prover {
     List<Property> inOrder = Stream.concat(spec.invariants().stream(), spec.properties().stream()).map(Symbol::name)
         .map(name -> properties.getOrDefault(name, new Property(name, Proof.Status.PROVED, ""))).toList();
     int proved = (int) results.stream().filter(result -> result.status == Proof.Status.PROVED).count();
-    Set<Symbol> fixed = spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
-        .map(Theory::fixed).filter(Objects::nonNull).collect(Collectors.toSet());
-    List<String> constants = spec.constantsInUse().stream().filter(constant -> !fixed.contains(constant))
-        .flatMap(constant -> Theory.range(constant, spec).stream()).toList();
     boolean fails = results.stream().anyMatch(Result::isOpen);
-    return new Proof(constants, Stream.concat(inOrder.stream(), otherChecks.stream()).toList(),
+    return new Proof(hypotheses.constants(spec), Stream.concat(inOrder.stream(), otherChecks.stream()).toList(),
         fails ? gaps : List.of(), proved, (System.nanoTime() - start) / 1e9, CrossCheck.NOT_RUN,
-        optional.stream().map(Goal::property).collect(Collectors.toSet()), fails ? List.of() : gaps);
+        optional.stream().map(Goal::property).collect(Collectors.toSet()), fails ? List.of() : gaps,
+        hypotheses.clauses(spec));
   }
 
-  private List<Gap> gaps(List<Result> results) {
+  private List<Gap> gaps(TlcRun run, List<Result> results) {
     Map<String, String> left = new TreeMap<>();
     results.stream().filter(result -> result.status == Proof.Status.LEFT && result.goal.kind() == Goal.Kind.INVARIANT)
         .forEach(result -> left.putIfAbsent(result.goal.property(), result.reason));

@@ -31,7 +31,15 @@ final class TermPairs {
     this.logic = logic;
   }
 
+  private void noteForms(Term a, Term b) {
+    boolean areLists = !(a instanceof Mapping || b instanceof Mapping) && areSequences(a, b);
+    if (a != null && b != null && a.getClass() != b.getClass() && !(a.isName() && b.isName()) && !areLists) {
+      logic.noteMixedUse();
+    }
+  }
+
   Term either(BoolExpr condition, Term then, Term otherwise) {
+    noteForms(then, otherwise);
     if (otherwise == null || then != null && (condition.equals(logic.yes) || then.equals(otherwise))) {
       return then;
     } else if (then == null || condition.equals(logic.no)) {
@@ -44,7 +52,7 @@ final class TermPairs {
       Union a = logic.union(then);
       Union b = logic.union(otherwise);
       return new Union(logic.choose(condition, a.hasName(), b.hasName()), either(condition, a.name(), b.name()),
-          either(condition, other(a, b), other(b, a)));
+          either(condition, a.other(), b.other()));
     } else if (then instanceof Truth a && otherwise instanceof Truth b) {
       return new Truth(logic.choose(condition, a.value(), b.value()));
     } else if (then instanceof Whole a && otherwise instanceof Whole b) {
@@ -57,17 +65,14 @@ final class TermPairs {
       return a.isSame(b) ? a : logic.set(a.element().or(b.element()), a.isFinite() && b.isFinite(),
           element -> logic.choose(condition, a.contains().apply(element), b.contains().apply(element)));
     } else if (areSequences(then, otherwise)) {
+      if (then instanceof Tuple && otherwise instanceof Tuple) {
+        logic.noteMixedUse();
+      }
       return logic.sequences.either(condition, logic.sequences.of(then), logic.sequences.of(otherwise));
     }
     Mapping a = function(then, otherwise);
     Mapping b = function(otherwise, then);
     return logic.sets.pieced((Container) either(condition, a.domain(), b.domain()), arg -> condition, a, b);
-  }
-
-  /** A name does not borrow the other branch's number or truth value, or {@code None > 0} could be proved. */
-  private Term other(Union union, Union partner) {
-    return union.other() == null && (partner.other() instanceof Whole || partner.other() instanceof Truth)
-        ? logic.unspecified(partner.other()) : union.other();
   }
 
   /** Two functions over the same indices stay functions, so that their domain stays known. */
@@ -100,6 +105,7 @@ final class TermPairs {
   }
 
   BoolExpr equal(Term a, Term b) {
+    noteForms(a, b);
     if (a.equals(b)) {
       return logic.yes;
     } else if (a instanceof Union union) {
