@@ -51,7 +51,8 @@ final class Overview {
     long left = proofs.stream().flatMap(row -> row.properties().stream()).filter(Verdict.ProvedProperty::isLeft)
         .map(Verdict.ProvedProperty::name).filter(name -> !proved.contains(name)).distinct().count();
     row("proofs", !proofs.isEmpty(), properties(proved.size()) + " of " + count(proofs.size(), "specification")
-        + " proved by Z3" + (left == 0 ? "" : "; " + left + " left to TLC"));
+        + " proved by Z3" + (left == 0 ? "" : "; " + left + " left to TLC")
+        + (proofs.stream().allMatch(row -> row.hypotheses().isEmpty()) ? "" : "; --details lists the hypotheses"));
   }
 
   private void models() {

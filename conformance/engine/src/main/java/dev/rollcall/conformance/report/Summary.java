@@ -101,6 +101,7 @@ public final class Summary {
           Collectors.groupingBy(property -> property.reason().replaceFirst(" \\(.*", ""), TreeMap::new,
               Collectors.mapping(Verdict.ProvedProperty::name, Collectors.toList())));
       left.forEach((reason, names) -> table.row(NOTE + "left to TLC (" + reason + "): " + String.join(", ", names)));
+      row.hypotheses().forEach(hypothesis -> table.row(NOTE + "where " + hypothesis));
       table.row(NOTE + row.crossCheck().text());
       row.crossCheck().details().forEach(line -> table.row(NOTE + line));
     }

@@ -107,6 +107,6 @@ final class ProofJob {
         (isTimedOut ? CrossCheck.Result.TIMED_OUT : check.result()).name().toLowerCase(Locale.ROOT), check.states(),
         check.transitions(), check.summary(), check.details());
     return new SpecFindings.Proof(new Verdict.ProofRow(entry.name(), proof.holds(), properties, proof.obligations(),
-        proof.seconds() + check.seconds(), checked), "", problems.stream().distinct().toList());
+        proof.seconds() + check.seconds(), checked, proof.hypotheses()), "", problems.stream().distinct().toList());
   }
 }

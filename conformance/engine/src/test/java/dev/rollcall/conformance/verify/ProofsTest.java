@@ -112,6 +112,7 @@ class ProofsTest {
       assertThat(proof.problems()).isEmpty();
       assertThat(proof.row().passed()).isTrue();
       assertThat(proof.row().formulas()).isPositive();
+      assertThat(proof.row().hypotheses()).contains("Clients is a finite set of model values");
       assertThat(proof.row().properties()).startsWith(
           new ProvedProperty("TypeOK", "proved", ""), new ProvedProperty("HolderIsInside", "proved", ""));
       assertThat(proof.row().properties().get(2)).extracting(ProvedProperty::name, ProvedProperty::status)

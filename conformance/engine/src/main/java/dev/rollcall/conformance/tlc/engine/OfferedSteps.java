@@ -40,7 +40,7 @@ final class OfferedSteps {
   private final Action[] actions;
   private final List<Part> parts;
   private final boolean isFixed;
-  private final Map<SemanticNode, String> texts = new IdentityHashMap<>();
+  private final IdentityHashMap<SemanticNode, String> texts = new IdentityHashMap<>();
   private Optional<InState> fixed = Optional.empty();
 
   /** The steps of one state. Several offers have one label where an action is split at a disjunction. */
