@@ -4,10 +4,14 @@ import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.tlc.TransitionListener;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Computes the digest of a spec's state graph while TLC explores it. For one run. */
@@ -21,6 +25,7 @@ public final class SpecDigest implements TransitionListener {
   private static final class Sum {
     final CanonicalHash hash;
     final Set<GraphDigest> ofState = new HashSet<>();
+    final Map<String, Long> duplicates = new HashMap<>();
     GraphDigest digest = GraphDigest.EMPTY;
 
     Sum(CanonicalHash hash) {
@@ -40,6 +45,8 @@ public final class SpecDigest implements TransitionListener {
         // TLC finds a step twice where both sides of a disjunction allow it.
         if (ofState.add(one)) {
           digest = digest.plus(one);
+        } else {
+          duplicates.merge(transition.label().action(), 1L, Long::sum);
         }
       }
     }
@@ -62,6 +69,13 @@ public final class SpecDigest implements TransitionListener {
     Sum sum = new Sum(new CanonicalHash(spec.symmetry()));
     sums.add(sum);
     return sum;
+  }
+
+  /** Returns by action how many of TLC's transitions repeat another one. Call when the run has ended. */
+  public SortedMap<String, Long> duplicates() {
+    SortedMap<String, Long> all = new TreeMap<>();
+    sums.forEach(sum -> sum.duplicates.forEach((action, count) -> all.merge(action, count, Long::sum)));
+    return all;
   }
 
   /** The digest of all transitions so far. Call when the run has ended. */

@@ -40,8 +40,7 @@ public final class Counterexamples {
       header = header.withNote("command", command + " " + model.name());
     }
     Trace trace = new Trace(header, violated.counterexample().steps());
-    Path file = Files.createDirectories(directory)
-        .resolve(model.name() + "." + fileName(violated.property()) + ItfWriter.SUFFIX);
+    Path file = file(model, violated, Files.createDirectories(directory));
     ItfWriter.write(trace, file, ItfWriter.Layout.READABLE);
     return Optional.of(text(trace) + "\ncounterexample: " + file);
   }
@@ -58,8 +57,9 @@ public final class Counterexamples {
     return String.join("\n", lines);
   }
 
-  /** A part of a refinement has no name of its own, only a place. */
-  private static String fileName(String property) {
-    return property.replaceAll("[^A-Za-z0-9_]+", "-");
+  /** Returns where {@link #write} puts the trace. A part of a refinement has no name of its own, only a place. */
+  public static Path file(Manifest.Configured model, Outcome.Violated violated, Path directory) {
+    return directory
+        .resolve(model.name() + "." + violated.property().replaceAll("[^A-Za-z0-9_]+", "-") + ItfWriter.SUFFIX);
   }
 }

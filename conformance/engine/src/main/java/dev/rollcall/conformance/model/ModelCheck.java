@@ -15,15 +15,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Explores models and compares what was found with what the manifest pinned. Stateless. */
@@ -40,14 +37,23 @@ public final class ModelCheck {
    * What a model showed.
    *
    * @param properties those it checked
-   * @param digest of the spec's state graph, if it was computed
-   * @param problems how it differs from the manifest; empty if it does not
+   * @param pin what would be pinned
+   * @param failures what is wrong, whatever the pins say
    */
-  public record Result(
-      Manifest.Model model, List<String> properties, CheckResult result, Optional<GraphDigest> digest,
-      List<String> problems) {
+  public record Result(Manifest.Model model, List<String> properties, CheckResult result, Pin pin,
+      List<String> failures) {
+    /** Returns the failures, and how a complete run differs from the pins. */
+    public List<String> problems() {
+      return Stream.concat(result.passed() ? pin.differences(model).stream() : Stream.empty(), failures.stream()).toList();
+    }
+
     public boolean passed() {
-      return problems.isEmpty();
+      return problems().isEmpty();
+    }
+
+    /** The digest of the spec's state graph, if it was computed. */
+    public Optional<GraphDigest> digest() {
+      return pin.digest().isEmpty() ? Optional.empty() : Optional.of(GraphDigest.parse(pin.digest()));
     }
 
     /** Transitions by action; none of a model of liveness, which cannot tell their names. */
@@ -68,9 +74,9 @@ public final class ModelCheck {
     return upTo(mostStates(model), run);
   }
 
-  /** Has TLC explore a model, and computes the digest of its state graph unless the model is one of liveness. */
+  /** Has TLC explore a model, and computes the digest of its state graph. */
   public static Result run(Path specDir, Manifest.Model model, ProgressListener progress) {
-    return run(model, runOf(specDir, model, progress));
+    return run(model, model.specHash(specDir), runOf(specDir, model, progress));
   }
 
   /**
@@ -84,17 +90,15 @@ public final class ModelCheck {
       throws IOException {
     Path config = Files.createDirectories(workDir).resolve(model.name() + ".cfg");
     Files.writeString(config, model.config(specDir).without(known));
-    return run(model, runOf(specDir, model, progress).withConfigFile(config));
+    return run(model, model.specHash(specDir), runOf(specDir, model, progress).withConfigFile(config));
   }
 
-  private static Result run(Manifest.Model model, TlcRun run) {
-    if (model.liveness()) {
-      return compare(model, Tlc.check(run));
-    }
-    SpecDigest digest = new SpecDigest();
-    CheckResult result = Tlc.check(run.withTransitions(digest), ended -> ended);
-    return compare(model, result, model.workers() == 1,
-        result.passed() ? Optional.of(digest.digest()) : Optional.empty());
+  /** Does the same with any run of the model. */
+  public static Result run(Manifest.Model model, String specHash, TlcRun run) {
+    SpecDigest graph = new SpecDigest();
+    CheckResult result = Tlc.check(run.withTransitions(graph), ended -> ended);
+    return result(model, result, model.workers() == 1, result.passed() ? graph.digest().toString() : "", specHash,
+        graph.duplicates());
   }
 
   /**
@@ -121,16 +125,16 @@ public final class ModelCheck {
    */
   public static Result distributed(
       Path specDir, Manifest.Model model, ProgressListener progress, Function<TlcRun, DistributedRun> how) {
-    return compare(model, Distributed.check(how.apply(runOf(specDir, model, progress))), false, Optional.empty());
+    return result(model, Distributed.check(how.apply(runOf(specDir, model, progress))), false, "", "", new TreeMap<>());
   }
 
   /** Holds a result against the manifest. */
   public static Result compare(Manifest.Model model, CheckResult result) {
-    return compare(model, result, model.workers() == 1, Optional.empty());
+    return result(model, result, model.workers() == 1, "", "", new TreeMap<>());
   }
 
-  private static Result compare(
-      Manifest.Model model, CheckResult result, boolean exactDepth, Optional<GraphDigest> digest) {
+  private static Result result(Manifest.Model model, CheckResult result, boolean exactDepth, String digest,
+      String specHash, SortedMap<String, Long> duplicates) {
     List<String> problems = new ArrayList<>();
     var stats = result.stats();
     if (result.outcome() instanceof Outcome.Cancelled) {
@@ -140,35 +144,13 @@ public final class ModelCheck {
                   : "and it is not pinned. Lower its bounds, or write an estimate as \"distinct\" in " + Pins.FILE));
     } else if (!result.passed()) {
       problems.add(describe(result.outcome()));
-    } else if (!model.isPinned()) {
-      problems.add("it is not pinned, so its counts cannot be compared; record them with check --pin " + model.name());
-    } else {
-      pinned(problems, "distinct states", stats.distinct(), model.distinct());
-      pinned(problems, "transitions", stats.transitions(), model.transitions());
-      if (exactDepth) {
-        pinned(problems, "depth", stats.depth(), model.depth());
-      }
-      if (!model.actions().isEmpty() && !result.hasAnonymousAction()) {
-        actions(taken(model, result), model.actions()).ifPresent(problems::add);
-      }
-      if (problems.isEmpty() && digest.isPresent() && !model.digest().isEmpty()) {
-        pinned(problems, "digest of the state graph", digest.get(), GraphDigest.parse(model.digest()));
-      }
     }
     if (result.hasAnonymousAction()) {
       problems.add("a step of Next has no name of its own; make Next a disjunction of quantified named actions");
     }
-    return new Result(model, result.spec().properties(), result, digest, List.copyOf(problems));
-  }
-
-  /** Which actions have other counts than the pinned ones. */
-  private static Optional<String> actions(Map<String, Long> found, Map<String, Long> expected) {
-    String different = Stream.of(found, expected).flatMap(counts -> counts.keySet().stream()).distinct().sorted()
-        .filter(action -> !found.getOrDefault(action, 0L).equals(expected.getOrDefault(action, 0L)))
-        .map(action -> String.format(Locale.ROOT, "%s %,d, not %,d",
-            action, found.getOrDefault(action, 0L), expected.getOrDefault(action, 0L)))
-        .collect(Collectors.joining("; "));
-    return different.isEmpty() ? Optional.empty() : Optional.of("transitions by action: " + different);
+    Pin pin = new Pin(stats.distinct(), stats.transitions(), exactDepth ? stats.depth() : 0, digest, specHash,
+        result.hasAnonymousAction() ? new TreeMap<>() : taken(model, result), duplicates);
+    return new Result(model, result.spec().properties(), result, pin, List.copyOf(problems));
   }
 
   private static SortedMap<String, Long> taken(Manifest.Model model, CheckResult result) {
@@ -196,13 +178,6 @@ public final class ModelCheck {
     }
     return outcome instanceof Outcome.TimedOut ? "the time limit was reached"
         : "stopped, because it found far more states than it should have; it may be infinite";
-  }
-
-  private static void pinned(List<String> problems, String what, Object found, Object expected) {
-    if (!found.equals(expected)) {
-      problems.add(what + ": found " + found + ", the manifest says " + expected
-          + ". If the spec was meant to change, see what the command diff says, then pin what was found");
-    }
   }
 
   /** Returns how many distinct states a run of the model may find. More than that may be infinitely many. */

@@ -71,7 +71,7 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     if (alone.filter(found -> found.passed() && found.digest().equals(ofSpec)).isPresent()) {
       Exploration found = alone.get();
       return new ModelExploration(
-          new ModelCheck.Result(model, List.of(), found.tlc(), found.digest(), List.of()), found);
+          new ModelCheck.Result(model, List.of(), found.tlc(), model.pin(), List.of()), found);
     }
     ModelExploration beside = besideTlc(specDir, model, model.workers(), factory, options, variants, progress);
     if (alone.isEmpty() || beside.exploration.divergence().isPresent()) {
@@ -104,7 +104,7 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
   /** What ended the run is no fault of the model. */
   private static ModelCheck.Result cutShort(ModelCheck.Result verdict) {
     return new ModelCheck.Result(verdict.model(), verdict.properties(),
-        verdict.result().withOutcome(new Outcome.Cancelled()), Optional.empty(),
+        verdict.result().withOutcome(new Outcome.Cancelled()), verdict.pin(),
         List.of("not explored to its end, because production diverges"));
   }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,6 +11,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,7 +23,10 @@ import java.util.regex.Pattern;
  */
 public final class Pins {
   public static final String FILE = "pins.json";
-  static final List<String> FIELDS = List.of("distinct", "transitions", "depth", "digest", "specHash", "actions");
+  /** Replaces the hash of the spec in pins that are older than an accepted change. */
+  public static final String STALE = "stale";
+  static final List<String> FIELDS =
+      List.of("distinct", "transitions", "depth", "digest", "specHash", "actions", "duplicates");
 
   /** The length of a line that is written, without its indentation. */
   private static final int WIDTH = 114;
@@ -33,8 +37,12 @@ public final class Pins {
 
   /** Returns the pins by model; none if there is no file. */
   static ObjectNode read(Path specDir) throws IOException {
-    Path file = specDir.resolve(FILE);
-    String remedy = ". The file is generated: restore it, or delete it and run check --pin";
+    return read(specDir.resolve(FILE), "check --pin");
+  }
+
+  /** @param command writes the file again */
+  static ObjectNode read(Path file, String command) throws IOException {
+    String remedy = ". The file is generated: restore it, or delete it and run " + command;
     try {
       JsonNode all = Files.exists(file) ? JSON.readTree(TextFile.read(file)) : JSON.createObjectNode();
       if (all instanceof ObjectNode byModel) {
@@ -58,34 +66,57 @@ public final class Pins {
    * @throws BadManifestException if the manifest does not list the model
    */
   public static Path write(Path specDir, ModelCheck.Result found) throws IOException {
-    Path manifest = specDir.resolve(Manifest.FILE);
-    String text = TextFile.read(manifest);
-    String name = found.model().name();
-    ManifestReader.Entry entry = ManifestReader.entries(text, new ArrayList<>()).stream()
-        .filter(listed -> listed.list().equals("models") && listed.name().equals(name)).findFirst()
-        .orElseThrow(() -> new BadManifestException(manifest, "has no model " + name));
-    if (areIn(entry.fields())) {
-      String updated = lines(updated(entry.fields(), specDir, found));
-      return replace(manifest, text.substring(0, entry.start()) + updated + text.substring(entry.end()));
-    }
-    ObjectNode all = read(specDir);
-    all.set(name, updated(all.get(name) instanceof ObjectNode old ? old : JSON.createObjectNode(), specDir, found));
-    List<String> models = new ArrayList<>();
-    for (String model : Manifest.modelsNamedIn(specDir)) {
-      if (all.has(model)) {
-        models.add("  " + JSON.writeValueAsString(model) + ":\n    " + lines(all.get(model)));
-      }
-    }
-    return replace(specDir.resolve(FILE), "{\n" + String.join(",\n", models) + "\n}\n");
+    return write(specDir, found.model().name(), found.pin());
   }
 
-  private static ObjectNode updated(ObjectNode pins, Path specDir, ModelCheck.Result found) {
-    RunStats stats = found.result().stats();
-    pins.put("distinct", stats.distinct()).put("transitions", stats.transitions())
-        .put("depth", found.model().workers() == 1 ? stats.depth() : 0);
-    found.digest().ifPresent(
-        digest -> pins.put("digest", digest.toString()).put("specHash", found.model().specHash(specDir)));
-    return pins.set("actions", JSON.valueToTree(found.taken()));
+  /** Does the same with a result of an earlier run. Without a digest, the one that is pinned stays. */
+  public static Path write(Path specDir, String model, Pin pin) throws IOException {
+    return update(specDir, "models", model, fields -> {
+      fields.put("distinct", pin.distinct()).put("transitions", pin.transitions()).put("depth", pin.depth());
+      if (!pin.digest().isEmpty()) {
+        fields.put("digest", pin.digest()).put("specHash", pin.specHash()).remove("duplicates");
+      }
+      fields.set("actions", JSON.valueToTree(pin.actions()));
+      if (!pin.duplicates().isEmpty()) {
+        fields.set("duplicates", JSON.valueToTree(pin.duplicates()));
+      }
+    });
+  }
+
+  /** Records that the pins of a model are no longer to be compared. */
+  public static Path markStale(Path specDir, String model) throws IOException {
+    return update(specDir, "models", model, fields -> fields.put("specHash", STALE));
+  }
+
+  /** Records in the manifest how many states the trace of a witness has. */
+  public static Path writeDepth(Path specDir, String witness, int depth) throws IOException {
+    return update(specDir, "witnesses", witness, fields -> fields.put("depth", depth));
+  }
+
+  private static Path update(Path specDir, String list, String name, Consumer<ObjectNode> change) throws IOException {
+    Path manifest = specDir.resolve(Manifest.FILE);
+    String text = TextFile.read(manifest);
+    ManifestReader.Entry entry = ManifestReader.entries(text, new ArrayList<>()).stream()
+        .filter(listed -> listed.list().equals(list) && listed.name().equals(name)).findFirst()
+        .orElseThrow(() -> new BadManifestException(manifest, "has no model " + name));
+    if (areIn(entry.fields())) {
+      change.accept(entry.fields());
+      return replace(manifest, text.substring(0, entry.start()) + lines(entry.fields()) + text.substring(entry.end()));
+    }
+    ObjectNode all = read(specDir);
+    change.accept(all.get(name) instanceof ObjectNode old ? old : all.putObject(name));
+    ObjectNode listed = JSON.createObjectNode();
+    Manifest.modelsNamedIn(specDir).stream().filter(all::has).forEach(model -> listed.set(model, all.get(model)));
+    return write(specDir.resolve(FILE), listed);
+  }
+
+  /** Writes an object of objects. */
+  static Path write(Path file, ObjectNode all) throws IOException {
+    List<String> entries = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> entry : all.properties()) {
+      entries.add("  " + JSON.writeValueAsString(entry.getKey()) + ":\n    " + lines(entry.getValue()));
+    }
+    return replace(file, "{\n" + String.join(",\n", entries) + "\n}\n");
   }
 
   /** Atomic, so that an interrupted run leaves the old file or the new one. */

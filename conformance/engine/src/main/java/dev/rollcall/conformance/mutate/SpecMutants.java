@@ -102,6 +102,22 @@ public final class SpecMutants {
         ? Optional.of(found) : Optional.empty();
   }
 
+  /**
+   * Returns a shortest violation of the unmutated spec, if the steps of a mutant's counterexample show that there is
+   * one. So an edit that repeats the mutation is found at once.
+   */
+  public Optional<CheckResult> violationAlong(Manifest.Mutant mutant, List<String> steps) {
+    TlcRun unmutated = question(mutant, workDir.resolve(mutant.name()).resolve("unmutated"));
+    return Tlc.check(unmutated.along(steps)).outcome() instanceof Outcome.Violated
+        ? Optional.of(Tlc.check(unmutated)).filter(found -> found.outcome() instanceof Outcome.Violated)
+        : Optional.empty();
+  }
+
+  /** Returns the name of the definition that a mutant changes. */
+  public String definitionOf(Manifest.Mutant mutant) {
+    return Mutation.of(mutant, specDir).in();
+  }
+
   private TlcRun question(Manifest.Mutant mutant, Path overlay) {
     try {
       return ModelCheck.question(specDir, mutant.module(), Files.createDirectories(overlay),

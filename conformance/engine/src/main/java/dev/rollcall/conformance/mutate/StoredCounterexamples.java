@@ -70,10 +70,21 @@ public final class StoredCounterexamples {
    * @param mutants the names of all that exist; others are dropped
    */
   public void write(Map<String, Counterexample> found, Collection<String> mutants) throws IOException {
+    Map<String, List<String>> routes = new TreeMap<>();
+    found.forEach((mutant, counterexample) -> routes.put(mutant, steps(counterexample)));
+    writeSteps(routes, mutants);
+  }
+
+  /** Returns a counterexample as it is stored. */
+  public static List<String> steps(Counterexample found) {
+    return Stream.concat(found.steps().stream().skip(1).map(TraceState::step),
+        found.loopLabel().map(ActionLabel::step).stream()).toList();
+  }
+
+  /** Writes the file from {@link #steps}. */
+  public void writeSteps(Map<String, List<String>> found, Collection<String> mutants) throws IOException {
     Map<String, List<String>> all = new TreeMap<>(steps);
-    found.forEach((mutant, counterexample) -> all.put(mutant,
-        Stream.concat(counterexample.steps().stream().skip(1).map(TraceState::step),
-            counterexample.loopLabel().map(ActionLabel::step).stream()).toList()));
+    all.putAll(found);
     all.keySet().retainAll(mutants);
     StringJoiner text = new StringJoiner(",\n", "{\n", "\n}\n");
     for (Map.Entry<String, List<String>> entry : all.entrySet()) {

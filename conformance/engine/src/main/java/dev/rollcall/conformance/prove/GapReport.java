@@ -3,10 +3,13 @@ package dev.rollcall.conformance.prove;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.replay.Difference;
+import dev.rollcall.conformance.tlc.Expression.Spec;
+import dev.rollcall.conformance.tlc.Expression.Use;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +20,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Presents counterexamples to induction as text and as traces. Stateless. */
@@ -25,6 +30,8 @@ public final class GapReport {
   /** Further counterexamples mostly have the same cause. */
   private static final int MOST_SHOWN = 3;
   private static final int MOST_LISTED = 10;
+  /** The advice for a property that the prover cannot show. */
+  public static final String WAIVER = "; rewrite it, or add it to \"left\" in " + Manifest.FILE;
   private static final String PROVED_NOW = " is proved now; remove it from \"left\" in " + Manifest.FILE;
 
   private GapReport() {}
@@ -45,8 +52,7 @@ public final class GapReport {
         .filter(property -> entry.left().contains(property.name()) != (property.status() == Proof.Status.LEFT))
         .filter(property -> property.status() == Proof.Status.LEFT || !proof.optional().contains(property.name()))
         .map(property -> entry.name() + ": " + property.name() + (property.status() == Proof.Status.LEFT
-            ? " is not proved, because it " + property.reason() + "; rewrite it, or add it to \"left\" in "
-                + Manifest.FILE
+            ? " is not proved, because it " + property.reason() + WAIVER
             : PROVED_NOW))
         .toList();
   }
@@ -73,6 +79,20 @@ public final class GapReport {
   /** Returns the headline, the counterexample and its explanation. */
   public static String text(Manifest.Configured proof, Gap gap) {
     return headline(proof, gap) + "\n" + (gap.counterexample().isEmpty() ? "" : states(gap) + "\n") + gap.explanation();
+  }
+
+  /** Returns the gap with only the variables that the violated part of the property reads or the step changes. */
+  public static Gap narrowed(Gap gap, Spec spec) {
+    List<TraceState> states = gap.counterexample();
+    Predicate<String> isRelevant = name -> !states.get(0).vars().get(name)
+        .equals(states.get(states.size() - 1).vars().get(name))
+        || Goal.of(spec).stream().filter(goal -> goal.formula().at().equals(gap.at())).anyMatch(goal -> new Search(
+            part -> part instanceof Use use && use.symbol().name().equals(name)).in(goal.formula(), null));
+    return new Gap(gap.action(), gap.property(), gap.at(), states.stream().map(state -> {
+      Map<String, Value> relevant = new TreeMap<>(state.vars());
+      relevant.keySet().removeIf(isRelevant.negate());
+      return new TraceState(state.index(), state.action(), state.params(), relevant);
+    }).toList(), gap.verdict(), gap.explanation());
   }
 
   /** Returns the texts of the first few distinct counterexamples, and a list of the other gaps. */
@@ -158,7 +178,8 @@ public final class GapReport {
     return String.join("\n", lines);
   }
 
-  private static String fileName(Manifest.Configured proof, Gap gap) {
+  /** Returns the name of the trace that is written for a gap. */
+  public static String fileName(Manifest.Configured proof, Gap gap) {
     String step = gap.action().replaceFirst("\\(.*", "");
     return (proof.name() + "." + step + "." + gap.property() + "." + gap.at().line())
         .replaceAll("[^A-Za-z0-9_.]+", "-") + ItfWriter.SUFFIX;

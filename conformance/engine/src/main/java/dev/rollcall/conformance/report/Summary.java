@@ -37,13 +37,18 @@ public final class Summary {
 
   /**
    * Prints a few lines instead of the tables. A run that has passed shows its evidence and the conclusion; any other
-   * shows what {@link #printProblems} does.
+   * shows its answer, or else what {@link #printProblems} does.
    *
    * @param headline the properties to show first, each with its own evidence
    */
   public void printBrief(List<String> headline) {
-    if (!verdict.verified()) {
+    if (!verdict.verified() && verdict.answer().text().isEmpty()) {
       printProblems();
+      return;
+    } else if (!verdict.verified()) {
+      printAnswer();
+      line("");
+      line(conclusion() + " " + verdict.answer().text().split("[:.]", 2)[0].toLowerCase(Locale.ROOT) + ".");
       return;
     }
     line("");
@@ -51,7 +56,15 @@ public final class Summary {
     printConclusion();
   }
 
+  private void printAnswer() {
+    if (!verdict.answer().text().isEmpty()) {
+      line("");
+      ((verdict.verified() ? "" : "FAIL ") + verdict.answer().text()).lines().forEach(this::line);
+    }
+  }
+
   private void printConclusion() {
+    printAnswer();
     line("");
     line(conclusion());
     verdict.problems().forEach(problem -> line("  - " + problem.lines().findFirst().orElse("")));
@@ -71,7 +84,8 @@ public final class Summary {
   public void printMarkdown() {
     line("### " + conclusion());
     line("");
-    verdict.problems().forEach(problem -> line("<pre>" + Table.escapedHtml(problem.strip()) + "</pre>\n"));
+    Stream.concat(Stream.of(verdict.answer().text()).filter(text -> !text.isEmpty()), verdict.problems().stream())
+        .forEach(problem -> line("<pre>" + Table.escapedHtml(problem.strip()) + "</pre>\n"));
     if (verdict.models().isEmpty()) {
       return;
     }

@@ -72,7 +72,7 @@ final class CoveringJob {
 
   private static SpecFindings.Covering failed(Manifest.Model model, String why) {
     return new SpecFindings.Covering(model.name(), 0, 0, "",
-        List.of("model " + model.name() + " has no covering suite: " + why));
+        List.of(Problem.Kind.WEAK_SPEC.of(model.name(), "model " + model.name() + " has no covering suite: " + why)));
   }
 
   /** Walks drawn with the seed, which take each action and meet each refusal that the whole suite does. */

@@ -43,7 +43,9 @@ final class Dependencies {
    * @param others files and values on which it depends besides
    */
   String hash(Manifest.Configured entry, Object... others) {
-    List<Object> parts = new ArrayList<>(List.of(tlc, entry, Configurations.in(specDir).contents(entry.cfg())));
+    // Accepting a change rewrites the pins, and must not repeat the work.
+    Object question = entry instanceof Manifest.Model model ? model.unpinned() : entry;
+    List<Object> parts = new ArrayList<>(List.of(tlc, question, Configurations.in(specDir).contents(entry.cfg())));
     for (Path module : ModuleFiles.of(specDir, entry.module())) {
       parts.add(specDir.relativize(module).toString());
       parts.add(module);

@@ -15,7 +15,9 @@ import dev.rollcall.conformance.prove.Prover.UnprovableException;
 import dev.rollcall.conformance.prove.Z3Library;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.verify.Problem.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,8 +72,9 @@ final class ProofJob {
       // One worker: other jobs run beside it.
       return new SpecFindings.MutantProofs(true, runner.runWithoutBaseline(mutants, 1, result -> {}).stream()
           .filter(result -> !result.passed())
-          .map(result -> "proof of mutant " + result.mutant().name() + ": " + result.finding() + "\nto see it again: "
-              + options.command() + " mutants --prove " + result.mutant().name())
+          .map(result -> Kind.WEAK_SPEC.of(result.mutant().name(), "proof of mutant " + result.mutant().name() + ": "
+              + result.finding() + "\nto see it again: " + options.command() + " mutants --prove "
+              + result.mutant().name()))
           .toList());
     } catch (LinkageError e) {
       // The proofs themselves say so, too.
@@ -80,24 +83,33 @@ final class ProofJob {
   }
 
   private static SpecFindings.Proof without(Manifest.Proof entry, String notRun, List<String> problems) {
-    return new SpecFindings.Proof(new Verdict.ProofRow(entry.name(), false, List.of(), 0, 0), notRun, problems);
+    return new SpecFindings.Proof(new Verdict.ProofRow(entry.name(), false, List.of(), 0, 0), notRun,
+        Kind.UNPROVED.of(entry.name(), problems));
   }
 
   private SpecFindings.Proof finding(Manifest.Proof entry, Proof proof) throws IOException {
-    List<String> problems = new ArrayList<>(GapReport.unlisted(entry, proof));
+    List<Problem> problems = new ArrayList<>();
     String command = options.command() + " prove " + entry.name();
     CrossCheck check = proof.crossCheck();
     check.write(entry, options.counterexamplesDir())
-        .ifPresent(problem -> problems.add(problem + "\nto see it again: " + command));
+        .ifPresent(problem -> problems.add(
+            SpecJobs.refuted(entry, check.outcome(), problem + "\nto see it again: " + command, options)));
     String advice = "\nto see it again: " + command
         + (Inference.mayHelp(proof) ? "\nto search for the missing invariants: " + command + " --infer" : "");
     // Without a list of what may be left to TLC, the gaps of a proof that holds are only advice.
     List<Gap> gaps = entry.left() == null ? proof.gaps() : GapReport.shown(entry, proof);
     for (Gap gap : gaps) {
-      String explained = GapReport.write(entry, gap, options.counterexamplesDir(), command);
+      GapReport.write(entry, gap, options.counterexamplesDir(), command);
+      String file = gap.counterexample().isEmpty() ? ""
+          : options.counterexamplesDir().resolve(GapReport.fileName(entry, gap)).toString();
       // The first has its picture; what comes after it mostly has the same cause.
-      problems.add(!check.failed() && gap.equals(gaps.get(0)) ? explained + advice : GapReport.summary(entry, gap));
+      problems.add(check.failed() || !gap.equals(gaps.get(0))
+          ? Kind.UNPROVED.of(entry.name(), GapReport.summary(entry, gap))
+          : Kind.UNPROVED.of(entry.name(), GapReport.text(entry, GapReport.narrowed(gap,
+              Tlc.read(entry.runIn(options.specDir())))) + (file.isEmpty() ? "" : "\ncounterexample: " + file) + advice)
+              .withTrace(file));
     }
+    problems.addAll(Kind.UNPROVED.of(entry.name(), GapReport.unlisted(entry, proof)));
     List<Verdict.ProvedProperty> properties = proof.properties().stream().map(property -> new Verdict.ProvedProperty(
         property.name(), property.status().name().toLowerCase(Locale.ROOT), property.reason())).toList();
     // A result is not cached if another run may get further.

@@ -50,9 +50,14 @@ public final class ReplayStage {
     this.command = command;
   }
 
-  List<String> run(String name, String note, List<Path> files, Progress progress)
+  List<Problem> run(String name, String note, List<Path> files, Progress progress)
       throws IOException, InterruptedException {
-    return replay(name, note, files.stream().map(TraceSource::file).toList(), progress);
+    return replay(name, note, files.stream().map(TraceSource::file).toList(), progress).stream()
+        .map(text -> Problem.Kind.DIVERGED.of(name, text).withTrace(prefix(name))).toList();
+  }
+
+  private Path prefix(String suite) {
+    return failuresDir.resolve(suite.replace(' ', '-') + ItfWriter.SUFFIX);
   }
 
   /**
@@ -77,7 +82,8 @@ public final class ReplayStage {
   private String described(String suite, ReplaySuite.Summary summary) throws IOException {
     DivergenceReport report = report(
         Collections.min(summary.failures(), Comparator.comparingInt(failure -> failure.diverged().step())));
-    Path prefix = Files.createDirectories(failuresDir).resolve(suite.replace(' ', '-') + ItfWriter.SUFFIX);
+    Files.createDirectories(failuresDir);
+    Path prefix = prefix(suite);
     report.writePrefix(prefix);
     String found = summary.failures().size() + " of " + summary.traces() + " traces of suite '" + suite
         + "' diverge; the shortest, cut to where it fails, is " + prefix;

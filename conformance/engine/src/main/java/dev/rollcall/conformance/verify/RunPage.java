@@ -177,32 +177,29 @@ public final class RunPage {
       page.add(name, trace, new Comment(group));
       return;
     }
-    List<Guard> guards = falseConjuncts(trace, tried).stream()
+    List<FalseConjunct> broken = own.or(() -> manifest.entry(trace.header().model()).map(model -> model.runIn(specDir)))
+        .map(run -> falseConjuncts(run, trace, tried)).orElse(List.of());
+    List<Guard> guards = broken.stream()
         .map(c -> new Guard(c.formula(), c.module(), c.line(), c.values().entrySet().stream()
             .collect(Collectors.toMap(Map.Entry::getKey, value -> value.getValue().toString()))))
         .toList();
     List<Excerpt> definitions =
         guards.stream().flatMap(g -> text.at(g.module(), g.line()).stream()).distinct().toList();
     if (brokenGuard.isEmpty()) {
-      brokenGuard = guards.stream()
-          .map(g -> g.formula().replaceAll("\\s+", " ") + " (" + g.module() + ".tla, line " + g.line() + ")")
-          .collect(Collectors.joining(", "));
+      brokenGuard = broken.stream().map(RunPage::describe).collect(Collectors.joining(", "));
     }
     page.add(name, trace,
         new Comment(group, guards, guards.isEmpty() ? text.of(tried.replaceAll("\\(.*", "")) : definitions));
   }
 
-  /** Empty if the model is not in the manifest, or TLC cannot tell. */
-  private List<FalseConjunct> falseConjuncts(Trace trace, String tried) {
-    Optional<Manifest.Configured> model = Stream
-        .of(manifest.models(), manifest.walks(), manifest.witnesses()).<Manifest.Configured>flatMap(Collection::stream)
-        .filter(m -> m.name().equals(trace.header().model())).findFirst();
-    Optional<TlcRun> run = own.or(() -> model.map(listed -> listed.runIn(specDir)));
-    if (run.isEmpty()) {
-      return List.of();
-    }
+  static String describe(FalseConjunct guard) {
+    return guard.formula().replaceAll("\\s+", " ") + " (" + guard.module() + ".tla, line " + guard.line() + ")";
+  }
+
+  /** Returns the guards that forbid a step in the last state of a trace; empty if TLC cannot tell. */
+  static List<FalseConjunct> falseConjuncts(TlcRun run, Trace trace, String tried) {
     try {
-      return Tlc.evaluate(run.get(), spec -> falseConjuncts(spec, trace.states().get(trace.steps()), tried));
+      return Tlc.evaluate(run, spec -> falseConjuncts(spec, trace.states().get(trace.steps()), tried));
     } catch (SpecErrorException | IllegalArgumentException e) {
       return List.of();
     }

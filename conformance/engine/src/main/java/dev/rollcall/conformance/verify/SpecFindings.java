@@ -2,6 +2,7 @@ package dev.rollcall.conformance.verify;
 
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.EffectCoverage;
+import dev.rollcall.conformance.model.Pin;
 import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Verdict;
 import java.util.Collection;
@@ -24,48 +25,53 @@ record SpecFindings(
 
   /** What one job found. */
   interface Finding {
-    /** Returns what is wrong, as text for people. */
-    List<String> problems();
+    /** Returns what is wrong. */
+    List<Problem> problems();
 
     /** Returns whether the result will be the same until something that it depends on changes. */
     default boolean mayBeKept() {
-      return problems().isEmpty();
+      return problems().stream().allMatch(problem -> problem.kind() == Problem.Kind.OUTDATED);
     }
   }
 
   /**
-   * A model.
+   * A model, whatever its pins say.
    *
-   * @param taken transitions by action; empty for a model of liveness
-   * @param digest of the spec's state graph; empty for a model of liveness, or that did not pass
    * @param isSpecError whether the problem is the spec's text rather than what it says
    */
-  record Model(
-      String system, Verdict.ModelRow row, Map<String, Long> taken, String digest, boolean isSpecError,
-      List<String> problems)
+  record Model(String system, Verdict.ModelRow row, Pin pin, boolean isSpecError, List<Problem> problems)
       implements Finding {}
 
   /**
    * A model that production was taken through.
    *
+   * @param digest of the spec's state graph with which it was compared; empty if it ran beside TLC
    * @param performed steps by action
    * @param refused refused tries by action and reason
    * @param noticed variant to check to the first step at which that check noticed it
    * @param effects what its steps showed of the effects of actions
    */
   record Explored(
-      String system, Verdict.ExplorationRow row, Map<String, Long> performed,
+      String system, Verdict.ExplorationRow row, String digest, Map<String, Long> performed,
       Map<String, ? extends Map<String, Long>> refused, Map<String, Map<Check, String>> noticed,
-      EffectCoverage effects, List<String> problems)
+      EffectCoverage effects, List<Problem> problems)
       implements Finding {}
 
   /** A model that was also checked by an unpatched TLC. */
-  record Comparison(List<String> problems) implements Finding {}
+  record Comparison(List<Problem> problems) implements Finding {}
 
-  record Witness(Verdict.WitnessRow row, List<String> problems) implements Finding {}
+  /** The unmutated spec along the counterexamples of mutants. */
+  record Suspicion(List<Problem> problems) implements Finding {}
+
+  /** @param renewed the hash of the trace that was written because the committed one is outdated; else empty */
+  record Witness(Verdict.WitnessRow row, String renewed, List<Problem> problems) implements Finding {
+    boolean hasNewTrace() {
+      return !renewed.isEmpty();
+    }
+  }
 
   /** Random walks, with the hash of the traces that were written. */
-  record Walk(Verdict.WalkRow row, String traces, List<String> problems) implements Finding {}
+  record Walk(Verdict.WalkRow row, String traces, List<Problem> problems) implements Finding {}
 
   /**
    * Traces for other stores.
@@ -74,12 +80,13 @@ record SpecFindings(
    * @param suite how many it takes for every transition of the model
    * @param traces the hash of the traces that were written
    */
-  record Covering(String model, int written, int suite, String traces, List<String> problems) implements Finding {}
+  record Covering(String model, int written, int suite, String traces, List<Problem> problems) implements Finding {}
 
-  record Mutant(Verdict.MutantRow row, List<String> problems) implements Finding {}
+  /** @param steps of its counterexample */
+  record Mutant(Verdict.MutantRow row, List<String> steps, List<Problem> problems) implements Finding {}
 
   /** A proof, with the reason if it was not run; empty if it was. */
-  record Proof(Verdict.ProofRow row, String notRun, List<String> problems) implements Finding {
+  record Proof(Verdict.ProofRow row, String notRun, List<Problem> problems) implements Finding {
     @Override
     public boolean mayBeKept() {
       // A cross-check that reached its time limit may get further on a machine with less load.
@@ -92,7 +99,7 @@ record SpecFindings(
    *
    * @param isRun false if there is no prover
    */
-  record MutantProofs(boolean isRun, List<String> problems) implements Finding {
+  record MutantProofs(boolean isRun, List<Problem> problems) implements Finding {
     @Override
     public boolean mayBeKept() {
       return isRun && problems.isEmpty();
@@ -110,7 +117,7 @@ record SpecFindings(
   /** Transitions by action, over all models. */
   Map<String, Long> taken() {
     Map<String, Long> taken = new TreeMap<>();
-    models.forEach(model -> model.taken().forEach((action, count) -> taken.merge(action, count, Long::sum)));
+    models.forEach(model -> model.pin().actions().forEach((action, count) -> taken.merge(action, count, Long::sum)));
     return taken;
   }
 

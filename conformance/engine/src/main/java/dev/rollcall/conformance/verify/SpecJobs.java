@@ -1,5 +1,9 @@
 package dev.rollcall.conformance.verify;
 
+import static dev.rollcall.conformance.verify.Problem.Kind.DIVERGED;
+import static dev.rollcall.conformance.verify.Problem.Kind.OUTDATED;
+import static dev.rollcall.conformance.verify.Problem.Kind.WEAK_SPEC;
+
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.ClosedModel;
 import dev.rollcall.conformance.explore.ExplorableSystem;
@@ -39,6 +43,7 @@ import dev.rollcall.conformance.trace.TraceFiles;
 import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.verify.SpecFindings.Finding;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -82,6 +87,9 @@ final class SpecJobs {
     if (finding instanceof SpecFindings.Covering covering) {
       return covering.traces().equals(Hash.of(options.coveringDir(covering.model())));
     }
+    if (finding instanceof SpecFindings.Witness witness && witness.hasNewTrace()) {
+      return witness.renewed().equals(Hash.of(WitnessFiles.renewed(options, witness.row().name())));
+    }
     return !(finding instanceof SpecFindings.Walk walk)
         || walk.traces().equals(Hash.of(options.walksDir(walk.row().name())));
   }
@@ -94,30 +102,52 @@ final class SpecJobs {
   /** @param proofs with their proved properties, which TLC skips if the model is an instance of the proof */
   SpecFindings.Model check(Manifest.Model model, Map<Manifest.Proof, Set<String>> proofs, ProgressListener progress)
       throws IOException {
-    List<String> problems = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
     Set<String> proved = new HashSet<>();
     for (Map.Entry<Manifest.Proof, Set<String>> proof : proofs.entrySet()) {
       covers.mismatch(proof.getKey(), proof.getValue(), model).ifPresentOrElse(
-          reason -> problems.add("model " + model.name() + ": the proof " + proof.getKey().name()
-              + " does not cover it: "
-              + reason + "\nremove it from \"covers\" in " + Manifest.FILE + ", or make it an instance of the proof"),
+          reason -> problems.add(WEAK_SPEC.of(model.name(), "model " + model.name() + ": the proof "
+              + proof.getKey().name() + " does not cover it: " + reason + "\nremove it from \"covers\" in "
+              + Manifest.FILE + ", or make it an instance of the proof")),
           () -> proved.addAll(proof.getValue()));
     }
     ModelCheck.Result checked = proved.isEmpty() ? ModelCheck.run(options.specDir(), model, progress)
         : ModelCheck.run(options.specDir(), model, progress, proved, options.workDir().resolve("models"));
     RunStats stats = checked.result().stats();
     Outcome outcome = checked.result().outcome();
-    if (!checked.passed()) {
-      String shown = counterexample(model, checked.result().spec(), outcome)
-          + (model.isPinned() || !checked.result().passed() ? again("check " + model.name())
-              : "\nto pin it: " + options.command() + " check --pin " + model.name());
-      checked.problems().forEach(problem -> problems.add("model " + model.name() + ": " + problem + shown));
-    }
+    String shown = counterexample(model, checked.result().spec(), outcome) + again("check " + model.name());
+    checked.failures()
+        .forEach(text -> problems.add(refuted(model, outcome, "model " + model.name() + ": " + text + shown, options)));
     return new SpecFindings.Model(model.system(),
         new Verdict.ModelRow(model.name(), model.about(), problems.isEmpty(), outcome instanceof Outcome.Passed,
             outcome instanceof Outcome.Violated violated ? violated.property() : "", checked.properties(),
             stats.distinct(), stats.transitions(), stats.depth(), stats.seconds(), checked.result().warnings()),
-        checked.taken(), checked.digest().map(GraphDigest::toString).orElse(""), checked.isSpecError(), problems);
+        checked.pin(), checked.isSpecError(), problems);
+  }
+
+  /** Returns what TLC has found wrong, with the counterexample that was written for it, if any. */
+  static Problem refuted(Manifest.Configured entry, Outcome outcome, String text, VerifyOptions options) {
+    Problem problem = Problem.Kind.VIOLATED.of(entry.name(), text);
+    return outcome instanceof Outcome.Violated violated && !violated.counterexample().steps().isEmpty()
+        ? problem.withTrace(Counterexamples.file(entry, violated, options.counterexamplesDir())) : problem;
+  }
+
+  /** Returns whether a mutant changes one of these definitions, or is new. */
+  boolean concerns(Manifest.Mutant mutant, Set<String> definitions) {
+    return !definitions.isEmpty()
+        && (definitions.contains(mutants.definitionOf(mutant)) || counterexamples.of(mutant.name()).isEmpty());
+  }
+
+  /** Checks whether the spec itself has the violation of a mutant. Often no model has the mutant's configuration. */
+  SpecFindings.Suspicion suspect(Manifest.Mutant mutant) throws IOException {
+    Optional<CheckResult> found =
+        counterexamples.of(mutant.name()).flatMap(steps -> mutants.violationAlong(mutant, steps));
+    if (found.isEmpty()) {
+      return new SpecFindings.Suspicion(List.of());
+    }
+    Outcome outcome = found.get().outcome();
+    return new SpecFindings.Suspicion(List.of(refuted(mutant, outcome, "configuration " + mutant.cfg() + ": "
+        + ModelCheck.describe(outcome) + counterexample(mutant, found.get().spec(), outcome), options)));
   }
 
   /** Checks all properties of a model twice: as the engine does, and with an unpatched TLC. */
@@ -125,9 +155,9 @@ final class SpecJobs {
     CheckResult patched = ModelCheck.run(options.specDir(), model, progress).result();
     return new SpecFindings.Comparison(
         UnpatchedTlc.difference(ModelCheck.runOf(options.specDir(), model, progress), patched).stream()
-            .map(difference -> "model " + model.name() + ": " + difference + "\nif the model depends on a bug that "
-                + "docs/reference/tlc.md lists as corrected, avoid that construct; otherwise report this as a bug of "
-                + "the engine")
+            .map(difference -> WEAK_SPEC.of(model.name(), "model " + model.name() + ": " + difference
+                + "\nif the model depends on a bug that docs/reference/tlc.md lists as corrected, avoid that construct; "
+                + "otherwise report this as a bug of the engine"))
             .toList());
   }
 
@@ -140,17 +170,19 @@ final class SpecJobs {
     ModelExploration explored = ModelExploration.run(options.specDir(), model,
         read.map(closed -> new KnownSpec(digest.orElseThrow(), closed)), 1, factory, checks, variants, progress);
     Exploration found = explored.exploration();
-    List<String> problems = new ArrayList<>();
+    List<Problem> problems = new ArrayList<>();
     if (found.divergence().isPresent()) {
-      problems.add(described(found.divergence().get()));
+      problems.add(DIVERGED.of(model.name(), described(found.divergence().get()))
+          .withTrace(found.divergence().get().file(options.failuresDir())));
     } else if (!explored.contradiction().isEmpty()) {
       // Without a pinned digest, production would only be explored beside TLC.
       String pin = model.digestOf(options.specDir()).isPresent() ? ""
           : "\nonce the spec is as it should be: " + options.command() + " check --pin " + model.name();
-      problems.add("model " + model.name() + ": " + explored.contradiction() + pin + again("explore " + model.name()));
+      problems.add(DIVERGED.of(model.name(),
+          "model " + model.name() + ": " + explored.contradiction() + pin + again("explore " + model.name())));
     } else if (!found.passed() && !(found.tlc().outcome() instanceof Outcome.Violated)) {
-      problems.add("the exploration of model " + model.name() + " on the implementation did not finish: "
-          + ModelCheck.describe(found.tlc().outcome()) + again("explore " + model.name()));
+      problems.add(DIVERGED.of(model.name(), "the exploration of model " + model.name() + " on the implementation did "
+          + "not finish: " + ModelCheck.describe(found.tlc().outcome()) + again("explore " + model.name())));
     }
     return new SpecFindings.Explored(model.system(),
         new Verdict.ExplorationRow(model.name(), problems.isEmpty(), found.performed(),
@@ -158,7 +190,7 @@ final class SpecJobs {
             found.faults().total(Kind.UNKNOWN_COMMITTED, Kind.UNKNOWN_NOT_COMMITTED),
             found.faults().total(Kind.UNAVAILABLE, Kind.CONFLICT), found.audited(), found.hiddenStates(),
             found.reachedAgain()),
-        found.coverage().counts(), found.coverage().refusals().counts(), found.noticed(), found.effects(), problems);
+        digest.map(GraphDigest::toString).orElse(""), found.coverage().counts(), found.coverage().refusals().counts(), found.noticed(), found.effects(), problems);
   }
 
   /** Mutants of production that are tried in this model. */
@@ -228,11 +260,20 @@ final class SpecJobs {
     Witnesses.Result found = witnessFiles.find(witnesses, witness);
     // Only a search shows that no trace is shorter.
     Witnesses.Result shortest = found.passed() && options.set() == ModelSet.FULL ? witnesses.find(witness) : found;
-    List<String> problems = new ArrayList<>();
-    shortest.problems().forEach(problem -> problems.add("witness " + witness.name() + ": " + problem));
-    witnessFiles.difference(found, options.command() + " export --witnesses").ifPresent(problems::add);
-    int states = found.trace().map(trace -> trace.states().size()).orElse(0);
-    return new SpecFindings.Witness(new Verdict.WitnessRow(witness.name(), shortest.passed(), states), problems);
+    Problem.Kind kind = shortest.trace().isPresent() ? OUTDATED : WEAK_SPEC;
+    List<Problem> problems = new ArrayList<>();
+    shortest.problems().forEach(text -> problems.add(kind.of(witness.name(), "witness " + witness.name() + ": " + text)));
+    witnessFiles.difference(found, options.command() + " export --witnesses")
+        .ifPresent(text -> problems.add(OUTDATED.of(witness.name(), text)));
+    Optional<Trace> trace = (shortest.passed() ? found : shortest).trace();
+    String renewed = "";
+    if (!problems.isEmpty() && trace.isPresent()) {
+      Path file = WitnessFiles.renewed(options, witness.name());
+      Files.createDirectories(file.resolveSibling(""));
+      renewed = Hash.of(Files.writeString(file, WitnessFiles.text(witness, trace.get())));
+    }
+    return new SpecFindings.Witness(new Verdict.WitnessRow(witness.name(), trace.isPresent(),
+        trace.map(steps -> steps.states().size()).orElse(0)), renewed, problems);
   }
 
   /** @param hasModelPassed whether the unmutated model of the mutant has passed in this run */
@@ -241,8 +282,9 @@ final class SpecJobs {
       SpecMutants.Result result = counterexamples.of(mutant.name()).filter(steps -> options.set() != ModelSet.FULL)
           .flatMap(steps -> mutants.follow(mutant, steps))
           .orElseGet(() -> hasModelPassed ? mutants.runWithoutBaseline(mutant) : mutants.run(mutant));
-      return result.killed()
-          ? new SpecFindings.Mutant(new Verdict.MutantRow(mutant.name(), true, mutant.violates(), List.of()), List.of())
+      return result.killed() && result.result().outcome() instanceof Outcome.Violated violated
+          ? new SpecFindings.Mutant(new Verdict.MutantRow(mutant.name(), true, mutant.violates(), List.of()),
+              StoredCounterexamples.steps(violated.counterexample()), List.of())
           : survived(mutant, result.what(), result.finding());
     } catch (BadManifestException e) {
       // A finding like any other: the rest of the run shows more.
@@ -251,9 +293,9 @@ final class SpecJobs {
   }
 
   private SpecFindings.Mutant survived(Manifest.Mutant mutant, String what, String finding) {
-    return new SpecFindings.Mutant(new Verdict.MutantRow(mutant.name(), false, finding, List.of()),
-        List.of("spec mutant " + mutant.name() + " (" + what + ") was not refuted by " + mutant.violates() + ": "
-            + finding + again("mutants " + mutant.name() + " --in spec")));
+    return new SpecFindings.Mutant(new Verdict.MutantRow(mutant.name(), false, finding, List.of()), List.of(),
+        List.of(WEAK_SPEC.of(mutant.name(), "spec mutant " + mutant.name() + " (" + what + ") was not refuted by "
+            + mutant.violates() + ": " + finding + again("mutants " + mutant.name() + " --in spec"))));
   }
 
   private String again(String arguments) {
@@ -267,9 +309,9 @@ final class SpecJobs {
     TraceHeader header = walk.header(result.spec()).withSeed(Long.toString(options.seed()));
     List<Trace> traces = result.traces().stream().map(states -> new Trace(header, states)).toList();
     TraceFiles.write(options.walksDir(walk.name()), traces);
-    List<String> problems = result.outcome() instanceof Outcome.Passed ? List.of()
-        : List.of("walk " + walk.name() + ": " + ModelCheck.describe(result.outcome())
-            + counterexample(walk, result.spec(), result.outcome()));
+    List<Problem> problems = result.outcome() instanceof Outcome.Passed ? List.of()
+        : List.of(refuted(walk, result.outcome(), "walk " + walk.name() + ": " + ModelCheck.describe(result.outcome())
+            + counterexample(walk, result.spec(), result.outcome()), options));
     return new SpecFindings.Walk(new Verdict.WalkRow(walk.name(), problems.isEmpty(), traces.size(),
         traces.stream().mapToLong(Trace::steps).sum()), Hash.of(options.walksDir(walk.name())), problems);
   }

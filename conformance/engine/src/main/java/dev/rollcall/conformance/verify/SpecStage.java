@@ -5,11 +5,15 @@ import dev.rollcall.conformance.explore.ClosedExplorer;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.GraphDigest;
 import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.Definitions;
+import dev.rollcall.conformance.model.Definitions.Change;
 import dev.rollcall.conformance.model.Hash;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.ModuleFiles;
 import dev.rollcall.conformance.model.Pins;
+import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
@@ -17,10 +21,10 @@ import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.WalkOptions;
 import dev.rollcall.conformance.verify.SpecFindings.Finding;
 import dev.rollcall.conformance.verify.SpecJobs.ClosedModelCache;
-import dev.rollcall.conformance.verify.Verification.Problems;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -34,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -41,16 +46,16 @@ import java.util.stream.Stream;
  * from there, if nothing that it depends on has changed.
  */
 final class SpecStage {
-  /** When a job has its turn: the cheapest first, and what needs TLC's digest of a model after that. */
+  /** The kinds of jobs, the cheapest first; see {@link #turns}. */
   enum Turn {
-    /** An edit of a guard changes the counts of all models, and only a proof says at once what that means. */
+    /** After an edit of the spec, the jobs that find its likely faults soonest; see {@link #firstAfterEdit}. */
+    EDITED("edited definitions"),
     PROOFS("proofs"),
-    /** Production, where the spec's state graph is known. */
     PRODUCTION("conformance"),
     MODELS("models"),
     /** Only in the full set. */
     UNPATCHED("unpatched TLC"),
-    /** Production with failing stores, with mutants, and where the spec has changed. */
+    /** Production with failing stores and with mutants. */
     THE_REST_OF_PRODUCTION("store failures, mutants"),
     THE_REST("walks, witnesses, mutants");
 
@@ -89,7 +94,9 @@ final class SpecStage {
   private final Map<String, Finding> found = new ConcurrentHashMap<>();
   private final List<String> kept;
   private final List<Job> all;
-  private final List<Job> left = new ArrayList<>();
+  private final List<Change> changes;
+  private final GeneratedFiles generated;
+  private final int workersOfProof;
   /** By the names of jobs, the hashes of what they depend on as the run began. */
   private final Map<String, String> version;
 
@@ -102,15 +109,42 @@ final class SpecStage {
     this.earlier = new KeptResults(options.keptDir());
     Dependencies on = new Dependencies(options.specDir());
     this.jobs = new SpecJobs(options, systems, new ClosedModelCache(options, on, earlier));
+    this.changes = Definitions.changed(options.specDir());
+    this.generated = new GeneratedFiles(options, manifest);
     this.all = jobs(on);
     this.version = version();
     for (Job job : all) {
       Optional<Finding> known = options.fresh() ? Optional.empty()
           : cached(version.get(job.name), job).or(() -> job.wider.flatMap(hash -> cached(hash.get(), job)));
-      known.ifPresentOrElse(finding -> found.put(job.name, finding), () -> left.add(job));
+      known.ifPresent(finding -> found.put(job.name, finding));
     }
+    this.workersOfProof =
+        (int) Math.max(1, options.threads() / Math.max(1, left().filter(job -> job.turn == Turn.PROOFS).count()));
     this.kept = found.keySet().stream().sorted().toList();
     earlier.prune();
+  }
+
+  private Stream<Job> left() {
+    return all.stream().filter(job -> !found.containsKey(job.name));
+  }
+
+  List<Change> changes() {
+    return changes;
+  }
+
+  /** Returns whether the spec has changed since the pins of this set were written, as far as that is known. */
+  boolean isEdited() {
+    return !changes.isEmpty() || manifest.modelsOf(options.set()).stream()
+        .anyMatch(model -> !model.specHash().equals(Pins.STALE) && model.isEdited(options.specDir()));
+  }
+
+  /** Returns the turns in their order. Production precedes TLC only if all digests belong to the current spec. */
+  List<Turn> turns() {
+    List<Turn> turns = new ArrayList<>(List.of(Turn.values()));
+    if (manifest.modelsOf(options.set()).stream().anyMatch(model -> !model.liveness() && digest(model).isEmpty())) {
+      Collections.swap(turns, turns.indexOf(Turn.PRODUCTION), turns.indexOf(Turn.MODELS));
+    }
+    return turns;
   }
 
   private Optional<Finding> cached(String hash, Job job) {
@@ -122,7 +156,7 @@ final class SpecStage {
     List<Job> all = new ArrayList<>();
     manifest.proofsOf(options.set()).forEach(proof -> all.add(new Job(proof.name(), proof, Turn.PROOFS,
         SpecFindings.Proof.class, () -> on.hash(proof, ProofJob.library(), ProofJob.effort(options.set())),
-        progress -> new ProofJob(options).run(proof, workersOfProof()))));
+        progress -> new ProofJob(options).run(proof, workersOfProof))));
     List<Manifest.Model> models = manifest.modelsOf(options.set());
     models.stream().sorted(Comparator.comparingLong(Manifest.Model::transitions)).forEach(model -> all.add(new Job(
         model.name(), model, Turn.MODELS, SpecFindings.Model.class, () -> hash(model, on),
@@ -146,9 +180,20 @@ final class SpecStage {
         SpecFindings.Witness.class, () -> on.hash(witness, jobs.committed(witness), searches),
         progress -> jobs.find(witness))));
     addMutantProofs(on, all);
-    manifest.mutantsOf(options.set()).forEach(mutant -> all.add(new Job(mutant.name(), mutant, Turn.THE_REST,
-        SpecFindings.Mutant.class, () -> on.hash(mutant, mutant.file(options.specDir()), searches),
-        progress -> jobs.run(mutant, hasModelPassed(mutant)))));
+    Set<String> changed = changes.stream().map(Change::name).collect(Collectors.toSet());
+    for (Manifest.Mutant mutant : manifest.mutants()) {
+      // The mutants of an edited definition run in any set, or a larger one could fail for them later.
+      boolean isAffected = jobs.concerns(mutant, changed);
+      if (isAffected) {
+        all.add(new Job(mutant.name() + " unmutated", mutant, Turn.EDITED, SpecFindings.Suspicion.class,
+            () -> on.hash(mutant, "unmutated"), progress -> jobs.suspect(mutant)));
+      }
+      if (isAffected || options.set().includes(mutant.set())) {
+        all.add(new Job(mutant.name(), mutant, Turn.THE_REST, SpecFindings.Mutant.class,
+            () -> on.hash(mutant, mutant.file(options.specDir()), searches),
+            progress -> jobs.run(mutant, hasModelPassed(mutant))));
+      }
+    }
     return all;
   }
 
@@ -190,31 +235,19 @@ final class SpecStage {
     }
   }
 
-  private int workersOfProof() {
-    long proofs = left.stream().filter(job -> job.turn == Turn.PROOFS).count();
-    return (int) Math.max(1, options.threads() / proofs);
-  }
-
   /** Quick models first, from small to large; then the others from large to small, so that all threads end together. */
   private static long placeOnProduction(Manifest.Model model) {
     return model.set() == ModelSet.QUICK ? model.transitions() : Long.MAX_VALUE - model.transitions();
   }
 
-  /**
-   * Production is explored at once where the digest of the spec's state graph is pinned, and after TLC elsewhere.
-   * Failing stores and mutants take much longer, so they have a turn of their own.
-   */
+  /** Failing stores and mutants take much longer than the steps, so they have a turn of their own. */
   private void addExplorations(Manifest.Model model, Dependencies on, List<Job> all) {
-    Optional<GraphDigest> pinned = model.digestOf(options.specDir());
     ExploreOptions checks = jobs.checksOf(model);
-    boolean isThorough = jobs.isThorough(model);
-    if (pinned.isPresent() || !isThorough) {
-      Set<Check> steps = ClosedExplorer.CHECKS;
-      all.add(new Job(nameOfSteps(model), model, pinned.isPresent() ? Turn.PRODUCTION : Turn.THE_REST_OF_PRODUCTION,
-          SpecFindings.Explored.class, () -> on.hashWithProduction(model, steps),
-          progress -> jobs.explore(model, digest(model), checks.withChecks(steps), List.of(), progress)));
-    }
-    if (isThorough) {
+    Set<Check> steps = ClosedExplorer.CHECKS;
+    all.add(new Job(nameOfSteps(model), model, Turn.PRODUCTION, SpecFindings.Explored.class,
+        () -> on.hashWithProduction(model, steps),
+        progress -> jobs.explore(model, digest(model), checks.withChecks(steps), List.of(), progress)));
+    if (jobs.isThorough(model)) {
       Function<ExploreOptions, Supplier<String>> hash =
           how -> () -> on.hashWithProduction(model, how.checks(), how.skipsEqualWork(), model.mutants());
       all.add(new Job(nameOfFaults(model), model, Turn.THE_REST_OF_PRODUCTION, SpecFindings.Explored.class,
@@ -235,11 +268,10 @@ final class SpecStage {
     return "traces of " + model.name();
   }
 
-  /** The digest of a model's graph, as it is pinned or as TLC has found it by now. */
+  /** The digest of a model's graph, as TLC has found it by now or else as it is pinned. */
   private Optional<GraphDigest> digest(Manifest.Model model) {
-    return model.digestOf(options.specDir()).or(() -> Optional.ofNullable(found.get(model.name()))
-        .map(SpecFindings.Model.class::cast).map(SpecFindings.Model::digest).filter(digest -> !digest.isEmpty())
-        .map(GraphDigest::parse));
+    return found.get(model.name()) instanceof SpecFindings.Model checked && !checked.pin().digest().isEmpty()
+        ? Optional.of(GraphDigest.parse(checked.pin().digest())) : model.digestOf(options.specDir());
   }
 
   /**
@@ -250,7 +282,7 @@ final class SpecStage {
    */
   void requireReadableSpec() {
     WalkOptions oneStep = new WalkOptions(options.seed(), 1, 1);
-    left.stream().filter(job -> job.type != SpecFindings.Explored.class).findFirst().map(Job::entry)
+    left().filter(job -> job.type != SpecFindings.Explored.class).findFirst().map(Job::entry)
         .map(entry -> entry.runIn(options.specDir()))
         .map(run -> Tlc.walk(run, oneStep).outcome()).filter(Outcome.SpecError.class::isInstance)
         .ifPresent(error -> {
@@ -260,12 +292,62 @@ final class SpecStage {
 
   /** Runs the jobs that have this turn and that no earlier run has done, until there are enough problems. */
   void run(Turn turn) throws InterruptedException {
-    List<Job> meant = left.stream().filter(job -> job.turn == turn).toList();
+    if (turn == Turn.THE_REST_OF_PRODUCTION) {
+      // A pinned digest was trusted before TLC ran. If it was wrong, production is compared with the right one.
+      manifest.modelsOf(options.set()).forEach(model -> List.of(nameOfSteps(model), nameOfFaults(model)).forEach(name -> {
+        if (found.get(name) instanceof SpecFindings.Explored explored && explored.row().passed()
+            && !explored.digest().isEmpty() && !digest(model).equals(Optional.of(GraphDigest.parse(explored.digest())))) {
+          found.remove(name);
+        }
+      }));
+    }
+    List<Job> meant = turn == Turn.EDITED ? firstAfterEdit() : left().filter(job -> job.turn == turn
+        || (turn == Turn.THE_REST_OF_PRODUCTION && job.turn == Turn.PRODUCTION)).toList();
     if (!meant.isEmpty()) {
       try (Progress shown = progress.apply(turn.title, meant.size())) {
-        Jobs.run(options.threads(), meant.stream().map(job -> running(job, shown)).toList(), problems::areEnough);
+        // The jobs of one entry run one after the other: the exploration of a model needs TLC's digest of it.
+        Map<Object, List<Job>> byEntry =
+            meant.stream().collect(Collectors.groupingBy(Job::entry, LinkedHashMap::new, Collectors.toList()));
+        Jobs.run(options.threads(), byEntry.values().stream().map(group -> (Callable<Object>) () -> {
+          for (Job job : group) {
+            run(job, shown);
+          }
+          return group;
+        }).toList(), problems::areEnough);
       }
     }
+    all.stream().filter(job -> job.turn == turn).map(job -> found.get(job.name)).forEach(finding -> {
+      if (finding instanceof SpecFindings.Model model) {
+        problems.add(generated.outdated(model));
+      } else if (finding instanceof SpecFindings.Witness witness && kept.contains(witness.row().name())) {
+        problems.add(witness.problems());
+      }
+    });
+    if (turn == Turn.MODELS) {
+      problems.modelsChecked();
+    }
+  }
+
+  /**
+   * Returns the edited quick models in the order of the manifest, each with TLC and then with production. After the first
+   * come one proof about an edited module, and the counterexamples of the edited definitions' mutants.
+   */
+  private List<Job> firstAfterEdit() {
+    List<Job> first = new ArrayList<>();
+    for (Manifest.Model model : manifest.modelsOf(ModelSet.QUICK)) {
+      if (model.isEdited(options.specDir()) && !model.liveness() && proofsCovering(model).findAny().isEmpty()) {
+        left().filter(job -> job.entry.equals(model) && (job.turn == Turn.MODELS || job.turn == Turn.PRODUCTION))
+            .forEach(first::add);
+      }
+    }
+    List<Job> second = left().filter(job -> job.turn == Turn.PROOFS && !first.isEmpty())
+        .filter(job -> changes.isEmpty() || changes.stream()
+            .anyMatch(change -> ModuleFiles.of(options.specDir(), job.entry.module()).contains(change.module())))
+        .limit(1).collect(Collectors.toCollection(ArrayList::new));
+    problems.awaitProof(!second.isEmpty());
+    left().filter(job -> job.turn == Turn.EDITED).forEach(second::add);
+    first.addAll(Math.min(1, first.size()), second);
+    return first;
   }
 
   /** Returns whether a turn has checked anything, now or in an earlier run. */
@@ -275,21 +357,47 @@ final class SpecStage {
             finding -> finding != null && !(finding instanceof SpecFindings.Proof proof && !proof.row().passed()));
   }
 
-  private Callable<Finding> running(Job job, Progress shown) {
-    return () -> {
-      String name = job.name;
-      shown.at(name, "");
-      String asked = job.hash.get();
-      Finding finding = job.work.run(shown.tlc(name));
-      found.put(name, finding);
+  private void run(Job job, Progress shown) throws IOException {
+    if (!isNeeded(job)) {
+      shown.done(job.name);
+      return;
+    }
+    shown.at(job.name, "");
+    String asked = job.hash.get();
+    try {
+      Finding finding = job.work.run(shown.tlc(job.name));
+      found.put(job.name, finding);
       problems.add(finding.problems());
       // If the spec was edited meanwhile, it is not known which version this is about.
       if (finding.mayBeKept() && asked.equals(job.hash.get())) {
         earlier.keep(asked, finding);
       }
-      shown.done(name);
-      return finding;
-    };
+    } catch (UnreplayableTraceException e) {
+      unfit(job.entry.name(), e);
+    }
+    if (job.turn == Turn.PROOFS) {
+      problems.awaitProof(false);
+    }
+    shown.done(job.name);
+  }
+
+  /** After an edit, an action or a variable that production lacks is a divergence, and not bad input. */
+  void unfit(String subject, UnreplayableTraceException e) {
+    if (!isEdited()) {
+      throw e;
+    }
+    problems.add(List.of(Problem.Kind.DIVERGED.of(subject, String.valueOf(e.getMessage()))));
+  }
+
+  /** A job is left out only after a failure, when it could add nothing. */
+  private boolean isNeeded(Job job) {
+    if (job.type == SpecFindings.Explored.class) {
+      return !problems.areWindingUp()
+          && !(found.get(job.entry.name()) instanceof SpecFindings.Model model && !model.row().explored())
+          && !(found.get(nameOfSteps((Manifest.Model) job.entry)) instanceof SpecFindings.Explored steps
+              && !steps.row().passed());
+    }
+    return job.turn == Turn.MODELS || job.turn == Turn.EDITED || !problems.areWindingUp() || problems.awaitsProof();
   }
 
   private Map<String, String> version() {
@@ -303,8 +411,8 @@ final class SpecStage {
   /** Jobs that ran before and after an edit verify no version as a whole. */
   void requireSameVersion() {
     if (!version.equals(version())) {
-      problems.add(List.of("the spec or its traces were edited during this run, so no version of them is verified as a "
-          + "whole; run it again"));
+      problems.add(List.of(Problem.Kind.INCONSISTENT.of("", "the spec or its traces were edited during this run, so no "
+          + "version of them is verified as a whole; run it again")));
     }
   }
 

@@ -24,6 +24,7 @@ public record StageResult(String stage, String evidence, Set<String> properties)
   static StageResult of(SpecStage.Turn turn, SpecFindings found) {
     List<SpecFindings.Explored> explored = found.explorations();
     return switch (turn) {
+      case EDITED -> throw new IllegalArgumentException("the jobs of this turn are reported with their own stages");
       case PROOFS -> {
         List<SpecFindings.Proof> run = found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).toList();
         yield new StageResult("proofs", count(run.size(), "specification") + ", for any size",

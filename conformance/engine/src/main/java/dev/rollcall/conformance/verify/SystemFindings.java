@@ -6,7 +6,7 @@ import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.TraceFiles;
-import dev.rollcall.conformance.verify.Verification.Problems;
+import dev.rollcall.conformance.verify.Problem.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,23 +27,20 @@ final class SystemFindings {
   private final VerifyOptions options;
   private final BiFunction<String, Integer, Progress> progress;
   private final Problems problems;
-  private final List<Path> witnesses;
+  /** The current trace of each witness that was replayed. */
+  private List<Path> witnesses = List.of();
   private final ReplayStage replay;
   /** One for each store that traces are replayed on, the usual one first. */
   private final List<ReplayStage> stages = new ArrayList<>();
   private final List<Verdict.NotRun> notRun = new ArrayList<>();
 
-  /**
-   * @param witnesses the committed traces of this system
-   */
-  SystemFindings(String name, Implementation implementation, List<Path> witnesses, VerifyOptions options,
+  SystemFindings(String name, Implementation implementation, VerifyOptions options,
       BiFunction<String, Integer, Progress> progress, Problems problems) {
     this.name = name;
     this.implementation = implementation;
     this.options = options;
     this.progress = progress;
     this.problems = problems;
-    this.witnesses = witnesses;
     this.replay = new ReplayStage(
         implementation.factory(), options.threads(), options.failuresDir(), options.command() + " replay");
     stages.add(replay);
@@ -53,10 +50,13 @@ final class SystemFindings {
     return name;
   }
 
-  void replayWitnesses() throws IOException, InterruptedException {
-    if (!witnesses.isEmpty()) {
+  /** Replays those of the witnesses' traces that were not replayed yet. */
+  void replayWitnesses(List<Path> traces) throws IOException, InterruptedException {
+    List<Path> left = traces.stream().filter(trace -> !witnesses.contains(trace)).toList();
+    witnesses = traces;
+    if (!left.isEmpty()) {
       try (Progress shown = progress.apply("replay " + name, 1)) {
-        problems.add(replay.run("witnesses of " + name, "", witnesses, shown));
+        problems.add(replay.run((left.size() < traces.size() ? "new " : "") + "witnesses of " + name, "", left, shown));
       }
     }
   }
@@ -91,8 +91,8 @@ final class SystemFindings {
     stages.add(stage);
     try (Progress shown = progress.apply(store.name() + " " + name, 1 + covering.size())) {
       if (!store.asking().isEmpty() && (witnesses.isEmpty() || covering.isEmpty())) {
-        problems.add(List.of(store.name() + ": there are no witnesses of " + name
-            + ", or no model is marked as covering in the manifest"));
+        problems.add(List.of(Kind.WEAK_SPEC.of(name, store.name() + ": there are no witnesses of " + name
+            + ", or no model is marked as covering in the manifest")));
       }
       if (!witnesses.isEmpty()) {
         problems.add(stage.run(store.name() + " witnesses of " + name, "", witnesses, shown));
@@ -112,23 +112,24 @@ final class SystemFindings {
         + "; refusals are checked once per state, to save round trips";
   }
 
-  /** Adds what was not tried, so that nothing shows it, and mutants that were not noticed. */
+  /** Adds what was not tried, so that nothing shows it, and mutants that were not killed. */
   void requireEvidence(SpecFindings all) {
-    SpecFindings spec = all.of(name);
-    List<String> missing = new ArrayList<>();
-    spec.neverTaken()
-        .forEach(action -> missing.add("action " + action + " never fires in any model of " + name + " in this set"));
-    new TreeSet<>(replay.coverage().missing(spec.taken().keySet()))
-        .forEach(action -> missing.add("action " + action + " was never replayed on the implementation of " + name));
-    if (spec.explorations().stream().allMatch(explored -> explored.row().passed())) {
-      missing.addAll(effects(spec).missing());
-      spec.coverage().refusals().missing(implementation.factory().refusalReasons())
-          .forEach(reason -> missing.add("the implementation never refused " + reason
-              + " in any model of this set, so that refusal is untested"));
+    if (problems.reach(Kind.DIVERGED)) {
+      // Checks were cut short, so most of what is missing would be a consequence.
+      return;
     }
-    listedMutants(spec).stream().filter(mutant -> !mutant.killed())
-        .forEach(mutant -> missing.add("implementation mutant "
-            + mutant.name() + " was not killed by exploration: " + mutant.by()));
+    SpecFindings spec = all.of(name);
+    List<Problem> missing = new ArrayList<>();
+    spec.neverTaken().forEach(action -> missing.add(
+        Kind.WEAK_SPEC.of(action, "action " + action + " never fires in any model of " + name + " in this set")));
+    new TreeSet<>(replay.coverage().missing(spec.taken().keySet())).forEach(action -> missing.add(
+        Kind.WEAK_SPEC.of(action, "action " + action + " was never replayed on the implementation of " + name)));
+    missing.addAll(Kind.UNTESTED.of(name, effects(spec).missing()));
+    spec.coverage().refusals().missing(implementation.factory().refusalReasons())
+        .forEach(reason -> missing.add(Kind.UNTESTED.of(name, "the implementation never refused " + reason
+            + " in any model of this set, so that refusal is untested")));
+    listedMutants(spec).stream().filter(mutant -> !mutant.killed()).forEach(mutant -> missing.add(Kind.UNTESTED
+        .of(mutant.name(), "implementation mutant " + mutant.name() + " was not killed by exploration: " + mutant.by())));
     problems.add(missing);
   }
 

@@ -28,6 +28,11 @@ public final class WitnessFiles {
     return directory.resolve(witness.name() + ItfWriter.SUFFIX);
   }
 
+  /** Returns where a run writes the trace of a witness whose committed one is outdated. */
+  static Path renewed(VerifyOptions options, String witness) {
+    return options.workDir().resolve("renewed").resolve(witness + ItfWriter.SUFFIX);
+  }
+
   /**
    * Returns what TLC finds along the committed trace; or by a search, if none is committed that can be read and fits.
    */
@@ -70,7 +75,7 @@ public final class WitnessFiles {
     return strays;
   }
 
-  private static String text(Manifest.Witness witness, Trace trace) {
+  static String text(Manifest.Witness witness, Trace trace) {
     Trace committed = new Trace(trace.header().withNote("story", witness.story()), trace.states());
     return ItfWriter.toString(committed, ItfWriter.Layout.READABLE);
   }

@@ -95,7 +95,11 @@ function failures() {
     return element("li", {}, rest.length ? element("details", {open: !first && !i}, element("summary", {}, line),
       element("pre", {}, rest.join("\n").replace(/^\n+/, ""))) : line);
   }));
-  return (first || problems.length) && section("failures", "What failed", first ? failure(first) : list,
-    first && problems.length ? element("details", {open: problems.length > 1},
+  const {text: answer, trace} = verdict?.answer ?? {};
+  // A trace that is not the cause is only one of the other problems.
+  const cause = first && (trace || !answer) ? failure(first) : answer ? element("pre", {}, answer) : list;
+  const changed = trace && answer.match(/^Changed definitions: .*(\n  \S.*)*/m);
+  return (first || problems.length) && section("failures", "What failed", changed ? element("p", {}, changed[0]) : "", cause,
+    cause !== list && problems.length ? element("details", {open: !answer && problems.length > 1},
       element("summary", {}, `All problems (${problems.length})`), list) : "");
 }

@@ -27,7 +27,9 @@ function commit() {
 }
 
 function conclusion() {
-  if (!verdict.verified) {
+  if (!verdict.verified && verdict.answer?.text) {
+    return `${verdict.answer.text.split(/[:.]/)[0]}.`;
+  } else if (!verdict.verified) {
     return `The run found ${counted(verdict.problems.length, "problem")}.`
       + (verdict.problems.length > 1 ? " They may have the same cause." : "");
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.EffectCoverage;
+import dev.rollcall.conformance.model.Pin;
 import dev.rollcall.conformance.report.Verdict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,15 +12,16 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class KeptResultsTest {
   private static final SpecFindings.Model MODEL = new SpecFindings.Model("door",
       new Verdict.ModelRow("Small", "2 nodes", true, true, "", List.of("Safe"), 21, 24, 9, 1.25),
-      Map.of("Acquire", 12L), "00ff", false, List.of());
+      new Pin(21, 24, 9, "00ff", "ab", new TreeMap<>(Map.of("Acquire", 12L)), new TreeMap<>()), false, List.of());
   private static final SpecFindings.Explored EXPLORED = new SpecFindings.Explored("door",
-      new Verdict.ExplorationRow("Small", true, 1, 2, 3, 4, 5, 6, 7, 8), Map.of("Acquire", 12L),
+      new Verdict.ExplorationRow("Small", true, 1, 2, 3, 4, 5, 6, 7, 8), "00ff", Map.of("Acquire", 12L),
       Map.of("Acquire", Map.of("OCCUPIED", 3L)),
       Map.of("Acquire.free", Map.of(Check.REFUSAL, "Acquire(c1)")),
       new EffectCoverage(Map.of("Acquire alone", true), Map.of("Acquire.wipes-uses", "Acquire(c1)")), List.of());

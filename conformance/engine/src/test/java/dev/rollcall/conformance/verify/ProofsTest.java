@@ -11,7 +11,6 @@ import dev.rollcall.conformance.report.Verdict.CrossCheckRow;
 import dev.rollcall.conformance.report.Verdict.ProofRow;
 import dev.rollcall.conformance.report.Verdict.ProvedProperty;
 import dev.rollcall.conformance.verify.SpecStage.Turn;
-import dev.rollcall.conformance.verify.Verification.Problems;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -175,9 +174,9 @@ class ProofsTest {
     write("models.json", manifest.formatted("\"Few\""));
     assertThat(proof().problems()).isEmpty();
     write("models.json", manifest.formatted("\"TypeOK\""));
-    assertThat(proof().problems()).hasSize(2).anySatisfy(problem -> assertThat(problem)
+    assertThat(proof().problems()).hasSize(2).anySatisfy(problem -> assertThat(problem.text())
         .startsWith("Safety: Few is not proved, because it uses RECURSIVE Size"))
-        .anySatisfy(problem -> assertThat(problem)
+        .anySatisfy(problem -> assertThat(problem.text())
             .startsWith("Safety: TypeOK is proved now"));
   }
 
@@ -190,8 +189,8 @@ class ProofsTest {
     assertThat(proof().problems()).isEmpty();
     write("models.json", manifest.formatted(""));
     assertThat(proof().problems()).satisfiesExactly(
-        problem -> assertThat(problem).startsWith("Safety: Few is not proved, because it counts"),
-        problem -> assertThat(problem).contains("after Enter(c = ", "TLC confirms this counterexample."));
+        problem -> assertThat(problem.text()).startsWith("Safety: Few is not proved, because it counts"),
+        problem -> assertThat(problem.text()).contains("after Enter(c = ", "TLC confirms this counterexample."));
     write("models.json", manifest.formatted("\"Few\""));
     assertThat(proof().problems()).isEmpty();
     write("Room.cfg", CONFIGURATION);
@@ -218,7 +217,7 @@ class ProofsTest {
     write("Rush.cfg", CONFIGURATION + "CONSTANT Enter <- Rush\n");
     write("models.json", manifest.replaceFirst("Room.cfg", "Rush.cfg"));
     assertThat(run(false).models()).singleElement().satisfies(model -> {
-      assertThat(model.problems().get(0))
+      assertThat(model.problems().get(0).text())
           .startsWith("model Small: the proof Safety does not cover it: the next-state relation is not the one");
       assertThat(model.row().violated()).isEqualTo("HolderIsInside");
     });
@@ -269,7 +268,7 @@ class ProofsTest {
     List<Manifest.Proof> proofs = Manifest.read(options.specDir()).proofs();
     Function<String, List<String>> run = unproved -> new ProofJob(options).run(proofs, List.of(new Manifest.Mutant(
         "Enter.free", "holder = None", null, null, "Room", "Room.cfg", ModelSet.QUICK, "HolderIsInside", unproved)))
-        .problems();
+        .problems().stream().map(Problem::text).toList();
     assertThat(run.apply("")).isEmpty();
     assertThat(run.apply("counts")).singleElement().asString()
         .startsWith("proof of mutant Enter.free: HolderIsInside may not hold after Enter, though ")

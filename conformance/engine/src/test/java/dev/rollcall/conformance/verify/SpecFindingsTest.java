@@ -2,9 +2,11 @@ package dev.rollcall.conformance.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.conformance.model.Pin;
 import dev.rollcall.conformance.report.Verdict;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class SpecFindingsTest {
@@ -14,8 +16,8 @@ class SpecFindingsTest {
   }
 
   private static SpecFindings.Model model(String system, Map<String, Long> taken) {
-    return new SpecFindings.Model(system, new Verdict.ModelRow("M", "", true, true, "", List.of(), 1, 1, 1, 1), taken,
-        "", false, List.of());
+    return new SpecFindings.Model(system, new Verdict.ModelRow("M", "", true, true, "", List.of(), 1, 1, 1, 1), 
+        new Pin(1, 1, 1, "", "", new TreeMap<>(taken), new TreeMap<>()), false, List.of());
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.verify.Verification.Problems;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,7 +25,7 @@ class UnpatchedComparisonTest extends DoorVerification {
     Problems problems = new Problems(false, problem -> {});
     new SpecStage(full(), SYSTEMS, door.manifest(), (stage, jobs) -> Progress.NONE, problems)
         .run(SpecStage.Turn.UNPATCHED);
-    return problems.all();
+    return problems.all().stream().map(Problem::text).toList();
   }
 
   @Test

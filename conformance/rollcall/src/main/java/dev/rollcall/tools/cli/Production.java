@@ -1,9 +1,13 @@
 package dev.rollcall.tools.cli;
 
+import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.conformance.verify.OtherStore;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.migration.ActorActions;
+import dev.rollcall.migration.TakeDueActor;
+import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.protocol.Protocol;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
@@ -21,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The systems that are verified: the protocol as shipped, its timing, and actors and elections on it, each with its
@@ -53,6 +58,26 @@ final class Production {
         TimingMutants.all()));
     byName.put("ownership", new Implementation(new OwnershipFactory(), OwnershipMutants.all()));
     return new Systems(byName);
+  }
+
+  /** Returns the actions that have a class of their own. */
+  static Stream<GuardedAction<?>> actions() {
+    return Stream.of(Protocol.standard().actions(), ActorActions.STANDARD.all(),
+        List.of(ActorActions.OF_ELECTIONS.action(TakeDueActor.class))).flatMap(List::stream);
+  }
+
+  /** Returns the class that takes an action, or else the adapter that calls the code for it. */
+  static String code(String system, String action) {
+    return actions().filter(each -> each.name().equals(action)).findFirst().map(each -> each.getClass().getName())
+        .orElseGet(() -> "what the adapter in " + systems().of(system).factory().getClass().getPackageName()
+            + " calls for " + action);
+  }
+
+  /** Returns the guards of these actions for which the manifest has no mutant. */
+  static List<String> withoutSpecMutant(Manifest manifest) {
+    return Stream.of(ProductionMutants.all(), MigrationMutants.all(), MigrationMutants.ofElections())
+        .flatMap(List::stream).filter(Implementation.Mutant::replayable).map(Implementation.Mutant::name)
+        .filter(name -> manifest.entry(name).isEmpty()).distinct().toList();
   }
 
   /** Opens an embedded store that is used as a remote one is: by its transactions alone. No transaction is too old. */

@@ -10,10 +10,7 @@ import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.verify.RunPage;
-import dev.rollcall.migration.ActorActions;
-import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.protocol.GuardedAction;
-import dev.rollcall.protocol.Protocol;
 import dev.rollcall.tools.journal.JournalFiles;
 import dev.rollcall.tools.journal.JournalFiles.BadLineException;
 import dev.rollcall.tools.journal.JournalTrace;
@@ -28,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -106,7 +102,7 @@ final class ReportCommand implements Callable<Integer> {
       throw new BadInputException("there is no verdict in " + workspace.outDir() + "; run scripts/verify first");
     }
     if (files.isEmpty()) {
-      write(workspace);
+      write(workspace, true);
     } else {
       System.out.println("Report: " + play());
     }
@@ -143,15 +139,13 @@ final class ReportCommand implements Callable<Integer> {
   }
 
   /** Writes the page of the run whose files are in the output directory, and prints where it is. */
-  static void write(Workspace workspace) throws IOException {
+  static void write(Workspace workspace, boolean namesGuard) throws IOException {
     RunPage page = newPage(workspace);
     page.addRun(workspace.tracesDir(), workspace.outDir());
     page.addGuarantees(GUARANTEES);
-    page.addCode(Stream.of(Protocol.standard().actions(), ActorActions.STANDARD.all(),
-        List.of(ActorActions.OF_ELECTIONS.action(TakeDueActor.class)))
-        .flatMap(List::stream).map(ReportCommand::code).toList());
+    page.addCode(Production.actions().map(ReportCommand::code).toList());
     Path written = page.write(page(workspace));
-    if (!page.brokenGuard().isEmpty()) {
+    if (namesGuard && !page.brokenGuard().isEmpty()) {
       System.out.println("Broken guard: " + page.brokenGuard());
     }
     System.out.println("Report: " + written);

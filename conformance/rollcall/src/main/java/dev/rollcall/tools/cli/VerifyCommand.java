@@ -6,6 +6,7 @@ import dev.rollcall.conformance.report.GitHubActions;
 import dev.rollcall.conformance.report.Summary;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.verify.StageResult;
+import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.conformance.verify.Verification;
 import dev.rollcall.conformance.verify.VerifyOptions;
 import dev.rollcall.tools.membership.FdbStores;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Option;
         Rollcall.EXIT_CODES,
         "", "Examples:",
         "  scripts/verify --quick",
+        "  scripts/verify --quick --accept",
         "  scripts/verify --details",
         "  scripts/verify --store fdb"})
 final class VerifyCommand implements Callable<Integer> {
@@ -69,12 +71,16 @@ final class VerifyCommand implements Callable<Integer> {
   private boolean fresh;
 
   @Option(names = "--details",
-      description = "Print a table for each kind of check, and more progress, instead of the short summary.")
+      description = "Print every problem, a table for each kind of check, and more progress.")
   private boolean details;
 
   @Option(names = "--fail-fast", negatable = true,
       description = "Stop at the first problem (default: only on a terminal).")
   private Boolean failFast;
+
+  @Option(names = "--accept",
+      description = "If everything holds, rewrite the pins, stored counterexamples and witness traces, and list them.")
+  private boolean accept;
 
   @Option(names = "--watch",
       description = "Verify the quick set after each save, until Ctrl-C. Needs scripts/verify in a source checkout.")
@@ -96,11 +102,15 @@ final class VerifyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (watch) {
+    if (watch && accept) {
+      throw new BadInputException("a change is accepted once, after a review; leave out --watch or --accept");
+    } else if (watch) {
       throw new BadInputException(
           "--watch compiles after each save, so it needs the sources: call scripts/verify --watch there");
     }
-    if (set.deep) {
+    if (set.deep && accept) {
+      throw new BadInputException("--deep does not check the specification, so it can accept nothing");
+    } else if (set.deep) {
       return new DeepExploration(workspace, Production.systems()).run(Duration.ofMinutes(minutes));
     }
     FileChannel lock = workspace.reserve();
@@ -128,9 +138,12 @@ final class VerifyCommand implements Callable<Integer> {
       System.err.printf(Locale.ROOT, "Verifying the %s models of %s, seed %d%n", models, workspace.specDir(),
           random.seed);
       ConsoleProgress.Verbosity verbosity = details ? ConsoleProgress.Verbosity.FULL : ConsoleProgress.Verbosity.BRIEF;
-      verdict = new Verification(options, Production.systems(stores),
-          (stage, jobs) -> ConsoleProgress.open(stage, jobs, verbosity), VerifyCommand::print)
-          .reporting(stage -> print(stage, start)).run();
+      Systems systems = Production.systems(stores);
+      Verification verification = new Verification(options, systems,
+          (stage, jobs) -> ConsoleProgress.open(stage, jobs, verbosity), this::print)
+          .reporting(stage -> print(stage, start))
+          .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant));
+      verdict = accept ? verification.accept() : verification.run();
     } catch (BadSpecException e) {
       Verdict unreadable = Verdict.unreadable(models.toString(), random.seed, e.getMessage());
       unreadable.write(file);
@@ -148,7 +161,7 @@ final class VerifyCommand implements Callable<Integer> {
     verdict.write(file);
     GitHubActions.tell(verdict, workspace.specDir(), System.getenv(), System.out);
     System.out.println("Details: " + file);
-    ReportCommand.write(workspace);
+    ReportCommand.write(workspace, details);
     return verdict.verified() ? Rollcall.VERIFIED : verdict.badInput() ? Rollcall.BAD_INPUT : Rollcall.VIOLATION;
   }
 
@@ -166,8 +179,14 @@ final class VerifyCommand implements Callable<Integer> {
         stage.evidence(), properties);
   }
 
-  private static void print(String problem) {
-    ConsoleProgress.clearLine();
-    System.out.println("FAIL " + problem + "\n");
+  private String acceptCommand(ModelSet models) {
+    return "scripts/verify" + (models == ModelSet.STANDARD ? "" : " --" + models) + " --accept" + workspace.specOption() + workspace.tracesOption() + workspace.outOption();
+  }
+
+  private void print(String problem) {
+    if (details) {
+      ConsoleProgress.clearLine();
+      System.out.println("FAIL " + problem + "\n");
+    }
   }
 }

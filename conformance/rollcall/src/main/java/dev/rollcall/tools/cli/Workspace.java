@@ -73,6 +73,11 @@ final class Workspace {
     return tracesDir.normalize();
   }
 
+  /** Returns the option as given; empty if it was not. */
+  String tracesOption() {
+    return command.commandLine().getParseResult().hasMatchedOption(TRACES) ? Shell.option(TRACES, tracesDir()) : "";
+  }
+
   /** Returns where witness traces are written: where the user says, or else in place of the committed ones. */
   Path witnessesDir() {
     boolean elsewhere = results.isGiven() && !command.commandLine().getParseResult().hasMatchedOption(TRACES);

@@ -1,0 +1,60 @@
+package dev.rollcall.conformance.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The counts and the digest of a model, as they are pinned or as TLC has found them. {@link Manifest.Model} describes the
+ * components; zero or empty means not known. Immutable.
+ */
+public record Pin(long distinct, long transitions, int depth, String digest, String specHash,
+    SortedMap<String, Long> actions, SortedMap<String, Long> duplicates) {
+  /** Returns how these findings differ from the pins of the model. Stale pins are not compared. */
+  public List<String> differences(Manifest.Model model) {
+    List<String> found = new ArrayList<>();
+    // TLC counts a transition once for each disjunct that allows it, so an edit can change the counts alone.
+    boolean isSameGraph = !digest.isEmpty() && digest.equals(model.digest()) && distinct == model.distinct();
+    if (!model.isPinned()) {
+      found.add("it is not pinned, so its counts cannot be compared; record them with check --pin " + model.name());
+    } else if (!model.specHash().equals(Pins.STALE) && !(isSameGraph && !specHash.equals(model.specHash()))) {
+      compare(found, "distinct states", distinct, model.distinct());
+      compare(found, "transitions", transitions, model.transitions());
+      compare(found, "depth", depth, depth == 0 ? 0 : model.depth());
+      String byAction = Stream.of(actions, model.actions()).flatMap(counts -> counts.keySet().stream()).distinct()
+          .sorted().filter(action -> count(actions, action) != count(model.actions(), action))
+          .map(action -> String.format(Locale.ROOT, "%s %,d, not %,d", action, count(actions, action),
+              count(model.actions(), action)))
+          .collect(Collectors.joining("; "));
+      if (!byAction.isEmpty() && !actions.isEmpty() && !model.actions().isEmpty()) {
+        found.add("transitions by action: " + byAction);
+      }
+      if (found.isEmpty() && !digest.isEmpty() && !model.digest().isEmpty()) {
+        compare(found, "digest of the state graph", digest, model.digest());
+      }
+    }
+    return found;
+  }
+
+  private static void compare(List<String> found, String what, Object now, Object pinned) {
+    if (!now.equals(pinned)) {
+      found.add(what + ": found " + now + ", the manifest says " + pinned);
+    }
+  }
+
+  private static long count(Map<String, Long> counts, String action) {
+    return counts.getOrDefault(action, 0L);
+  }
+
+  /** Returns the number of distinct transitions of each action. */
+  public SortedMap<String, Long> distinctTransitions() {
+    SortedMap<String, Long> counts = new TreeMap<>(actions);
+    counts.replaceAll((action, count) -> count - count(duplicates, action));
+    return counts;
+  }
+}

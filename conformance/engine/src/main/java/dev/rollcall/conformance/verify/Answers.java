@@ -1,0 +1,196 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.model.Definitions.Change;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.Pin;
+import dev.rollcall.conformance.replay.Difference;
+import dev.rollcall.conformance.report.TextLayout;
+import dev.rollcall.conformance.report.Verdict.Answer;
+import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.verify.Problem.Kind;
+import dev.rollcall.conformance.verify.Verification.Advice;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Reduces the problems of a run to their cause, in few enough lines to fit a screen. Immutable. */
+final class Answers {
+  private static final int MAX_LINES = 27;
+  private static final int MAX_DETAILS = 7;
+  private static final int MAX_NAMES = 6;
+  private static final int WIDTH = 120;
+
+  private final VerifyOptions options;
+  private final Manifest manifest;
+  private final List<Change> changes;
+  private final Advice advice;
+
+  Answers(VerifyOptions options, Manifest manifest, List<Change> changes, Advice advice) {
+    this.options = options;
+    this.manifest = manifest;
+    this.changes = changes;
+    this.advice = advice;
+  }
+
+  /** @param problems at least one, the causes first */
+  Answer of(List<Problem> problems, SpecFindings found) throws IOException {
+    Kind kind = problems.get(0).kind();
+    if (kind == Kind.OUTDATED) {
+      List<String> lines = new ArrayList<>(List.of("Everything holds, and the behaviour changed."));
+      lines.addAll(behaviour(problems, found));
+      lines.add("To accept it: " + advice.accept());
+      return new Answer("changed", String.join("\n", lines), "");
+    }
+    Problem cause = problems.get(0);
+    Optional<Trace> trace = Optional.empty();
+    for (Problem problem : problems) {
+      if (problem.kind() == kind && !problem.trace().isEmpty()) {
+        Trace other = RunPage.read(Path.of(problem.trace()));
+        if (trace.isEmpty() || other.steps() < trace.get().steps()) {
+          cause = problem;
+          trace = Optional.of(other);
+        }
+      }
+    }
+    boolean isCode = kind == Kind.DIVERGED || kind == Kind.UNTESTED;
+    String verdict = kind == Kind.INCONSISTENT ? ""
+        : isCode ? "The implementation differs: " : "The specification is wrong: ";
+    List<String> text = cause.text().lines().toList();
+    List<String> head = new ArrayList<>();
+    List<String> body = text.subList(1, text.size());
+    List<String> tail = new ArrayList<>();
+    if (trace.isPresent() && kind != Kind.UNPROVED) {
+      head.addAll(wrapped(verdict + trace.get().header().notes().getOrDefault("divergence", text.get(0))));
+      body = steps(trace.get());
+      tail.addAll(isCode ? divergence(trace.get()) : List.of());
+      tail.add("Trace: " + cause.trace());
+    } else {
+      head.addAll(wrapped(verdict + text.get(0)));
+    }
+    head.addAll(changedDefinitions());
+    String subject = cause.subject();
+    List<String> others = problems.stream().filter(problem -> problem.kind() != Kind.OUTDATED).map(Problem::subject)
+        .filter(name -> !name.isEmpty() && !name.equals(subject)).distinct().toList();
+    if (problems.size() > 1) {
+      tail.add(cut("--details lists " + (problems.size() - 1) + " more"
+          + (others.isEmpty() ? "." : "; also failing: " + some(others))));
+    }
+    head.addAll(abridged(body, Math.max(3, MAX_LINES - head.size() - tail.size())));
+    head.addAll(tail);
+    return new Answer(kind == Kind.INCONSISTENT ? "inconsistent" : isCode ? "implementation" : "specification",
+        String.join("\n", head), cause.trace());
+  }
+
+  private List<String> changedDefinitions() {
+    return changes.isEmpty() ? List.of()
+        : abridged(wrapped("Changed definitions: " + some(changes.stream().map(Change::text).toList())), 3);
+  }
+
+  /** One line for each step. */
+  private static List<String> steps(Trace trace) {
+    List<String> lines = new ArrayList<>();
+    for (TraceState state : trace.states().subList(1, trace.states().size())) {
+      lines.add(cut(String.format(Locale.ROOT, "%5d  %-34s %s", state.index(), state.step(),
+          String.join(", ", Difference.changes(trace.states().get(state.index() - 1).vars(), state.vars())))));
+    }
+    Optional.ofNullable(trace.header().notes().get("tried")).ifPresent(step -> lines.add(cut("  try  " + step)));
+    return lines;
+  }
+
+  /** The guard that the implementation lacks, or else what it did; then where to look. */
+  private List<String> divergence(Trace trace) {
+    Map<String, String> notes = trace.header().notes();
+    String tried = notes.getOrDefault("tried", "");
+    Optional<Manifest.Configured> entry = manifest.entry(trace.header().model());
+    List<String> lines = new ArrayList<>();
+    for (FalseConjunct guard : entry.filter(any -> !tried.isEmpty())
+        .map(model -> RunPage.falseConjuncts(model.runIn(options.specDir()), trace, tried)).orElse(List.of())) {
+      lines.add(cut("Broken guard: " + RunPage.describe(guard)));
+      guard.values().forEach((name, value) -> lines.add(cut("    " + name + " = " + value)));
+    }
+    if (lines.isEmpty()) {
+      notes.getOrDefault("details", "").lines().filter(line -> !line.isBlank()).forEach(lines::add);
+    }
+    List<String> shown = new ArrayList<>(abridged(lines, MAX_DETAILS));
+    String action = tried.isEmpty() ? trace.states().get(trace.steps()).action() : tried.replaceFirst("(?s)\\(.*", "");
+    entry.filter(Manifest.OfSystem.class::isInstance).map(Manifest.OfSystem.class::cast)
+        .ifPresent(model -> shown.add("Java class: " + advice.code().apply(model.system(), action)));
+    return shown;
+  }
+
+  /** Returns what differs from the pins and the committed traces, summed over the models. */
+  List<String> behaviour(List<Problem> outdated, SpecFindings found) {
+    List<String> names = outdated.stream().map(Problem::subject).distinct().toList();
+    List<String> lines = new ArrayList<>(changedDefinitions());
+    Map<String, long[]> actions = new TreeMap<>();
+    long[] states = new long[2];
+    List<String> models = new ArrayList<>();
+    for (SpecFindings.Model model : found.models()) {
+      if (names.contains(model.row().name())) {
+        List<Pin> both = List.of(manifest.model(model.row().name()).orElseThrow().pin(), model.pin());
+        models.add(model.row().name() + (both.get(0).distinct() == 0 ? " (new)" : ""));
+        for (int side : new int[] {0, 1}) {
+          states[side] += both.get(side).distinct();
+          both.get(side).distinctTransitions()
+              .forEach((action, count) -> actions.computeIfAbsent(action, any -> new long[2])[side] += count);
+        }
+      }
+    }
+    if (!models.isEmpty()) {
+      lines.addAll(wrapped("Models: " + some(models)));
+      lines.add(counts("states", states));
+      // The actions that were edited change most; the others only follow the states.
+      List<String> rows = actions.entrySet().stream().filter(each -> each.getValue()[0] != each.getValue()[1])
+          .sorted(Comparator.comparingDouble(each -> -Math.abs(Math.log(
+              (each.getValue()[1] + 1.0) / (each.getValue()[0] + 1.0)))))
+          .map(each -> counts(each.getKey() + " transitions", each.getValue())).toList();
+      lines.addAll(rows.subList(0, Math.min(MAX_NAMES, rows.size())));
+      if (rows.size() > MAX_NAMES) {
+        lines.add("    and " + (rows.size() - MAX_NAMES) + " more actions");
+      }
+    }
+    List<String> witnesses = names.stream().filter(name -> manifest.model(name).isEmpty()).toList();
+    if (!witnesses.isEmpty()) {
+      lines.addAll(wrapped("Witness traces: " + some(witnesses)));
+    }
+    return lines;
+  }
+
+  private static String counts(String what, long[] both) {
+    return String.format(Locale.ROOT, "    %-32s %,10d -> %,d", what, both[0], both[1]);
+  }
+
+  /** Lists the first few names. */
+  static String some(List<String> names) {
+    return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+        + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
+  }
+
+  /** Keeps the beginning and, above all, the end. */
+  private static List<String> abridged(List<String> lines, int max) {
+    if (lines.size() <= max) {
+      return lines;
+    }
+    List<String> kept = new ArrayList<>(lines.subList(0, max / 3));
+    kept.add("    ... " + (lines.size() - max + 1) + " lines left out");
+    kept.addAll(lines.subList(lines.size() - (max - kept.size()), lines.size()));
+    return kept;
+  }
+
+  private static List<String> wrapped(String text) {
+    return abridged(TextLayout.wrap(text, WIDTH - "FAIL ".length()), MAX_NAMES);
+  }
+
+  private static String cut(String line) {
+    return line.length() <= WIDTH ? line.stripTrailing() : line.substring(0, WIDTH - 3) + "...";
+  }
+}

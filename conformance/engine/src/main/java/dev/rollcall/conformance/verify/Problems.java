@@ -1,0 +1,69 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.prove.GapReport;
+import dev.rollcall.conformance.verify.Problem.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Collects the problems of a run, and decides when a fail-fast run knows their cause. An outdated file never ends a
+ * run. A failed proof ends it only after TLC has searched the models for a trace. A divergence ends it only after the
+ * first proof of an edited spec, since the spec may be the side that is wrong. Thread-safe.
+ */
+final class Problems {
+  private final boolean failFast;
+  private final Consumer<String> listener;
+  private final List<Problem> all = new ArrayList<>();
+  private boolean awaitsProof;
+  private boolean areModelsChecked;
+
+  /** @param listener gets each problem the moment it is found */
+  Problems(boolean failFast, Consumer<String> listener) {
+    this.failFast = failFast;
+    this.listener = listener;
+  }
+
+  /** Adds what one check found; ignores it once there are enough, since a cancelled check has found nothing. */
+  synchronized void add(Collection<Problem> found) {
+    if (!areEnough()) {
+      all.addAll(found);
+      found.forEach(problem -> listener.accept(problem.text()));
+    }
+  }
+
+  synchronized void awaitProof(boolean isPending) {
+    awaitsProof = isPending;
+  }
+
+  synchronized boolean awaitsProof() {
+    return awaitsProof;
+  }
+
+  synchronized void modelsChecked() {
+    areModelsChecked = true;
+  }
+
+  /** Returns whether there is a problem of this kind or of an earlier one. */
+  synchronized boolean reach(Kind kind) {
+    return all.stream().anyMatch(problem -> problem.kind().compareTo(kind) <= 0);
+  }
+
+  /** Returns whether the run has failed, and goes on only to see whether the spec is wrong. */
+  synchronized boolean areWindingUp() {
+    return failFast && reach(Kind.UNTESTED);
+  }
+
+  /** Returns whether nothing else is to be checked. */
+  synchronized boolean areEnough() {
+    return areWindingUp() && (reach(Kind.VIOLATED) || (reach(Kind.UNPROVED) ? areModelsChecked : !awaitsProof));
+  }
+
+  /** Returns the causes first. What TLC refutes cannot be proved, so the advice to rewrite or waive it is left out. */
+  synchronized List<Problem> all() {
+    return all.stream().filter(problem -> !(problem.text().contains(GapReport.WAIVER) && reach(Kind.VIOLATED)))
+        .sorted(Comparator.comparing(Problem::kind)).toList();
+  }
+}

@@ -1,0 +1,171 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.model.Pins;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An edit of an accepted specification ends in one of three answers, and only the third can be accepted. */
+class ChangeTest extends DoorVerification {
+  private final List<String> stages = new ArrayList<>();
+  private List<String> unmatched = List.of();
+
+  @BeforeEach
+  void accept_the_spec() throws Exception {
+    keepOneSpecMutant();
+    door.with("Larger.cfg", Files.readString(door.file("Small.cfg")).replace("MaxUses = 2", "MaxUses = 3"))
+        .replacing("models.json", "\"models\": [", "\"models\": [{\"name\": \"Larger\", \"module\": \"Door\"},");
+    Pins.write(door.directory(), ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}));
+    assertThat(verification(RIGHT, ModelSet.QUICK, false).accept().verified()).isTrue();
+    stages.clear();
+  }
+
+  private Verification verification(Implementation code, ModelSet set, boolean failFast) {
+    return new Verification(
+        new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"), set, 1, 2, "rollcall", failFast,
+            false),
+        new Systems(Map.of("door", code)), (stage, jobs) -> Progress.NONE, problem -> {})
+        .reporting(stage -> stages.add(stage.stage()))
+        .advising(new Verification.Advice("ACCEPT", (system, action) -> action + ".java", manifest -> unmatched));
+  }
+
+  /** Runs with accept, which must write nothing. */
+  private Verdict.Answer refused(Implementation code, boolean failFast) throws Exception {
+    Map<Path, String> before = files();
+    Verdict verdict = verification(code, ModelSet.QUICK, failFast).accept();
+    assertThat(verdict.verified()).isFalse();
+    assertThat(files()).isEqualTo(before);
+    assertThat(verdict.answer().text().lines()).hasSizeLessThan(28);
+    return verdict.answer();
+  }
+
+  private Map<Path, String> files() throws IOException {
+    Map<Path, String> all = new TreeMap<>();
+    try (Stream<Path> files = Stream.concat(Files.walk(door.directory()), Files.walk(temp.resolve("traces")))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        all.put(file, Files.readString(file));
+      }
+    }
+    return all;
+  }
+
+  /** The implementation reads this constant, so it follows the change. */
+  private void allowMoreUses() {
+    door.replacing("Small.cfg", "MaxUses = 2", "MaxUses = 3").replacing("Larger.cfg", "MaxUses = 3", "MaxUses = 4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_violation_is_the_cause_although_the_implementation_diverges_too(boolean failFast) throws Exception {
+    door.replacing("Door.tla", "uses[c] < MaxUses", "uses[c] <= MaxUses");
+    Verdict.Answer answer = refused(RIGHT, failFast);
+    assertThat(answer.kind()).isEqualTo("specification");
+    assertThat(answer.text()).startsWith("The specification is wrong: model Small: UsesAreLimited is violated after 5")
+        .contains("\nChanged definitions: Acquire (Door.tla, line 16)\n", "    5  Acquire(c = c1)");
+    assertThat(Path.of(answer.trace())).isRegularFile();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_new_guard_is_named_with_its_variable_and_its_class(boolean failFast) throws Exception {
+    door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1");
+    Verdict.Answer answer = refused(RIGHT, failFast);
+    assertThat(answer.kind()).isEqualTo("implementation");
+    assertThat(answer.text()).contains("  try  Acquire(c = c1)\nBroken guard: uses[c] < 1 (Door.tla, line 19)\n    uses[",
+        "Java class: Acquire.java");
+    assertThat(stages).doesNotContain("conformance");
+  }
+
+  @Test
+  void a_new_action_that_the_implementation_lacks_is_a_difference() throws Exception {
+    door.replacing("Door.tla", "Acquire(c) \\/ Release(c)", "Acquire(c) \\/ Release(c) \\/ Wait(c)")
+        .replacing("Door.tla", "Next ==", "Wait(c) == UNCHANGED vars\n\nNext ==");
+    assertThat(refused(RIGHT, false).text()).startsWith("The implementation differs: ").contains("Wait (new, Door.tla");
+  }
+
+  @Test
+  void a_changed_behaviour_is_accepted_without_repeating_the_checks() throws Exception {
+    allowMoreUses();
+    Verdict.Answer answer = verification(RIGHT, ModelSet.QUICK, true).run().answer();
+    assertThat(answer.kind()).isEqualTo("changed");
+    assertThat(answer.text()).containsPattern("Models: Small\n +states +21 -> 40\n").endsWith("To accept it: ACCEPT");
+
+    Verdict accepted = verification(RIGHT, ModelSet.QUICK, true).accept();
+    assertThat(accepted.verified()).isTrue();
+    assertThat(accepted.kept()).contains("Small", "Small on production", "EachWasInside", "Acquire.free");
+    assertThat(accepted.answer().text()).contains("models.json", "EachWasInside.itf.json").endsWith("directly: Larger");
+    assertThat(door.small().distinct()).isEqualTo(40);
+    assertThat(verification(RIGHT, ModelSet.QUICK, true).run().problems()).isEmpty();
+  }
+
+  @Test
+  void a_larger_model_is_checked_directly_until_its_pins_are_renewed() throws Exception {
+    allowMoreUses();
+    verification(RIGHT, ModelSet.QUICK, true).accept();
+    assertThat(ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}).problems())
+        .isEmpty();
+    Verdict stale = verification(RIGHT, ModelSet.STANDARD, true).run();
+    assertThat(stale.problems()).isEmpty();
+    assertThat(stale.explorations()).extracting(Verdict.ExplorationRow::name).contains("Larger");
+    assertThat(stale.notRun()).extracting(Verdict.NotRun::name).contains("comparison with the pins of Larger");
+
+    verification(RIGHT, ModelSet.STANDARD, true).accept();
+    assertThat(door.manifest().model("Larger").orElseThrow().digestOf(door.directory())).isPresent();
+  }
+
+  @Test
+  void an_edit_that_only_a_larger_model_shows_does_not_fail_it_for_its_pins() throws Exception {
+    door.replacing("Larger.cfg", "MaxUses = 3", "MaxUses = 4");
+    assertThat(verification(RIGHT, ModelSet.STANDARD, true).run().problems()).isEmpty();
+  }
+
+  @Test
+  void an_always_true_disjunction_is_no_change() throws Exception {
+    door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] >= 0 \\/ uses[c] < 5");
+    Verdict verdict = verification(RIGHT, ModelSet.QUICK, true).run();
+    assertThat(verdict.problems()).isEmpty();
+    assertThat(verdict.models().get(0).transitions()).isGreaterThan(door.small().transitions());
+  }
+
+  @Test
+  void a_surviving_mutant_is_never_accepted() throws Exception {
+    allowMoreUses();
+    Implementation blind = new Implementation(Door.factory(), List.of(NO_FREE, mutant("Acquire.nothing")));
+    assertThat(refused(blind, false).text()).contains("Acquire.nothing was not killed");
+    door.replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");
+    assertThat(refused(RIGHT, false).text()).startsWith("The specification is wrong: spec mutant Acquire.free");
+  }
+
+  @Test
+  void a_guard_of_an_edited_action_needs_a_mutant() throws Exception {
+    door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
+    unmatched = List.of("Release.other", "Acquire.new");
+    assertThat(refused(RIGHT, false).text()).contains("need the guard Acquire.new").doesNotContain("Release.other");
+  }
+
+  @Test
+  void a_pinned_digest_that_is_not_the_specs_does_not_vouch_for_the_implementation() throws Exception {
+    String oldHash = door.small().specHash();
+    door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1")
+        .replacing("models.json", oldHash, door.small().specHash(door.directory()));
+    Verdict verdict = verification(RIGHT, ModelSet.QUICK, false).accept();
+    assertThat(verdict.answer().kind()).isEqualTo("implementation");
+    assertThat(verdict.explorations()).singleElement().matches(row -> !row.passed());
+  }
+}
