@@ -129,6 +129,22 @@ class ConformanceTestsTest {
   }
 
   @Test
+  void a_selected_action_runs_alone_and_is_not_skipped_for_a_failure_of_another() throws IOException {
+    try {
+      System.setProperty("rollcall.action", "Up");
+      assertThat(results(ConformanceTests.perAction(of("Max = 3", () -> new Level(0, 3, 0)))))
+          .containsExactly("Up passed");
+      Conformance wrongDrop = of("Max = 3", () -> new Level(0, 3, 1));
+      assertThat(results(ConformanceTests.perAction(wrongDrop))).containsExactly("Up failed");
+      System.setProperty("rollcall.action", "Upp");
+      assertThatThrownBy(() -> ConformanceTests.perAction(wrongDrop))
+          .hasMessage("-Drollcall.action=Upp matches no test. Give one of [Down, Drop, Up, the whole model]");
+    } finally {
+      System.clearProperty("rollcall.action");
+    }
+  }
+
+  @Test
   void when_an_action_diverges_then_its_test_fails_alone_with_the_shortest_path_and_no_other_passes()
       throws IOException {
     List<DynamicTest> tests = ConformanceTests.perAction(of("Max = 3", () -> new Level(0, 3, 1))).toList();

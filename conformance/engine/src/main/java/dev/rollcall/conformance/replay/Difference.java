@@ -30,7 +30,7 @@ public record Difference(String path, String left, String right) {
       return;
     }
     if (left instanceof Value.Rec a && right instanceof Value.Rec b) {
-      collectEntries(path + ".", "", a.fields(), b.fields(), found);
+      collectEntries(path + ".", "", a.asFunction(), b.asFunction(), found);
     } else if (left instanceof Value.Fun a && right instanceof Value.Fun b) {
       collectEntries(path + "[", "]", a.entries(), b.entries(), found);
     } else if ((left instanceof Value.Fun && right instanceof Value.Rec)
@@ -51,14 +51,14 @@ public record Difference(String path, String left, String right) {
   }
 
   private static String shown(Value value) {
-    return value == null ? "(absent)" : value.toString();
+    return value == null ? "(absent)" : value.literal();
   }
 
-  private static <K extends Comparable<? super K>> void collectEntries(
-      String open, String close, SortedMap<K, Value> left, SortedMap<K, Value> right, List<Difference> found) {
-    TreeSet<K> keys = new TreeSet<>(left.keySet());
+  private static void collectEntries(
+      String open, String close, SortedMap<Value, Value> left, SortedMap<Value, Value> right, List<Difference> found) {
+    TreeSet<Value> keys = new TreeSet<>(left.keySet());
     keys.addAll(right.keySet());
-    keys.forEach(key -> collect(open + key + close, left.get(key), right.get(key), found));
+    keys.forEach(key -> collect(open + shown(key) + close, left.get(key), right.get(key), found));
   }
 
   /** Returns whether naming the elements that differ is shorter than showing both sets. */
@@ -72,7 +72,7 @@ public record Difference(String path, String left, String right) {
     for (Value element : all) {
       boolean inLeft = left.contains(element);
       if (inLeft != right.contains(element)) {
-        found.add(new Difference(path + " contains " + element, inLeft ? "yes" : "no", inLeft ? "no" : "yes"));
+        found.add(new Difference(path + " contains " + shown(element), inLeft ? "yes" : "no", inLeft ? "no" : "yes"));
       }
     }
   }

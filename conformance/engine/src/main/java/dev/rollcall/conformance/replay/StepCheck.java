@@ -80,10 +80,10 @@ public final class StepCheck {
     if (allowed.contains(returned.value())) {
       return Optional.empty();
     }
-    List<String> values = allowed.stream().distinct().map(Value::toString).toList();
+    List<String> values = allowed.stream().distinct().map(Value::literal).toList();
     return Optional.of(new Mismatch(Kind.RETURN_DIFFERS, new Details("", List.of(), List.of(), Optional.empty()))
-        .withNote("The implementation returned " + returned.value() + ". The spec allows " + returned.name() + " = "
-            + String.join(" or ", values) + "."));
+        .withNote("The implementation returned " + returned.value().literal() + ". The spec allows " + returned.name()
+            + " = " + String.join(" or ", values) + "."));
   }
 
   /** Compares the state the system is in, and asks it for broken properties. */

@@ -23,18 +23,20 @@ public final class EventLog implements Iterator<TraceState>, AutoCloseable {
 
   private final String name;
   private final BufferedReader reader;
+  private final ItfLimits limits;
   private int line;
   private boolean isFirst = true;
   private Optional<TraceState> ahead = Optional.empty();
 
-  private EventLog(String name, BufferedReader reader) {
+  private EventLog(String name, BufferedReader reader, ItfLimits limits) {
     this.name = name;
     this.reader = reader;
+    this.limits = limits;
   }
 
   /** Opens a file or a pipe, in any encoding that {@link TextFile} reads. */
-  public static EventLog open(Path file) throws IOException {
-    return new EventLog(file.toString(), TextFile.open(file));
+  public static EventLog open(Path file, ItfLimits limits) throws IOException {
+    return new EventLog(file.toString(), TextFile.open(file, limits.charsPerState()), limits);
   }
 
   /** Returns the number of the line that was read last. */
@@ -75,7 +77,7 @@ public final class EventLog implements Iterator<TraceState>, AutoCloseable {
   }
 
   private TraceState parse(String text) throws IOException {
-    try (ItfInput in = new ItfInput(name, new StringReader(text), ItfLimits.DEFAULT)) {
+    try (ItfInput in = new ItfInput(name, new StringReader(text), limits)) {
       in.onLine(line, FORMAT);
       return in.read(() -> event(in));
     }

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 /** The JSON of a trace, within {@link ItfLimits}: tokens, values, and errors that name their place. Not thread-safe. */
 final class ItfInput implements AutoCloseable {
   private static final String WRITE_AGAIN = "Write the trace again with the tool that produced it";
-  private static final String RAISE = "If the trace is genuine, raise this limit in ItfLimits";
+  static final String RAISE = "If the input is genuine, give validate or replay --limit %s=N (in Java, ItfLimits)";
 
   /** BigInteger also takes a plus, and digits of other scripts. */
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
@@ -59,7 +59,9 @@ final class ItfInput implements AutoCloseable {
     try {
       return reading.read();
     } catch (StreamConstraintsException e) {
-      throw fail("too large: " + e.getOriginalMessage(), RAISE, json.currentLocation(), e);
+      String problem = e.getOriginalMessage().replaceFirst(", from `.*`", "");
+      String limit = problem.contains("depth") ? "depth" : problem.contains("Number") ? "integerDigits" : "textLength";
+      throw fail("too large: " + problem, RAISE.formatted(limit), json.currentLocation(), e);
     } catch (JsonProcessingException e) {
       if (e.getOriginalMessage().startsWith("Unexpected end-of-input") && line > 0) {
         throw fail("the line ends before its JSON does", lineFormat, json.currentLocation(), e);
@@ -253,7 +255,7 @@ final class ItfInput implements AutoCloseable {
   }
 
   private TraceFormatException tooMuch(String found, String limit) {
-    return fail((stateIndex < 0 ? "the header" : "one state") + " holds " + found, RAISE + " (" + limit + ")");
+    return fail((stateIndex < 0 ? "the header" : "one state") + " holds " + found, RAISE.formatted(limit));
   }
 
   TraceFormatException fail(String problem, String advice) {

@@ -47,7 +47,11 @@ public interface TraceSource {
 
   /** An ITF file of a spec that keeps its steps in variables, or has variables that are not to be compared. */
   static TraceSource file(Path file, ItfOptions options) {
+    return file(file, options, ItfLimits.DEFAULT);
+  }
+
+  static TraceSource file(Path file, ItfOptions options, ItfLimits limits) {
     String name = file.toString();
-    return of(name, () -> ItfReader.open(name, () -> TextFile.open(file), ItfLimits.DEFAULT, options));
+    return of(name, () -> ItfReader.open(name, () -> TextFile.open(file, Long.MAX_VALUE), limits, options));
   }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -82,6 +82,11 @@ public sealed interface Value extends Comparable<Value> {
               && hash == that.hash
               && ValueOrder.compare((Value) this, (Value) that) == 0);
     }
+
+    @Override
+    public final String toString() {
+      return ((Value) this).text(name -> name);
+    }
   }
 
   /** A finite set. */
@@ -101,11 +106,6 @@ public sealed interface Value extends Comparable<Value> {
     public boolean contains(Value element) {
       return Collections.binarySearch(elements, element) >= 0;
     }
-
-    @Override
-    public String toString() {
-      return elements.stream().map(Value::toString).collect(Collectors.joining(", ", "{", "}"));
-    }
   }
 
   /** A sequence or a tuple, which TLA+ does not tell apart. */
@@ -120,11 +120,6 @@ public sealed interface Value extends Comparable<Value> {
     /** The elements in order; unmodifiable. */
     public List<Value> elements() {
       return elements;
-    }
-
-    @Override
-    public String toString() {
-      return elements.stream().map(Value::toString).collect(Collectors.joining(", ", "<<", ">>"));
     }
   }
 
@@ -141,12 +136,6 @@ public sealed interface Value extends Comparable<Value> {
     public SortedMap<Value, Value> entries() {
       return entries;
     }
-
-    @Override
-    public String toString() {
-      return entries.entrySet().stream().map(entry -> entry.getKey() + " :> " + entry.getValue())
-          .collect(Collectors.joining(" @@ ", "(", ")"));
-    }
   }
 
   /** A record. */
@@ -161,12 +150,6 @@ public sealed interface Value extends Comparable<Value> {
     /** Field name to value, sorted by name; unmodifiable. */
     public SortedMap<String, Value> fields() {
       return fields;
-    }
-
-    @Override
-    public String toString() {
-      return fields.entrySet().stream().map(field -> field.getKey() + " |-> " + field.getValue())
-          .collect(Collectors.joining(", ", "[", "]"));
     }
   }
 
@@ -248,6 +231,25 @@ public sealed interface Value extends Comparable<Value> {
   /** Returns the elements of a set, and the results of a function; empty for any other value. */
   default Collection<Value> parts() {
     return this instanceof Set set ? set.elements : asFunction().values();
+  }
+
+  /** Like {@code toString}, but quotes each string that is not a plain name, so that different values read differently. */
+  default String literal() {
+    // The prover has already quoted a string that has the name of a model value.
+    return text(string -> string.matches("(\"?)(?!(TRUE|FALSE|-?\\d+)\\1$)[\\w.-]+\\1") ? string
+        : '"' + string.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + '"');
+  }
+
+  private String text(UnaryOperator<String> strings) {
+    if (this instanceof Set || this instanceof Seq) {
+      List<String> parts = parts().stream().map(part -> part.text(strings)).toList();
+      return this instanceof Set ? "{" + String.join(", ", parts) + "}" : "<<" + String.join(", ", parts) + ">>";
+    } else if (this instanceof Compound) {
+      List<String> parts = asFunction().entrySet().stream().map(entry -> entry.getKey().text(strings)
+          + (this instanceof Rec ? " |-> " : " :> ") + entry.getValue().text(strings)).toList();
+      return this instanceof Rec ? "[" + String.join(", ", parts) + "]" : "(" + String.join(" @@ ", parts) + ")";
+    }
+    return this instanceof Str string ? strings.apply(string.value) : toString();
   }
 
   /** A total order over all values, agreeing with equals; it carries no TLA+ meaning. */

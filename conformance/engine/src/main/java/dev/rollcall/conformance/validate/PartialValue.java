@@ -3,6 +3,7 @@ package dev.rollcall.conformance.validate;
 import dev.rollcall.conformance.trace.Value;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,6 +24,19 @@ final class PartialValue {
     // A sequence is always shown whole.
     return !(part instanceof Value.Seq) && !shown.isEmpty() && shown.entrySet().stream().allMatch(
         entry -> all.containsKey(entry.getKey()) && isPart(entry.getValue(), all.get(entry.getKey())));
+  }
+
+  /** Returns advice if the part has an integer key as a string, as in a JSON object, where the whole has integer keys. */
+  static Optional<String> quotedKey(String path, Value part, Value whole) {
+    SortedMap<Value, Value> all = whole.asFunction();
+    SortedMap<Value, Value> shown = part.asFunction();
+    return shown.keySet().stream().filter(key -> !all.isEmpty() && all.firstKey() instanceof Value.Int
+        && key instanceof Value.Str name && name.value().matches("-?\\d+")).findFirst()
+        .map(key -> path + " has integer keys, but the log has the string " + key.literal()
+            + ". The keys of a JSON object are strings: write {\"#map\": [[" + key + ", ...]]} instead.")
+        .or(() -> shown.keySet().stream().filter(all::containsKey)
+            .flatMap(key -> quotedKey(path + "[" + key.literal() + "]", shown.get(key), all.get(key)).stream())
+            .findFirst());
   }
 
   /** Returns the whole, with the known part put in its place. The part may add arguments, but removes none. */

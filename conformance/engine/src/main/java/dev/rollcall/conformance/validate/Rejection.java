@@ -54,13 +54,15 @@ public record Rejection(
     }
     for (FalseConjunct guard : guards) {
       out.hanging("  ", guard.formula() + "   (" + guard.module() + ".tla, line " + guard.line() + ")");
-      guard.values().forEach((text, value) -> out.hanging("    " + text + " = ", value.toString()));
+      guard.values().forEach((text, value) -> out.hanging("    " + text + " = ", value.literal()));
     }
     if (!effects.isEmpty()) {
       Table table = new Table().texts("After this step", "spec", "log");
       effects.forEach(variable -> variable.parts()
           .forEach(part -> table.row("  " + part.path(), part.left(), part.right())));
       table.lines().forEach(out::line);
+      effects.stream().flatMap(each -> PartialValue.quotedKey(each.variable(), each.actual(), each.expected()).stream())
+          .forEach(advice -> out.blank().hanging("", advice));
     }
     return out.toString();
   }

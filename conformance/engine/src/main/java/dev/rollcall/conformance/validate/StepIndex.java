@@ -17,6 +17,8 @@ import java.util.TreeSet;
 
 /** Finds the actions of a spec that an event can stand for, or that have to do with it. Not thread-safe. */
 final class StepIndex {
+  private static final int MAX_CACHED = 10_000;
+
   private final Evaluator spec;
   private final Set<String> unlogged;
 
@@ -76,8 +78,11 @@ final class StepIndex {
         return event.action() + " has no parameter " + param.getKey() + ". It has "
             + String.join(", ", namesakes.get(0).params().keySet()) + ".";
       } else if (namesakes.stream().noneMatch(label -> param.getValue().equals(label.params().get(param.getKey())))) {
-        return "No step of " + event.action() + " has " + param.getKey() + " = " + param.getValue()
-            + ". The constants of the configuration must have all names of the log.";
+        return "No step of " + event.action() + " has " + param.getKey() + " = " + param.getValue().literal()
+            + namesakes.stream().map(label -> label.params().getOrDefault(param.getKey(), Value.setOf()))
+                .filter(value -> value.toString().equals(param.getValue().toString())).findFirst()
+                .map(value -> ". The spec has " + value.literal() + ": log the value with that type.")
+                .orElse(". The constants of the configuration must have all names of the log.");
       }
     }
     return "No step of " + event.action() + " has these parameters together.";
@@ -106,7 +111,7 @@ final class StepIndex {
 
   private void read(StateHandle state) {
     List<ActionLabel> now = spec.actions(state);
-    if (now != actions) {
+    if (now != actions || byParams.size() + related.size() > MAX_CACHED) {
       actions = now;
       byName.clear();
       byParams.clear();

@@ -179,7 +179,7 @@ public final class RunPage {
     }
     List<Guard> guards = falseConjuncts(trace, tried).stream()
         .map(c -> new Guard(c.formula(), c.module(), c.line(), c.values().entrySet().stream()
-            .collect(Collectors.toMap(Map.Entry::getKey, value -> value.getValue().toString()))))
+            .collect(Collectors.toMap(Map.Entry::getKey, value -> value.getValue().literal()))))
         .toList();
     List<Excerpt> definitions =
         guards.stream().flatMap(g -> text.at(g.module(), g.line()).stream()).distinct().toList();

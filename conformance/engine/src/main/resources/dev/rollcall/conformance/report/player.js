@@ -16,9 +16,11 @@ function element(tag, attributes = {}, ...children) {
 
 // Values are those of ITF: {"#set": []}, {"#map": [[key, value]]}, {"#bigint": ""}, [], records, texts and booleans.
 
-/** A value as TLA+ writes it. */
+/** A value as TLA+ writes it. As in Value.literal, a plain name has no quotes. */
 function show(value) {
-  if (typeof value !== "object") {
+  if (typeof value === "string") {
+    return /^("?)(?!(TRUE|FALSE|-?\d+)\1$)[\w.-]+\1$/.test(value) ? value : JSON.stringify(value);
+  } else if (typeof value !== "object") {
     return value === true ? "TRUE" : value === false ? "FALSE" : String(value);
   } else if (Array.isArray(value)) {
     return `<<${value.map(show).join(", ")}>>`;
@@ -27,8 +29,8 @@ function show(value) {
   } else if ("#map" in value) {
     return `(${value["#map"].map(([key, of]) => `${show(key)} :> ${show(of)}`).join(" @@ ")})`;
   }
-  return value["#bigint"] ?? value["#unserializable"]
-    ?? `[${Object.entries(value).map(([key, of]) => `${key} |-> ${show(of)}`).join(", ")}]`;
+  return value["#bigint"] ?? value["#unserializable"]?.replace(/.*/s, "(not written: $&)")
+    ?? `[${Object.entries(value).map(([key, of]) => `${show(key)} |-> ${show(of)}`).join(", ")}]`;
 }
 
 /** The arguments and values of a function or record; undefined for anything else. */
@@ -37,7 +39,7 @@ function entries(value) {
       || "#unserializable" in value) {
     return undefined;
   }
-  return "#map" in value ? value["#map"].map(([key, of]) => [show(key), of]) : Object.entries(value);
+  return (value["#map"] ?? Object.entries(value)).map(([key, of]) => [show(key), of]);
 }
 
 /** A value in as few words as possible; empty if it says nothing: FALSE, 0, None, the empty set, a function of these. */
@@ -47,7 +49,7 @@ function brief(value = "") {
     return parts.filter(([, of]) => brief(of)).map(([key, of]) => `${key}: ${brief(of)}`).join(", ");
   }
   const text = value["#set"]?.map(show).join(", ") ?? show(value);
-  return ["FALSE", "0", "None", "<<>>"].includes(text) ? "" : text;
+  return ["FALSE", "0", "None", "<<>>", '""'].includes(text) ? "" : text;
 }
 
 /** The narrowest places where two values differ. */
@@ -122,7 +124,7 @@ function breakable(name) {
 /** The text of a step in a lane: its action in the first lane that it names, and that lane in the others. */
 function eventIn(lane, step, names) {
   const [action, rest = ""] = step.split(/\((.*)/);
-  const named = (rest.match(/[\w.-]+/g) ?? []).filter(word => names.includes(word));
+  const named = (rest.match(/[\w.-]+/g) ?? []).flatMap(word => names.find(name => [word, show(word)].includes(name)) ?? []);
   if ((named[0] ?? "") === lane) {
     return [...breakable(action), " ", named.slice(1).join(" ")];
   }

@@ -3,6 +3,8 @@ package dev.rollcall.conformance.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.trace.Value;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -61,5 +63,30 @@ class DifferenceTest {
         .containsExactly(
             new Difference("v contains 0", "yes", "no"),
             new Difference("v contains 8", "no", "yes"));
+  }
+
+  @Test
+  void different_values_are_never_shown_alike() {
+    Value a = Value.of("a");
+    List<Value> atoms = List.of(ONE, Value.of("1"), Value.of("\"1\""), Value.of(-1), Value.of("-1"), Value.of(true),
+        Value.of("TRUE"), a, Value.of("\"a\""), Value.of("a "), Value.of(""), Value.of("a, b"), Value.of("{}"),
+        Value.setOf(), Value.of("(absent)"), new Value.Unserializable("Int"), Value.of("(not written: Int)"));
+    List<Value> values = new ArrayList<>(atoms);
+    atoms.forEach(atom -> values.addAll(List.of(Value.setOf(atom, Value.of("b")), Value.seqOf(atom),
+        Value.recOf(Map.of("f", atom)), Value.funOf(Map.of(atom, TWO)))));
+    values.addAll(List.of(Value.setOf(a, Value.of("b"), Value.of("c")), Value.setOf(Value.of(""))));
+    assertThat(values.stream().map(Value::literal).map(String::strip)).doesNotHaveDuplicates();
+    values.forEach(left -> values.forEach(right -> assertThat(Difference.between("v", left, right))
+        .allSatisfy(part -> assertThat(part.left()).isNotEqualTo(part.right()))));
+  }
+
+  @Test
+  void a_string_of_digits_is_quoted_as_a_key_and_as_an_element() {
+    assertThat(Difference.between("v", Value.funOf(Map.of(TWO, ONE)), Value.recOf(Map.of("2", ONE))))
+        .containsExactly(new Difference("v[2]", "1", "(absent)"), new Difference("v[\"2\"]", "(absent)", "1"));
+    Value mixed = Value.setOf(Value.of(0), ONE, TWO, Value.of("3"));
+    assertThat(Difference.between("v", range(0, 4), mixed)).extracting(Difference::path)
+        .containsExactly("v contains 3", "v contains \"3\"");
+    assertThat(mixed).hasToString("{0, 1, 2, 3}");
   }
 }

@@ -76,11 +76,11 @@ class ItfHugeInputTest {
   @CsvSource(
       quoteCharacter = '`',
       value = {
-          "nested arrays, [, variable v",
+          "nested arrays, [, --limit depth=N",
           "nested sets, {'#set':[, variable v",
           "nested functions, {'#map':[[, variable v",
           "nested records, {'a':, variable v",
-          "a text, 'x, variable v",
+          "a text, 'x, --limit textLength=N",
           "a name, {'x, variable v",
           "digits, 1, state 0",
           "digits of bigint, {'#bigint':'1, variable v",

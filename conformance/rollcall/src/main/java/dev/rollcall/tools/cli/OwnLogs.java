@@ -4,6 +4,7 @@ import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.EventLog;
+import dev.rollcall.conformance.trace.ItfLimits;
 import dev.rollcall.conformance.validate.Rejection;
 import dev.rollcall.conformance.validate.TraceValidator;
 import dev.rollcall.conformance.validate.Validation;
@@ -21,12 +22,12 @@ final class OwnLogs {
   private OwnLogs() {}
 
   /** Validates each file from an initial state on, and returns the exit code. */
-  static int validate(TlcRun model, Set<String> unlogged, List<Path> files) {
+  static int validate(TlcRun model, Set<String> unlogged, List<Path> files, ItfLimits limits) {
     try {
       return BadInputException.parsed(reason -> reason, () -> TraceValidator.load(model, unlogged, validator -> {
         boolean all = true;
         for (Path file : files) {
-          all &= tell(model, file, validate(validator, file), unlogged);
+          all &= tell(model, file, validate(validator, file, limits), unlogged);
         }
         return Rollcall.exitCode(all);
       }));
@@ -35,11 +36,11 @@ final class OwnLogs {
     }
   }
 
-  private static Validation validate(TraceValidator validator, Path file) {
+  private static Validation validate(TraceValidator validator, Path file, ItfLimits limits) {
     if (Files.isDirectory(file)) {
       throw new BadInputException(file + " is a directory: give a file");
     }
-    try (EventLog log = EventLog.open(file)) {
+    try (EventLog log = EventLog.open(file, limits)) {
       return BadInputException.parsed(reason -> file + ":" + log.line() + ": " + reason, () -> validator.validate(log));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -103,7 +103,7 @@ final class ProgramCheck {
           + listed.map(model -> " " + Shell.quote(model)).orElse(""));
       report.writePrefix(file);
       System.out.print("\n" + report.text());
-      explain(file);
+      explain(file, RunPage.read(file));
     } else if (!found.passed()) {
       printFaultOfModel(run, found);
     } else {
@@ -198,8 +198,7 @@ final class ProgramCheck {
   }
 
   /** Prints the guard that forbids the last step of this divergence, if there is one, and how to show it on a page. */
-  void explain(Path divergence) throws IOException {
-    Trace trace = RunPage.read(divergence);
+  void explain(Path divergence, Trace trace) throws IOException {
     if (trace.header().notes().containsKey("tried")) {
       RunPage page = ReportCommand.newPage(workspace, own);
       page.add("", trace, "");

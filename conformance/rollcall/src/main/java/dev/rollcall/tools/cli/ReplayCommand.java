@@ -2,8 +2,10 @@ package dev.rollcall.tools.cli;
 
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.trace.ItfLimits;
 import dev.rollcall.conformance.trace.ItfOptions;
 import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.conformance.verify.OtherStore;
@@ -63,10 +65,16 @@ final class ReplayCommand implements Callable<Integer> {
   @Mixin
   private ExecOptions exec;
 
+  @Option(names = "--limit", paramLabel = "NAME=N",
+      description = "Set a size limit of traces, such as textLength=500000.")
+  private Map<String, Integer> limit = Map.of();
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     ItfOptions options = ItfOptions.DEFAULT.actionFrom(actionFrom).ignoring(ignored.toArray(String[]::new));
-    List<TraceSource> traces = Workspace.traces(paths).stream().map(file -> TraceSource.file(file, options)).toList();
+    ItfLimits limits = BadInputException.parsed("--limit", () -> ItfLimits.DEFAULT.with(limit));
+    List<TraceSource> traces =
+        Workspace.traces(paths).stream().map(file -> TraceSource.file(file, options, limits)).toList();
     exec.refuse("--store", true);
     if (own.model(workspace.spec()).isPresent() && !exec.isGiven()) {
       throw new BadInputException("with --spec FILE.tla, give the implementation with --exec COMMAND");
@@ -74,7 +82,9 @@ final class ReplayCommand implements Callable<Integer> {
       ProgramCheck check = new ProgramCheck(exec, workspace, own);
       Optional<Path> divergence = check.replay(traces, traceOptions());
       if (divergence.isPresent()) {
-        check.explain(divergence.get());
+        try (var failure = TraceSource.file(divergence.get(), ItfOptions.DEFAULT, limits).open()) {
+          check.explain(divergence.get(), Trace.read(failure, Integer.MAX_VALUE - 1));
+        }
       }
       return Rollcall.exitCode(divergence.isEmpty());
     }
@@ -113,6 +123,7 @@ final class ReplayCommand implements Callable<Integer> {
   /** Returns the options without which these traces do not replay, as they were given. */
   private String traceOptions() {
     return (actionFrom.isEmpty() ? "" : " --action-from " + actionFrom)
+        + limit.entrySet().stream().map(entry -> " --limit " + entry).collect(Collectors.joining())
         + ignored.stream().map(variable -> " --ignore " + variable).collect(Collectors.joining());
   }
 }

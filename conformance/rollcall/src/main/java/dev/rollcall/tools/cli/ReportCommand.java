@@ -190,9 +190,10 @@ final class ReportCommand implements Callable<Integer> {
 
   private Trace journal(Path file) throws IOException {
     List<Path> from = List.of(file);
-    try (JournalFiles validated = new JournalFiles(from); JournalFiles shown = new JournalFiles(from)) {
+    long max = Long.MAX_VALUE; // This command has no option to raise a limit.
+    try (JournalFiles validated = new JournalFiles(from, max); JournalFiles shown = new JournalFiles(from, max)) {
       Trace trace = JournalTrace.of(shown.start(), shown, JournalValidator.validate(
-          workspace.specDir(), JournalFiles.contents(from).nodes(), votes.votes, validated.start(), validated));
+          workspace.specDir(), JournalFiles.contents(from, max).nodes(), votes.votes, validated.start(), validated));
       return new Trace(trace.header().withNote("command",
           Rollcall.COMMAND + " validate " + file + " --votes " + votes.votes), trace.states());
     } catch (BadLineException | IllegalArgumentException | SpecErrorException e) {

@@ -3,6 +3,7 @@ package dev.rollcall.tools.cli;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.ItfLimits;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Store;
 import dev.rollcall.tools.journal.JournalFiles;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -89,30 +91,35 @@ final class ValidateCommand implements Callable<Integer> {
       description = "Actions of your own specification that may happen without a log line.")
   private List<String> unlogged = List.of();
 
+  @Option(names = "--limit", paramLabel = "NAME=N",
+      description = "Set a size limit of logs, such as textLength=500000.")
+  private Map<String, Integer> limit = Map.of();
+
   @Override
   public Integer call() throws IOException {
+    ItfLimits limits = BadInputException.parsed("--limit", () -> ItfLimits.DEFAULT.with(limit));
     Optional<TlcRun> model = own.model(specDir);
     if (model.isPresent()) {
       if (files.isEmpty() || cluster != null) {
         throw new BadInputException("with --spec FILE.tla, give a log FILE and no --cluster");
       }
-      return OwnLogs.validate(model.get(), Set.copyOf(unlogged), files);
+      return OwnLogs.validate(model.get(), Set.copyOf(unlogged), files, limits);
     } else if (!unlogged.isEmpty()) {
       throw new BadInputException("--unlogged is for your own specification: add --spec FILE.tla");
     } else if (files.isEmpty() == (cluster == null)) {
       throw new BadInputException("give either a FILE or --cluster NAME");
     }
-    return files.isEmpty() ? follow() : read();
+    return files.isEmpty() ? follow() : read(limits.charsPerState());
   }
 
-  private int read() throws IOException {
+  private int read(long maxLine) throws IOException {
     List<Path> copies = new ArrayList<>();
     try {
       List<Path> readable = new ArrayList<>();
       for (Path file : files) {
         readable.add(Files.exists(file) && !Files.isRegularFile(file) ? copy(file, copies) : file);
       }
-      return read(readable);
+      return read(readable, maxLine);
     } finally {
       for (Path copy : copies) {
         Files.delete(copy);
@@ -133,9 +140,9 @@ final class ValidateCommand implements Callable<Integer> {
     return copy;
   }
 
-  private int read(List<Path> from) throws IOException {
-    try (JournalFiles journal = new JournalFiles(from)) {
-      Contents contents = JournalFiles.contents(from);
+  private int read(List<Path> from, long maxLine) throws IOException {
+    try (JournalFiles journal = new JournalFiles(from, maxLine)) {
+      Contents contents = JournalFiles.contents(from, maxLine);
       Result found;
       try (Progress progress = Workspace.progress("validate", contents.events())) {
         found = JournalValidator.validate(specDir, contents.nodes(), votes.votes, journal.start(),

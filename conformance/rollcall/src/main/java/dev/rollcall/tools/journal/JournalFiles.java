@@ -45,15 +45,15 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
   }
 
   /**
-   * Opens the files.
+   * Opens the files, whose lines may have at most {@code maxLine} characters.
    *
    * @throws IOException if a file cannot be read
    * @throws BadLineException if a line is none of a journal
    */
-  public JournalFiles(List<Path> paths) throws IOException {
+  public JournalFiles(List<Path> paths, long maxLine) throws IOException {
     try {
       for (Path path : paths) {
-        files.add(new JournalFile(path));
+        files.add(new JournalFile(path, maxLine));
       }
       files.forEach(this::advance);
     } catch (IOException | RuntimeException e) {
@@ -85,10 +85,10 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
   public record Contents(Set<NodeId> nodes, int events) {}
 
   /** Reads all files once. */
-  public static Contents contents(List<Path> paths) throws IOException {
+  public static Contents contents(List<Path> paths, long maxLine) throws IOException {
     Set<NodeId> nodes = new TreeSet<>();
     int events = 0;
-    try (JournalFiles journal = new JournalFiles(paths)) {
+    try (JournalFiles journal = new JournalFiles(paths, maxLine)) {
       for (; journal.hasNext(); events++) {
         nodes.add(journal.next().node());
       }
@@ -174,9 +174,9 @@ public final class JournalFiles implements Iterator<JournalEvent>, AutoCloseable
     private Versionstamp behind;
     private String place;
 
-    JournalFile(Path path) throws IOException {
+    JournalFile(Path path, long maxLine) throws IOException {
       this.path = path;
-      this.lines = TextFile.open(path);
+      this.lines = TextFile.open(path, maxLine);
       readLine();
       Optional<JournalSnapshot> snapshot = line == null ? Optional.empty() : parsed(JournalLines::snapshot);
       this.start = snapshot.orElse(JournalSnapshot.EMPTY);

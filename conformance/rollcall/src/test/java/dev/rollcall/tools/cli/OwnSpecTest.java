@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -166,5 +167,55 @@ class OwnSpecTest {
     }
     // In each of 9 states, each of the 2 names has one step.
     assertThat(transitions).hasSize(18);
+  }
+
+  @Test
+  void integers_written_as_strings_are_reported_with_what_to_write() throws IOException {
+    spec = Files.writeString(temp.resolve("Slots.tla"), """
+        ---- MODULE Slots ----
+        EXTENDS Naturals
+        VARIABLE s
+        Init == s = [at |-> [i \\in 1..2 |-> 0]]
+        Fill(i) == s' = [s EXCEPT !.at[i] = 1]
+        Next == \\E i \\in 1..2 : Fill(i)
+        ====
+        """);
+    Files.writeString(temp.resolve("Slots.cfg"), "INIT Init NEXT Next");
+    String keys = "{'action': 'Fill', 'params': {'i': 1}, 'state': {'s': {'at': {'1': 1}}}}";
+    List<String> logs = new ArrayList<>();
+    for (String event : List.of(keys, "{'action': 'Fill', 'params': {'i': '1'}}",
+        keys.replace("{'1': 1}", "{'#map': [[1, 1]]}"), keys.replace("Fill", "Given"))) {
+      logs.add(Files.writeString(temp.resolve(logs.size() + ".jsonl"), event.replace('\'', '"')).toString());
+    }
+
+    CommandRun run = run("validate", logs.toArray(String[]::new));
+
+    String advice = "s[at] has integer keys, but the log has the string \"1\". The keys of a JSON object are strings: "
+        + "write {\"#map\": [[1, ...]]} instead.";
+    assertThat(run.out()).containsIgnoringWhitespaces(advice).contains("[\"1\" |-> 1]",
+        "No step of Fill has i = \"1\". The spec has 1: log the value with that type.", "VERIFIED  " + logs.get(2));
+    assertThat(run.err()).contains("3.jsonl:1: ").containsIgnoringWhitespaces(advice);
+  }
+
+  @Test
+  void a_line_beyond_the_limit_is_refused_with_its_place_and_the_option() throws IOException {
+    String lines = UP + " ".repeat(200) + UP;
+
+    CommandRun run = validate(lines, "--limit", "charsPerState=100");
+
+    assertThat(run.err()).contains("run.jsonl:2: the line has more than 100 characters", "--limit charsPerState=N");
+    assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(validate(lines, "--limit", "charsPerState=" + (199 + UP.length())).exit()).isZero();
+    assertThat(CommandRun.of("validate", "--limit", "charsPerState=10", log.toString()).err())
+        .contains("run.jsonl:1: the line has more than 10 characters");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lines=5", "textLength=0", "depth=501"})
+  void a_limit_that_cannot_be_set_is_refused(String limit) throws IOException {
+    CommandRun run = validate(UP, "--limit", limit);
+
+    assertThat(run.err()).contains("--limit: give one of [depth, textLength,");
+    assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
   }
 }

@@ -295,6 +295,15 @@ class RollcallTest {
   }
 
   @Test
+  void a_trace_beyond_a_limit_replays_with_the_option_that_the_error_names() throws IOException {
+    Path file = Files.writeString(temp.resolve("long.itf.json"), Files.readString(WITNESS)
+        .replaceFirst("\"#meta\": \\{", "$0\"remark\": \"" + "x".repeat(200_000) + "\", "));
+    assertThat(run("replay", file)).isEqualTo(2);
+    isToldInOneParagraph("--limit textLength=N");
+    assertThat(run("replay", file, "--limit", "textLength=200000")).isZero();
+  }
+
+  @Test
   void aDirectoryWithoutTracesIsBadInputRatherThanAPass() {
     assertThat(run("replay", temp)).isEqualTo(2);
     isToldInOneParagraph("there are no traces to replay");

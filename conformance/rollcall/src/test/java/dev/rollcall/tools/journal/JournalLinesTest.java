@@ -109,7 +109,7 @@ class JournalLinesTest {
       Charset encoding, String mark, String end, @TempDir Path folder) throws IOException {
     String text = mark + line(new Change.OfView(4)) + end.translateEscapes();
     Path file = Files.write(folder.resolve("orders.jsonl"), text.getBytes(encoding));
-    try (JournalFiles journal = new JournalFiles(List.of(file))) {
+    try (JournalFiles journal = new JournalFiles(List.of(file), Long.MAX_VALUE)) {
       assertThat(journal.next().changes()).containsExactly(new Change.OfView(4));
       assertThat(journal.hasNext()).isFalse();
     }

@@ -143,6 +143,11 @@ public final class ActionTable {
     return values.shared(value);
   }
 
+  void clearCaches() {
+    values.clearCaches();
+    labels.clear();
+  }
+
   /** The variables of the spec, sorted by name. */
   VariableMap.Names names() {
     return names;

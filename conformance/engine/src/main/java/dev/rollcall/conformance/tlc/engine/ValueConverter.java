@@ -81,6 +81,10 @@ final class ValueConverter {
     return before;
   }
 
+  void clearCaches() {
+    List.of(ATOMS, known, byParts).forEach(Map::clear);
+  }
+
   private static <T> void put(Map<T, Value> map, T key, Value value) {
     if (map.size() > MOST) {
       map.clear();
