@@ -233,7 +233,7 @@ public sealed interface Value extends Comparable<Value> {
     return this instanceof Set set ? set.elements : asFunction().values();
   }
 
-  /** Like {@code toString}, but quotes each string that is not a plain name, so that different values read differently. */
+  /** Like {@code toString}, but quotes strings other than plain names, so that different values read differently. */
   default String literal() {
     // The prover has already quoted a string that has the name of a model value.
     return text(string -> string.matches("(\"?)(?!(TRUE|FALSE|-?\\d+)\\1$)[\\w.-]+\\1") ? string

@@ -26,7 +26,7 @@ final class PartialValue {
         entry -> all.containsKey(entry.getKey()) && isPart(entry.getValue(), all.get(entry.getKey())));
   }
 
-  /** Returns advice if the part has an integer key as a string, as in a JSON object, where the whole has integer keys. */
+  /** Returns advice if the part has an integer key as a string, where the whole has integer keys. */
   static Optional<String> quotedKey(String path, Value part, Value whole) {
     SortedMap<Value, Value> all = whole.asFunction();
     SortedMap<Value, Value> shown = part.asFunction();
@@ -35,8 +35,7 @@ final class PartialValue {
         .map(key -> path + " has integer keys, but the log has the string " + key.literal()
             + ". The keys of a JSON object are strings: write {\"#map\": [[" + key + ", ...]]} instead.")
         .or(() -> shown.keySet().stream().filter(all::containsKey)
-            .flatMap(key -> quotedKey(path + "[" + key.literal() + "]", shown.get(key), all.get(key)).stream())
-            .findFirst());
+            .flatMap(at -> quotedKey(path + "[" + at.literal() + "]", shown.get(at), all.get(at)).stream()).findAny());
   }
 
   /** Returns the whole, with the known part put in its place. The part may add arguments, but removes none. */

@@ -124,7 +124,7 @@ function breakable(name) {
 /** The text of a step in a lane: its action in the first lane that it names, and that lane in the others. */
 function eventIn(lane, step, names) {
   const [action, rest = ""] = step.split(/\((.*)/);
-  const named = (rest.match(/[\w.-]+/g) ?? []).flatMap(word => names.find(name => [word, show(word)].includes(name)) ?? []);
+  const named = (rest.match(/[\w.-]+/g) ?? []).flatMap(word => [word, show(word)].find(it => names.includes(it)) ?? []);
   if ((named[0] ?? "") === lane) {
     return [...breakable(action), " ", named.slice(1).join(" ")];
   }

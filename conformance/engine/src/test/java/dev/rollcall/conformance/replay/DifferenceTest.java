@@ -89,4 +89,10 @@ class DifferenceTest {
         .containsExactly("v contains 3", "v contains \"3\"");
     assertThat(mixed).hasToString("{0, 1, 2, 3}");
   }
+
+  @Test
+  void a_returned_string_of_digits_is_quoted() {
+    assertThat(StepCheck.compare(new StepResult.Returned("n", Value.of("1")), List.of(ONE)).orElseThrow().toString())
+        .contains("returned \"1\". The spec allows n = 1.");
+  }
 }

@@ -65,8 +65,7 @@ final class ReplayCommand implements Callable<Integer> {
   @Mixin
   private ExecOptions exec;
 
-  @Option(names = "--limit", paramLabel = "NAME=N",
-      description = "Set a size limit of traces, such as textLength=500000.")
+  @Option(names = "--limit", paramLabel = "NAME=N", description = "Set an input limit, such as textLength=500000.")
   private Map<String, Integer> limit = Map.of();
 
   @Override

@@ -91,8 +91,7 @@ final class ValidateCommand implements Callable<Integer> {
       description = "Actions of your own specification that may happen without a log line.")
   private List<String> unlogged = List.of();
 
-  @Option(names = "--limit", paramLabel = "NAME=N",
-      description = "Set a size limit of logs, such as textLength=500000.")
+  @Option(names = "--limit", paramLabel = "NAME=N", description = "Set an input limit, such as textLength=500000.")
   private Map<String, Integer> limit = Map.of();
 
   @Override
