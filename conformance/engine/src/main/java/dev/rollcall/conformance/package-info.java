@@ -24,8 +24,8 @@
  *   <li>{@link dev.rollcall.conformance.tlc}: ActionLabel, CheckResult, ConfigFile, Evaluator.FalseConjunct,
  *       Expression.Place, Outcome, ProgressListener, RunStats, SpecInfo, StateHandle, TlcRun, Transition,
  *       TransitionListener
- *   <li>{@link dev.rollcall.conformance.trace}: ItfOptions, ItfWriter, Trace, TraceHeader, TraceSource, TraceState,
- *       TraceStream, Value, VariableMap
+ *   <li>{@link dev.rollcall.conformance.trace}: ItfLimits, ItfOptions, ItfWriter, Trace, TraceHeader, TraceSource,
+ *       TraceState, TraceStream, Value, VariableMap
  *   <li>{@link dev.rollcall.conformance.validate}: Rejection, TraceValidator, Validation
  *   <li>{@link dev.rollcall.conformance.verify}: Implementation, OtherStore, RunPage, Systems, Verification,
  *       VerifyOptions

@@ -52,7 +52,7 @@ class DiagramTest {
         end note
         p1 -> p1 : 3. Count
         note right
-        own[b <U+002A><U+002A>]: 0 -> 1
+        own[<U+0022>b <U+002A><U+002A><U+0022>]: 0 -> 1
         end note
         p1 -> p0 : 4. Send
         hnote over p0, p1 : 5. Part(link = {a, b <U+002A><U+002A>})
@@ -82,7 +82,7 @@ class DiagramTest {
 
         a {"a":1} Count(p = a) | own[a]: 0 -> 1
         a {"a":2} Publish(p = a) | shared: 0 -> 1
-        b+** {"b+**":1} Count(p = b **) | own[b **]: 0 -> 1
+        b+** {"b+**":1} Count(p = b **) | own["b **"]: 0 -> 1
         b+** {"a":2,"b+**":2} Send(p = b **, to = a) | (nothing)
         environment {"a":2,"b+**":2,"environment":1} Part(link = {a, b **}) | (nothing)
         a {"a":3,"b+**":2,"environment":1} Read(p = a) | own[a]: 1 -> 2

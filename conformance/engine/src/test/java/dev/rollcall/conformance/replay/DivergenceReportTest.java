@@ -74,7 +74,7 @@ class DivergenceReportTest {
     var failure = new PrefixShrinker.Failure(trace, diverged);
     assertThat(new DivergenceReport("t", 9, failure, "").text())
         .contains("  prefix  1 step; the trace takes 9 to get there")
-        .contains("\n  v\n    spec            word word")
+        .contains("\n  v\n    spec            \"word word")
         .contains("\n                      word")
         .contains("\n    implementation  short\n");
   }
