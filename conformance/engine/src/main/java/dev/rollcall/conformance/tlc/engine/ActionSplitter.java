@@ -243,7 +243,8 @@ final class ActionSplitter {
     for (int i = guards - 1; i >= 0; i--) {
       split = when(conjuncts[i], true, split);
     }
-    return guards == 0 ? split : tried(split, around.apply(formula));
+    // Not a Whole, which would keep the name that TLC gave to the conjunction.
+    return guards == 0 ? either(List.of(split)) : tried(split, around.apply(formula));
   }
 
   /** How many named actions a part of the next-state relation has. */
