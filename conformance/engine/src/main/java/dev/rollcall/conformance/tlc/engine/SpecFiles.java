@@ -18,11 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import util.FilenameToStream;
 
 /**
- * Finds modules: in the overlay, then in the spec's directory, in its libraries, among the standard ones. Never in
- * the working directory, where TLC would look first.
+ * Finds modules: in the overlay, then in the spec's directory, in its libraries, among the standard ones and those
+ * for TLAPS. Never in the working directory, where TLC would look first.
  */
 public final class SpecFiles implements FilenameToStream {
   private static final String STANDARD = "/tla2sany/StandardModules/";
+  private static final String PROOFS = "/dev/rollcall/conformance/tlaps/";
 
   /** Under this name the configuration is found; TLC would add {@code .cfg} to any other. */
   public static final String CONFIGURATION = "rollcall-model";
@@ -86,7 +87,8 @@ public final class SpecFiles implements FilenameToStream {
     if (Files.exists(copy)) {
       return copy;
     }
-    try (InputStream in = FilenameToStream.class.getResourceAsStream(STANDARD + fileName)) {
+    try (InputStream in = FilenameToStream.class.getResourceAsStream(
+        (SpecFiles.class.getResource(PROOFS + fileName) == null ? STANDARD : PROOFS) + fileName)) {
       if (in != null) {
         Files.createDirectories(standard);
         String text = new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
