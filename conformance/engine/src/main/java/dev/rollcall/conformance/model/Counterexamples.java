@@ -43,7 +43,10 @@ public final class Counterexamples {
     Path file = Files.createDirectories(directory)
         .resolve(model.name() + "." + fileName(violated.property()) + ItfWriter.SUFFIX);
     ItfWriter.write(trace, file, ItfWriter.Layout.READABLE);
-    return Optional.of(text(trace) + "\ncounterexample: " + file);
+    String end = violated.counterexample().stuttering() ? "\n      then it stutters forever"
+        : violated.counterexample().loopStart().stream().mapToObj(start -> "\n      then back to state " + start)
+            .findFirst().orElse("");
+    return Optional.of(text(trace) + end + "\ncounterexample: " + file);
   }
 
   /** The steps of a trace with what they change, for a person. */

@@ -211,7 +211,7 @@ public final class ModelCheck {
   }
 
   /** Cancels a run about a second after it has found more distinct states than these. */
-  static TlcRun upTo(long most, TlcRun run) {
+  public static TlcRun upTo(long most, TlcRun run) {
     AtomicBoolean beyond = new AtomicBoolean();
     ProgressListener shown = run.progress();
     return run

@@ -1,19 +1,26 @@
 package dev.rollcall.tools.cli;
 
 import dev.rollcall.conformance.model.Configurations;
+import dev.rollcall.conformance.model.Counterexamples;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Pins;
 import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Distributed;
 import dev.rollcall.conformance.tlc.Distributed.ClusterListener;
 import dev.rollcall.conformance.tlc.Distributed.DistributedRun;
+import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.RunStats;
+import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.Trace;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -27,7 +34,7 @@ import picocli.CommandLine.Parameters;
         "Checks models with TLC.",
         "",
         "Checks models of the manifest and compares the numbers of states and transitions with the pinned ones. A "
-            + "counterexample is written as an ITF trace, which 'replay' accepts.",
+            + "counterexample is written as an ITF trace, which 'replay' accepts. --spec FILE.tla needs no manifest.",
         "",
         "With --distributed, worker processes on this and other machines explore one model. See "
             + "docs/guides/distributed-checking.md."},
@@ -51,6 +58,11 @@ final class CheckCommand implements Callable<Integer> {
       description = "Print the plain TLC configuration of a model, walk, witness, mutant or proof, and check nothing.")
   private String printed;
 
+  @Option(names = "--max-states", paramLabel = "N", defaultValue = "2000000",
+      description = "With --spec FILE.tla: stop beyond this many distinct states (default: ${DEFAULT-VALUE}).")
+  @Range("1..1000000000000")
+  private long maxStates;
+
   @ArgGroup(exclusive = false, heading = "%nWith workers in other processes:%n")
   private ClusterOptions cluster;
 
@@ -60,8 +72,16 @@ final class CheckCommand implements Callable<Integer> {
   @Mixin
   private Workspace workspace;
 
+  @Mixin
+  private OwnSpec own;
+
   @Override
   public Integer call() throws IOException {
+    Optional<TlcRun> ownModel = own.model(workspace.spec(),
+        !names.isEmpty() || pin || printed != null || list.isWanted(), "MODEL, --pin, --print-cfg or --list");
+    if (ownModel.isPresent()) {
+      return check(ownModel.get());
+    }
     Manifest manifest = Manifest.read(workspace.specDir());
     if (list.isWanted()) {
       return ListOption.print(manifest);
@@ -77,7 +97,9 @@ final class CheckCommand implements Callable<Integer> {
       ModelCheck.Result verdict = Workspace.show("check", model, shown -> cluster == null
           ? ModelCheck.run(workspace.specDir(), model, shown)
           : ModelCheck.distributed(workspace.specDir(), model, shown, cluster::on));
-      print(verdict);
+      print(verdict.passed() || isPinned(verdict), model.name(), verdict.result(), model.isPinned()
+          || !isPinned(verdict) || verdict.result().hasAnonymousAction() ? verdict.problems() : List.of());
+      workspace.printCounterexample(verdict);
       if (verdict.isSpecError()) {
         return Rollcall.BAD_INPUT;
       } else if (isPinned(verdict)) {
@@ -87,6 +109,30 @@ final class CheckCommand implements Callable<Integer> {
       }
     }
     return exit;
+  }
+
+  private int check(TlcRun model) throws IOException {
+    CheckResult result = Workspace.show("check", model.model(), shown -> {
+      TlcRun run = ModelCheck.upTo(maxStates, model.withProgress(shown));
+      return cluster == null ? Tlc.check(run) : Distributed.check(cluster.on(run));
+    });
+    if (result.outcome() instanceof Outcome.SpecError error) {
+      throw new BadInputException(ModelCheck.describe(error) + (error.trace().isEmpty() ? ""
+          : "\n" + Counterexamples.text(new Trace(OwnSpec.entry(model).header(result.spec()), error.trace()))));
+    } else if (result.outcome() instanceof Outcome.Cancelled) {
+      throw new BadInputException(String.format(Locale.ROOT, "the model has more than %,d distinct states, and may be "
+          + "infinite. Bound it with a CONSTRAINT or smaller constants, or raise --max-states", maxStates));
+    } else if (result.passed() && result.stats().distinct() == 0 && !result.spec().variables().isEmpty()) {
+      throw new BadInputException("no initial state, so nothing is checked; correct " + model.configFile());
+    }
+    print(result.passed(), model.model(), result,
+        result.passed() ? List.of() : List.of(ModelCheck.describe(result.outcome())));
+    if (result.outcome() instanceof Outcome.Violated violated && !violated.counterexample().steps().isEmpty()) {
+      System.out.println("     initial state: " + violated.counterexample().steps().get(0).vars());
+    }
+    Counterexamples.write(OwnSpec.entry(model), result.spec(), result.outcome(),
+        workspace.outDir().resolve("counterexamples"), "").ifPresent(trace -> System.out.print(trace.indent(5)));
+    return Rollcall.exitCode(result.passed());
   }
 
   private int printConfiguration(Manifest manifest) {
@@ -103,21 +149,17 @@ final class CheckCommand implements Callable<Integer> {
     return pin && verdict.result().passed();
   }
 
-  private void print(ModelCheck.Result verdict) throws IOException {
-    RunStats stats = verdict.result().stats();
+  private void print(boolean passed, String name, CheckResult result, List<String> problems) {
+    RunStats stats = result.stats();
     System.out.printf(Locale.ROOT, "%s %s: %,d distinct states, %,d transitions, depth %s%d, %.1f s%n",
-        verdict.passed() || isPinned(verdict) ? "ok  " : "FAIL", verdict.model().name(), stats.distinct(),
-        stats.transitions(),
+        passed ? "ok  " : "FAIL", name, stats.distinct(), stats.transitions(),
         cluster != null ? "about " : "", stats.depth(), stats.seconds());
     Table actions = new Table().texts("").numbers("").texts("");
-    verdict.result().coverage().forEach(
+    result.coverage().forEach(
         row -> actions.row("     " + row.action(), row.taken(), row.taken() == 0 ? "never taken" : ""));
     actions.lines().forEach(System.out::println);
-    if (verdict.model().isPinned() || !isPinned(verdict) || verdict.result().hasAnonymousAction()) {
-      verdict.problems().forEach(problem -> System.out.println("     " + problem));
-    }
-    verdict.result().warnings().forEach(warning -> System.out.println("     warning: " + warning));
-    workspace.printCounterexample(verdict);
+    problems.forEach(problem -> System.out.println("     " + problem));
+    result.warnings().forEach(warning -> System.out.println("     warning: " + warning));
   }
 
   /** Where the workers of a distributed check are; none of these without {@code --distributed}. */

@@ -41,6 +41,7 @@ final class ListOption {
    */
   static BadInputException unknown(String kind, String given, List<String> names, String command) {
     return new BadInputException("no " + kind + " is named " + given + "; "
+        + (given.endsWith(".tla") ? "name a module with" + Shell.option("--spec", given) + ". " : "")
         + similar(given, names).map(name -> "did you mean " + name + "? ").orElse("")
         + Rollcall.COMMAND + " " + command + " --list prints all");
   }

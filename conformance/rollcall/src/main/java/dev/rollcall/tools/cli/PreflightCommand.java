@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -40,14 +42,19 @@ final class PreflightCommand implements Callable<Integer> {
   @Option(names = "--adapter", paramLabel = "FILE", description = "Write the interface to this new file.")
   private Path adapter;
 
+  @Mixin
+  private OwnSpec.Libraries libraries;
+
   @Override
   public Integer call() throws IOException {
     if (!spec.toString().endsWith(".tla") || !Files.isRegularFile(spec)) {
       throw new BadInputException(spec + " is not a TLA+ module: name a file that ends with .tla");
     } else if (!Files.isRegularFile(cfg)) {
       throw new BadInputException(cfg + " is not a TLC configuration: there is no such file");
+    } else if (!List.of(libraries.paths).stream().allMatch(Files::exists)) {
+      throw new BadInputException("--library: not all of " + List.of(libraries.paths) + " exist");
     }
-    Preflight preflight = Preflight.of(TlcRun.of(spec, cfg).withTimeLimit(time));
+    Preflight preflight = Preflight.of(TlcRun.of(spec, cfg).withLibrary(libraries.paths).withTimeLimit(time));
     System.out.print(preflight.text());
     if (adapter != null && preflight.fits()) {
       write(preflight.adapter());

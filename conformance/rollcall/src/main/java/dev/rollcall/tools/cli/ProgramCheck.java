@@ -211,7 +211,7 @@ final class ProgramCheck {
   }
 
   private String command(String name) {
-    return Shell.rollcall() + " " + name + workspace.specOption() + own.repeated() + workspace.outOption();
+    return own.command(name, workspace);
   }
 
   private Path failures() {

@@ -16,10 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Parameters;
         "",
         "Proves that the properties of the specification hold for all values of its constants. TLC cross-checks "
             + "each proof on the same module and configuration, and with neighbouring constants, within a bound. "
-            + "Samples of its steps must satisfy the translation for Z3.",
+            + "Samples of its steps must satisfy the translation for Z3. --spec FILE.tla needs no models.json.",
         "",
         "If a proof fails, the command prints the counterexample to induction, which is a step that may break the "
             + "property, and writes it as an ITF trace for 'report'.",
@@ -66,10 +67,18 @@ final class ProveCommand implements Callable<Integer> {
   @Mixin
   private Workspace workspace;
 
+  @Mixin
+  private OwnSpec own;
+
   @Override
   public Integer call() throws IOException {
     if (time != null && !infer) {
       throw new BadInputException("--time limits the search of --infer; add that option, or leave --time out");
+    }
+    Optional<TlcRun> model = own.model(workspace.spec(), !names.isEmpty() || list.isWanted(), "NAME or --list");
+    if (model.isPresent()) {
+      return Rollcall.exitCode(infer ? infer(OwnSpec.entry(model.get()), model.get())
+          : prove(OwnSpec.entry(model.get()), model.get(), own.command("prove", workspace)));
     }
     Manifest manifest = Manifest.read(workspace.specDir());
     if (list.isWanted()) {
@@ -77,7 +86,9 @@ final class ProveCommand implements Callable<Integer> {
     }
     boolean holds = true;
     for (Manifest.Proof entry : proofs(manifest)) {
-      holds &= infer ? infer(entry) : prove(entry);
+      TlcRun run = entry.runIn(workspace.specDir());
+      holds &= infer ? infer(entry, run)
+          : prove(entry, run, Rollcall.COMMAND + " prove " + entry.name() + workspace.specOption());
     }
     return Rollcall.exitCode(holds);
   }
@@ -101,46 +112,17 @@ final class ProveCommand implements Callable<Integer> {
     return chosen;
   }
 
-  private boolean prove(Manifest.Proof entry) throws IOException {
-    Proof proof = show("prove", entry, (run, progress) -> Proofs.prove(run, workspace.threads(),
+  private boolean prove(Manifest.Proof entry, TlcRun run, String again) throws IOException {
+    Proof proof = show("prove", entry, progress -> Proofs.prove(run, workspace.threads(),
         (done, all) -> progress.accept(done + " of " + all + " steps")));
     List<String> unlisted = GapReport.unlisted(entry, proof);
-    print(entry, proof);
-    unlisted.forEach(problem -> System.out.println("FAIL " + problem));
-    GapReport.notes(entry, proof).forEach(note -> System.out.println("     note: " + note));
-    return proof.holds() && unlisted.isEmpty();
-  }
-
-  private boolean infer(Manifest.Proof entry) {
-    Duration limit = time == null ? Duration.ofMinutes(Inference.MINUTES) : time;
-    Inference inference =
-        show("infer", entry, (run, progress) -> Proofs.infer(run, workspace.threads(), limit, progress));
-    // Not indented, so that the lemmas can be pasted as they are.
-    System.out.println((inference.holds() ? "ok   " : "FAIL ") + entry.name() + ": " + inference.text());
-    return inference.holds();
-  }
-
-  /** Runs a job on a proof, and shows how far it is. */
-  private <T> T show(String stage, Manifest.Proof entry, BiFunction<TlcRun, Consumer<String>, T> job) {
-    TlcRun run = entry.runIn(workspace.specDir());
-    try (Progress progress = Workspace.progress(stage, 1)) {
-      progress.at(entry.name(), "");
-      T result = job.apply(run, activity -> progress.at(entry.name(), activity));
-      progress.done(entry.name());
-      return result;
-    } catch (SpecErrorException e) {
-      throw new BadSpecException(entry.name() + ": " + ModelCheck.describe(e.error()));
-    } catch (UnprovableException e) {
-      throw new BadInputException(entry.name() + " cannot be proved: " + e.getMessage());
-    }
-  }
-
-  private void print(Manifest.Proof entry, Proof proof) throws IOException {
-    System.out.println((proof.holds() ? "ok   " : "FAIL ") + entry.name() + ": " + proof.text().indent(5).strip());
+    // Without a manifest, nothing says that every property is meant to be left to TLC.
+    boolean holds = proof.holds() && (!OwnSpec.isModule(workspace.spec())
+        || proof.properties().stream().anyMatch(property -> property.status() == Proof.Status.PROVED));
+    System.out.println((holds ? "ok   " : "FAIL ") + entry.name() + ": " + proof.text().indent(5).strip());
     Set<String> problems = new LinkedHashSet<>();
     Path traces = workspace.outDir().resolve("counterexamples");
     proof.crossCheck().write(entry, traces).ifPresent(problems::add);
-    String again = Rollcall.COMMAND + " prove " + entry.name() + workspace.specOption();
     List<Proof.Gap> gaps = GapReport.shown(entry, proof);
     problems.addAll(GapReport.write(entry, gaps, traces, again));
     problems.forEach(problem -> System.out.println("\n" + problem.indent(5).stripTrailing()));
@@ -149,6 +131,32 @@ final class ProveCommand implements Callable<Integer> {
     }
     if (!gaps.isEmpty() && Inference.mayHelp(proof)) {
       System.out.println("     to search for the missing invariants: " + again + " --infer");
+    }
+    unlisted.forEach(problem -> System.out.println("FAIL " + problem));
+    GapReport.notes(entry, proof).forEach(note -> System.out.println("     note: " + note));
+    return holds && unlisted.isEmpty();
+  }
+
+  private boolean infer(Manifest.Proof entry, TlcRun run) {
+    Duration limit = time == null ? Duration.ofMinutes(Inference.MINUTES) : time;
+    Inference inference =
+        show("infer", entry, progress -> Proofs.infer(run, workspace.threads(), limit, progress));
+    // Not indented, so that the lemmas can be pasted as they are.
+    System.out.println((inference.holds() ? "ok   " : "FAIL ") + entry.name() + ": " + inference.text());
+    return inference.holds();
+  }
+
+  /** Runs a job on a proof, and shows how far it is. */
+  private <T> T show(String stage, Manifest.Proof entry, Function<Consumer<String>, T> job) {
+    try (Progress progress = Workspace.progress(stage, 1)) {
+      progress.at(entry.name(), "");
+      T result = job.apply(activity -> progress.at(entry.name(), activity));
+      progress.done(entry.name());
+      return result;
+    } catch (SpecErrorException e) {
+      throw new BadSpecException(entry.name() + ": " + ModelCheck.describe(e.error()));
+    } catch (UnprovableException e) {
+      throw new BadInputException(entry.name() + " cannot be proved: " + e.getMessage());
     }
   }
 }

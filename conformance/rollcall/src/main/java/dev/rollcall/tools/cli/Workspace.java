@@ -57,7 +57,7 @@ final class Workspace {
   Path specDir() {
     if (OwnSpec.isModule(spec())) {
       throw new BadInputException(SPEC + " " + spec() + ": a directory with a " + Manifest.FILE + " is needed here. "
-          + "A single module works with explore --exec, replay --exec, report, validate and export");
+          + "A module works with check, prove, diff, explore --exec, replay --exec, report, validate and export");
     }
     return spec();
   }

@@ -150,7 +150,7 @@ class OwnSpecTest {
 
   @Test
   void when_a_command_needs_a_manifest_then_a_module_is_refused() {
-    CommandRun run = run("check");
+    CommandRun run = run("mutants");
 
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).contains("a directory with a models.json");

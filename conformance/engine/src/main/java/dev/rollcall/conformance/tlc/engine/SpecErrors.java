@@ -71,7 +71,7 @@ public final class SpecErrors {
     }
     String remedy =
         last(NO_MODULE, text).map(module -> "\nPut " + module + ".tla beside the spec, or name the directory or "
-            + "jar that has it with TlcRun.withLibrary.").orElse("");
+            + "jar that has it with --library or TlcRun.withLibrary.").orElse("");
     return located(text + remedy, file, List.of());
   }
 
