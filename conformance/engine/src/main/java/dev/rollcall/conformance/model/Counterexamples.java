@@ -42,7 +42,10 @@ public final class Counterexamples {
     Trace trace = new Trace(header, violated.counterexample().steps());
     Path file = file(model, violated, Files.createDirectories(directory));
     ItfWriter.write(trace, file, ItfWriter.Layout.READABLE);
-    return Optional.of(text(trace) + "\ncounterexample: " + file);
+    String end = violated.counterexample().stuttering() ? "\n      then it stutters forever"
+        : violated.counterexample().loopStart().stream().mapToObj(start -> "\n      then back to state " + start)
+            .findFirst().orElse("");
+    return Optional.of(text(trace) + end + "\ncounterexample: " + file);
   }
 
   /** The steps of a trace with what they change, for a person. */
