@@ -43,7 +43,8 @@ public record Pin(long distinct, long transitions, int depth, String digest, Str
 
   private static void compare(List<String> found, String what, Object now, Object pinned) {
     if (!now.equals(pinned)) {
-      found.add(what + ": found " + now + ", the manifest says " + pinned);
+      found.add(what + ": found " + now + ", the manifest says " + pinned
+          + ". If the change is intended, pin what was found with verify --accept or check --pin");
     }
   }
 

@@ -29,7 +29,7 @@ class ChangeTest extends DoorVerification {
   @BeforeEach
   void accept_the_spec() throws Exception {
     keepOneSpecMutant();
-    door.with("Larger.cfg", Files.readString(door.file("Small.cfg")).replace("MaxUses = 2", "MaxUses = 3"))
+    door.with("Larger.cfg", Files.readString(door.file("Small.cfg")).replace("c2", "c2, c3"))
         .replacing("models.json", "\"models\": [", "\"models\": [{\"name\": \"Larger\", \"module\": \"Door\"},");
     Pins.write(door.directory(), ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}));
     assertThat(verification(RIGHT, ModelSet.QUICK, false).accept().verified()).isTrue();
@@ -66,8 +66,8 @@ class ChangeTest extends DoorVerification {
   }
 
   /** The implementation reads this constant, so it follows the change. */
-  private void allowMoreUses() {
-    door.replacing("Small.cfg", "MaxUses = 2", "MaxUses = 3").replacing("Larger.cfg", "MaxUses = 3", "MaxUses = 4");
+  private void addClient() {
+    door.replacing("Small.cfg", "c2", "c2, c3").replacing("Larger.cfg", "c3", "c3, c4");
   }
 
   @ParameterizedTest
@@ -101,22 +101,22 @@ class ChangeTest extends DoorVerification {
 
   @Test
   void a_changed_behaviour_is_accepted_without_repeating_the_checks() throws Exception {
-    allowMoreUses();
+    addClient();
     Verdict.Answer answer = verification(RIGHT, ModelSet.QUICK, true).run().answer();
     assertThat(answer.kind()).isEqualTo("changed");
-    assertThat(answer.text()).containsPattern("Models: Small\n +states +21 -> 40\n").endsWith("To accept it: ACCEPT");
+    assertThat(answer.text()).containsPattern("Models: Small\n +states +21 -> 81\n").endsWith("To accept it: ACCEPT");
 
     Verdict accepted = verification(RIGHT, ModelSet.QUICK, true).accept();
     assertThat(accepted.verified()).isTrue();
     assertThat(accepted.kept()).contains("Small", "Small on production", "EachWasInside", "Acquire.free");
     assertThat(accepted.answer().text()).contains("models.json", "EachWasInside.itf.json").endsWith("directly: Larger");
-    assertThat(door.small().distinct()).isEqualTo(40);
+    assertThat(door.small().distinct()).isEqualTo(81);
     assertThat(verification(RIGHT, ModelSet.QUICK, true).run().problems()).isEmpty();
   }
 
   @Test
   void a_larger_model_is_checked_directly_until_its_pins_are_renewed() throws Exception {
-    allowMoreUses();
+    addClient();
     verification(RIGHT, ModelSet.QUICK, true).accept();
     assertThat(ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}).problems())
         .isEmpty();
@@ -131,7 +131,7 @@ class ChangeTest extends DoorVerification {
 
   @Test
   void an_edit_that_only_a_larger_model_shows_does_not_fail_it_for_its_pins() throws Exception {
-    door.replacing("Larger.cfg", "MaxUses = 3", "MaxUses = 4");
+    door.replacing("Larger.cfg", "c3", "c3, c4");
     assertThat(verification(RIGHT, ModelSet.STANDARD, true).run().problems()).isEmpty();
   }
 
@@ -145,7 +145,7 @@ class ChangeTest extends DoorVerification {
 
   @Test
   void a_surviving_mutant_is_never_accepted() throws Exception {
-    allowMoreUses();
+    addClient();
     Implementation blind = new Implementation(Door.factory(), List.of(NO_FREE, mutant("Acquire.nothing")));
     assertThat(refused(blind, false).text()).contains("Acquire.nothing was not killed");
     door.replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");

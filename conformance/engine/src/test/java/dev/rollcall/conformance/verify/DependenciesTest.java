@@ -93,6 +93,8 @@ class DependenciesTest {
     door.replacing("models.json", "\"count\": 3", "\"count\": 4");
     assertThat(ofTlc()).isEqualTo(before);
     door.replacing("models.json", "\"distinct\": 21", "\"distinct\": 22");
+    assertThat(ofTlc()).as("pins are compared with a result afterwards").isEqualTo(before);
+    door.replacing("models.json", "\"workers\": 1", "\"workers\": 2");
     assertThat(ofTlc()).isNotEqualTo(before);
   }
 

@@ -189,8 +189,8 @@ class ProofsTest {
     assertThat(proof().problems()).isEmpty();
     write("models.json", manifest.formatted(""));
     assertThat(proof().problems()).satisfiesExactly(
-        problem -> assertThat(problem.text()).startsWith("Safety: Few is not proved, because it counts"),
-        problem -> assertThat(problem.text()).contains("after Enter(c = ", "TLC confirms this counterexample."));
+        problem -> assertThat(problem.text()).contains("after Enter(c = ", "TLC confirms this counterexample."),
+        problem -> assertThat(problem.text()).startsWith("Safety: Few is not proved, because it counts"));
     write("models.json", manifest.formatted("\"Few\""));
     assertThat(proof().problems()).isEmpty();
     write("Room.cfg", CONFIGURATION);

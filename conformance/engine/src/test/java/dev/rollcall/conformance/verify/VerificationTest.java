@@ -202,8 +202,9 @@ class VerificationTest extends DoorVerification {
     door.replacing("models.json", "\"set\": \"quick\", \"count\"", "\"set\": \"full\", \"count\"");
     Verdict verdict = verify();
     assertThat(verdict.verified()).isFalse();
-    assertThat(verdict.problems()).hasSize(2 + 2).anyMatch(p -> p.contains("EachWasInside.itf.json is missing"))
-        .contains("action Acquire was never replayed on the implementation of door");
+    assertThat(verdict.problems()).hasSize(2).anyMatch(p -> p.contains("EachWasInside.itf.json is missing"));
+    assertThat(verdict.suites()).as("the traces that TLC found instead are replayed").singleElement()
+        .matches(suite -> suite.traces() == 2);
   }
 
   @Test
@@ -241,7 +242,7 @@ class VerificationTest extends DoorVerification {
     assertThat(first.verified()).isTrue();
     assertThat(first.kept()).isEmpty();
     Verdict again = verify(RIGHT);
-    assertThat(again.kept()).containsExactly("Acquire.free", "EachWasInside", "Small",
+    assertThat(again.kept()).containsExactly("Acquire.free", "EachWasInside", "Small", "Small on production",
         "Small with faults and mutants", "SomeoneComesOut", "Wander");
     assertThat(again).usingRecursiveComparison().ignoringFields("kept", "seconds", "suites").isEqualTo(first);
     assertThat(again.suites()).extracting(Verdict.SuiteRow::steps)
@@ -256,13 +257,13 @@ class VerificationTest extends DoorVerification {
     verify(RIGHT);
     door.replacing("mutants/Acquire.free.mutant", "What:", "What: ");
     Files.writeString(options("out", 1).walksDir("Wander").resolve("00001.itf.json"), "damaged");
-    assertThat(verify(RIGHT).kept()).containsExactly("EachWasInside", "Small", "Small with faults and mutants",
+    assertThat(verify(RIGHT).kept()).containsExactly("EachWasInside", "Small", "Small on production", "Small with faults and mutants",
         "SomeoneComesOut");
-    assertThat(verify(RIGHT, options("out", 2)).kept()).hasSize(5).doesNotContain("Wander");
+    assertThat(verify(RIGHT, options("out", 2)).kept()).hasSize(6).doesNotContain("Wander");
     Path witness = temp.resolve("traces/EachWasInside.itf.json");
     Files.writeString(witness, Files.readString(witness).replace("Each client goes through.", "Once upon a time."));
     Verdict stale = verify(RIGHT, options("out", 2));
-    assertThat(stale.kept()).hasSize(5).doesNotContain("EachWasInside");
+    assertThat(stale.kept()).hasSize(6).doesNotContain("EachWasInside");
     failsOnlyOf(stale, "EachWasInside.itf.json is not what TLC finds now");
     assertThat(verify(RIGHT, options("out", 2)).problems()).isEqualTo(stale.problems());
   }
