@@ -8,10 +8,11 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tla2sany.semantic.ExprOrOpArgNode;
+import tla2sany.semantic.ASTConstants;
 import tla2sany.semantic.FormalParamNode;
 import tla2sany.semantic.LabelNode;
 import tla2sany.semantic.LetInNode;
@@ -38,7 +39,7 @@ import util.UniqueString;
 /** Finds the conjuncts of an action that are false in a state, through all definitions that it uses. Not thread-safe. */
 final class GuardReader {
   /** How many definitions and connectives a guard is followed through: a recursive one has no end. */
-  private static final int DEEPEST = 6;
+  private static final int DEEPEST = 12;
 
   private final FastTool tool;
   private final SourceText source;
@@ -101,10 +102,11 @@ final class GuardReader {
 
   private FalseConjunct falseGuard(Scoped at, TLCState state) {
     Map<String, Value> values = new LinkedHashMap<>();
-    addCompared(at, state, values, DEEPEST);
+    Map<String, Value> constants = new LinkedHashMap<>();
+    addCompared(at, state, values, constants, DEEPEST);
     Location place = at.formula.getLocation();
-    return new FalseConjunct(source.of(at.formula), place.source(), place.beginLine(), values,
-        variablesRead(at, state));
+    return new FalseConjunct(source.of(at.formula), place.source(), place.beginLine(),
+        values.isEmpty() ? constants : values, variablesRead(at, state));
   }
 
   /**
@@ -133,54 +135,102 @@ final class GuardReader {
     return code == ToolGlobals.OPCODE_cl || code == ToolGlobals.OPCODE_land;
   }
 
-  /** Both sides of a comparison; of anything else, what it is made of. */
-  private void addCompared(Scoped at, TLCState state, Map<String, Value> values, int depth) {
-    Scoped inner = unwrapped(at, state);
+  /** Adds the operands of the parts that decide a formula, and the variables that those parts read. */
+  private void addCompared(Scoped at, TLCState state, Map<String, Value> values, Map<String, Value> constants,
+      int depth) {
+    Scoped inner = resolved(at, state);
     if (depth == 0 || !(inner.formula instanceof OpApplNode use)) {
       return;
     }
     int code = BuiltInOPs.getOpCode(use.getOperator().getName());
-    if (code == ToolGlobals.OPCODE_bf) {
-      addCounterexample(use, inner.names, state, values, depth);
-      return;
+    List<Scoped> args = Arrays.stream(use.getArgs()).map(arg -> new Scoped(arg, inner.names)).toList();
+    boolean isJunction = code == ToolGlobals.OPCODE_dl || code == ToolGlobals.OPCODE_lor || isConjunction(use);
+    if (code == ToolGlobals.OPCODE_bf && isFalse(inner, state)) {
+      addCompared(counterexample(use, inner.names, state, values), state, values, constants, depth - 1);
+      Arrays.stream(use.getBdedQuantBounds())
+          .forEach(set -> addVariables(new Scoped(set, inner.names), state, values, DEEPEST));
+    } else if (isJunction || code == ToolGlobals.OPCODE_lnot || code == ToolGlobals.OPCODE_implies) {
+      args.stream().filter(arg -> !isJunction || isFalse(arg, state) == isFalse(inner, state))
+          .forEach(arg -> addCompared(arg, state, values, constants, depth - 1));
+    } else {
+      for (Scoped arg : args) {
+        Map<String, Value> read = new LinkedHashMap<>();
+        addVariables(arg, state, read, DEEPEST);
+        if (path(arg, state).isEmpty()) {
+          addValue(source.of(arg.formula), arg, state, read.isEmpty() ? constants : values);
+        }
+      }
+      addVariables(inner, state, values, DEEPEST);
     }
-    boolean isLogic = code == ToolGlobals.OPCODE_lnot || code == ToolGlobals.OPCODE_dl
-        || code == ToolGlobals.OPCODE_lor || isConjunction(use) || code == ToolGlobals.OPCODE_implies;
-    for (ExprOrOpArgNode arg : code == ToolGlobals.OPCODE_fa ? new ExprOrOpArgNode[0] : use.getArgs()) {
-      if (isLogic) {
-        addCompared(new Scoped(arg, inner.names), state, values, depth - 1);
-      } else {
-        addValue(arg, inner.names, state, values);
+  }
+
+  /** Returns the body of a false formula about all elements, for the first for which it is false; adds that element. */
+  private Scoped counterexample(OpApplNode forAll, Context names, TLCState state, Map<String, Value> values) {
+    Scoped choice = choices(forAll, names, state).stream().filter(body -> isFalse(body, state)).findFirst()
+        .orElseThrow();
+    for (FormalParamNode[] symbols : forAll.getBdedQuantSymbolLists()) {
+      for (FormalParamNode symbol : symbols) {
+        if (choice.names.lookup(symbol) instanceof IValue value) {
+          values.put(symbol.getName().toString(), ValueConverter.convert(value));
+        }
       }
     }
+    return choice;
   }
 
-  /** Of a formula about all elements, the first for which it is false. */
-  private void addCounterexample(OpApplNode forAll, Context names, TLCState state, Map<String, Value> values,
-      int depth) {
-    choices(forAll, names, state).stream().filter(choice -> !isTrue(choice.formula, choice.names, state)).findFirst()
-        .ifPresent(choice -> {
-          for (FormalParamNode[] symbols : forAll.getBdedQuantSymbolLists()) {
-            for (FormalParamNode symbol : symbols) {
-              if (choice.names.lookup(symbol) instanceof IValue value) {
-                values.put(symbol.getName().toString(), ValueConverter.convert(value));
-              }
-            }
-          }
-          addCompared(choice, state, values, depth - 1);
-        });
+  /** Adds the variables that an expression reads; of a function or record only the entry, if its index is known. */
+  private void addVariables(Scoped at, TLCState state, Map<String, Value> values, int depth) {
+    Scoped inner = resolved(at, state);
+    if (depth > 0 && inner.formula instanceof OpApplNode use) {
+      boolean isShown = path(inner, state).filter(path -> addValue(path, inner, state, values)).isPresent();
+      Stream.concat(Arrays.stream(use.getArgs()).skip(isShown ? 1 : 0),
+          Stream.ofNullable(use.getBdedQuantBounds()).flatMap(Arrays::stream))
+          .forEach(part -> addVariables(new Scoped(part, inner.names), state, values, depth - 1));
+    }
   }
 
-  private void addValue(ExprOrOpArgNode expression, Context names, TLCState state, Map<String, Value> values) {
-    String text = source.of(expression);
+  /** Returns the variable, or the part of one, that an expression stands for; empty if it is anything else. */
+  private Optional<String> path(Scoped at, TLCState state) {
+    Scoped inner = resolved(at, state);
+    if (!(inner.formula instanceof OpApplNode use)) {
+      return Optional.empty();
+    }
+    int code = BuiltInOPs.getOpCode(use.getOperator().getName());
+    if (code != ToolGlobals.OPCODE_fa && code != ToolGlobals.OPCODE_rs) {
+      return Optional.of(use.getOperator()).filter(name -> name.getKind() == ASTConstants.VariableDeclKind)
+          .map(name -> name.getName().toString());
+    }
+    Scoped index = new Scoped(use.getArgs()[1], inner.names);
+    // A parameter keeps its name only if each caller has passed it under that name.
+    boolean isNamed = resolved(index, state).formula instanceof OpApplNode name
+        && name.getOperator() instanceof FormalParamNode && source.of(name).equals(source.of(index.formula));
+    return path(new Scoped(use.getArgs()[0], inner.names), state).flatMap(whole -> value(index, state)
+        .map(key -> code == ToolGlobals.OPCODE_rs ? whole + "." + key
+            : whole + "[" + (isNamed ? source.of(index.formula) : key) + "]"));
+  }
+
+  /** Returns whether the expression has a value. */
+  private boolean addValue(String text, Scoped at, TLCState state, Map<String, Value> values) {
+    Optional<Value> found = value(at, state);
+    found.filter(value -> !text.equals(value.toString()) && !text.equals('"' + value.toString() + '"'))
+        .ifPresent(value -> values.put(text, value));
+    return found.isPresent();
+  }
+
+  /** Empty for an infinite set, and for what has no value here. */
+  private Optional<Value> value(Scoped at, TLCState state) {
     try {
-      Value value = ValueConverter.convert(tool.eval(expression, names, state));
-      if (!text.equals(value.toString()) && !text.equals('"' + value.toString() + '"')) {
-        values.put(text, value);
-      }
+      return Optional.of(ValueConverter.convert(tool.eval(at.formula, at.names, state)));
     } catch (RuntimeException e) {
-      // A set without end, or what has no value here: the formula itself says enough.
+      return Optional.empty();
     }
+  }
+
+  /** As {@link #unwrapped}, and from a parameter to its argument. */
+  private Scoped resolved(Scoped at, TLCState state) {
+    Scoped inner = unwrapped(at, state);
+    return inner.formula instanceof OpApplNode use && inner.names.lookup(use.getOperator()) instanceof LazyValue given
+        ? resolved(new Scoped(given.expr, given.con), state) : inner;
   }
 
   /** The formula for which this one is only another name. */
