@@ -61,8 +61,8 @@ public final class ClosedExplorer implements AutoCloseable {
    * How to explore.
    *
    * @param threads at least 1
-   * @param properties the {@linkplain ClosedSystem#violatedByStep action properties} that no step may break; needless where
-   *     TLC checks the same graph
+   * @param properties the {@linkplain ClosedSystem#violatedByStep action properties} that no step may break; where TLC
+   *     checks the same graph, this finds copies that are too strict
    * @param progress called about once a second
    * @param cancelled asked every few states; true ends the search
    * @param time after which the search ends, if present

@@ -62,7 +62,9 @@ final class ClosedWorker {
     this.system = system;
     this.frontier = frontier;
     this.audit = audit;
-    this.properties = properties;
+    // Saves evaluating copies of which this model checks none.
+    this.properties = system.properties().isEmpty() || system.properties().stream().anyMatch(properties::contains)
+        ? properties : Set.of();
     this.listener = listener;
     this.hash = new CanonicalHash(model.symmetry());
     this.check = new StepCheck(system);
@@ -160,10 +162,9 @@ final class ClosedWorker {
         source.state.fingerprint, source.low, step.hash, source.permutation, hash.high(), hash.low()));
     boolean isInBounds = isInBounds();
     boolean isNew = arrive(step, isInBounds);
-    List<InvariantViolation> violated = violated(isNew);
-    if (!violated.isEmpty()) {
-      return Optional.of(finding(Check.TRANSITION, step, Optional.of(reached(after)),
-          new Mismatch(Kind.INVARIANT_VIOLATED, new Details("", List.of(), violated, Optional.empty()))));
+    Optional<Mismatch> violation = violation(violated(isNew));
+    if (violation.isPresent()) {
+      return Optional.of(finding(Check.TRANSITION, step, Optional.of(reached(after)), violation.get()));
     }
     if (audit.isPresent()) {
       Optional<Mismatch> other = audit.get().check(hash.plain(), system.hiddenState());
@@ -198,6 +199,11 @@ final class ClosedWorker {
     List<InvariantViolation> ofState = isNew ? system.violatedInvariants() : List.of();
     return !ofState.isEmpty() || properties.isEmpty() ? ofState : system.violatedByStep(source.state.values).stream()
         .filter(violation -> properties.contains(violation.name())).toList();
+  }
+
+  static Optional<Mismatch> violation(List<InvariantViolation> violated) {
+    return violated.isEmpty() ? Optional.empty()
+        : Optional.of(new Mismatch(Kind.INVARIANT_VIOLATED, new Details("", List.of(), violated, Optional.empty())));
   }
 
   private boolean isInBounds() {

@@ -200,6 +200,11 @@ final class Driver {
       fail(Check.TRANSITION, instance, Optional.of(landed.to()),
           Successors.compare(check.returned().get(), allowed, landed.to()));
     }
+    if (!explorer.properties.isEmpty() && system instanceof ClosedSystem closed) {
+      fail(Check.TRANSITION, instance, Optional.of(landed.to()),
+          ClosedWorker.violation(closed.violatedByStep(state.values()).stream()
+              .filter(violation -> explorer.properties.contains(violation.name())).toList()));
+    }
     counts.excluded += landed.isExcluded() ? 1 : 0;
     Object hidden = null;
     if (explorer.options.has(Check.HIDDEN_STATE) || explorer.options.has(Check.UNKNOWN_OUTCOME)) {

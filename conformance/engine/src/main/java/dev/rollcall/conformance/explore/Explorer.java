@@ -52,6 +52,8 @@ public final class Explorer implements TransitionListener {
   final Optional<HiddenAudit> audit;
   /** Whether the spec's guards are read. Not for a verification, whose mutants show that each guard is tried. */
   final boolean readsGuards;
+  /** What TLC checks in this run. Empty without TLC, where {@link ClosedWorker} evaluates the copies. */
+  volatile List<String> properties = List.of();
   private final VariantKills kills;
   private final Map<Integer, ActionLabel> labels = new ConcurrentHashMap<>();
   private final AtomicReference<StepFinding> finding = new AtomicReference<>();
@@ -293,6 +295,7 @@ public final class Explorer implements TransitionListener {
   public void onLoaded(SpecInfo spec) {
     header = TraceHeader.of(module, model, "TLC", spec.variables()).withConstants(spec.constants());
     lacksStates = spec.lacksStates();
+    properties = spec.properties();
     if (!factory.unobserved().isEmpty()) {
       try {
         UnobservedSteps.validate(factory, spec);

@@ -8,6 +8,7 @@ import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.explore.GraphDigest;
 import dev.rollcall.conformance.explore.Variant;
+import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A model of the manifest, taken through an implementation.
@@ -65,9 +67,15 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     Optional<GraphDigest> ofSpec = spec.map(KnownSpec::digest);
     long most =
         model.digestOf(specDir).equals(ofSpec) ? model.distinct() : ModelCheck.mostStates(model);
+    // This finds stale copies of action properties. With a pinned digest, the run without variants has done that.
+    boolean compares = model.set() == ModelSet.QUICK && (variants.isEmpty() || model.digestOf(specDir).isEmpty());
+    ConfigFile config = model.config(specDir);
+    Set<String> copies = config.properties().stream().filter(name -> compares && !config.isInvariant(name))
+        .collect(Collectors.toSet());
     Optional<Exploration> alone = spec.map(KnownSpec::model).filter(closed -> closed.fits(factory))
         .map(closed -> Explorer.run(closed, factory, options, variants,
-            ClosedExplorer.Options.DEFAULT.withThreads(threads).withProgress(progress).withStates(most)));
+            ClosedExplorer.Options.DEFAULT.withThreads(threads).withProgress(progress).withStates(most)
+                .withProperties(copies)));
     if (alone.filter(found -> found.passed() && found.digest().equals(ofSpec)).isPresent()) {
       Exploration found = alone.get();
       return new ModelExploration(

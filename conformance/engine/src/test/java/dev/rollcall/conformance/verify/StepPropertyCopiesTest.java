@@ -1,0 +1,42 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.ModelExploration;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The implementation's copy of a step property forbids a step that the specification allows. */
+class StepPropertyCopiesTest extends DoorVerification {
+  private static final Implementation STALE =
+      new Implementation(Door.factory(Door.Flaw.STALE_PROPERTY), List.of(NO_FREE));
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_quick_run_names_the_property_whether_or_not_the_digest_is_pinned(boolean isPinned) throws IOException {
+    if (isPinned) {
+      Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
+    }
+    assertThat(door.small().digestOf(door.directory()).isPresent()).isEqualTo(isPinned);
+    failsOnlyOf(verify(STALE, options("out", 1, true, false)), "UsesNeverFall: the copy in Door");
+  }
+
+  private ModelExploration besideTlc() {
+    return ModelExploration.besideTlc(door.directory(), door.small(), 1, STALE.factory(), ExploreOptions.ALL,
+        List.of(), shown -> {});
+  }
+
+  @Test
+  void it_is_found_beside_tlc_only_in_a_model_that_checks_the_property() {
+    assertThat(besideTlc().exploration().divergence().orElseThrow().text("")).contains("UsesNeverFall");
+    door.replacing(door.small().cfg(), "UsesNeverFall", "");
+    assertThat(besideTlc().passed()).isTrue();
+  }
+}
