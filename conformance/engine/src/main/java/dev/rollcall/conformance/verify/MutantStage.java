@@ -1,52 +1,71 @@
 package dev.rollcall.conformance.verify;
 
-import dev.rollcall.conformance.replay.ReplayResult;
+import dev.rollcall.conformance.explore.Variant;
+import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelExploration;
+import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.replay.ReplaySuite;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.TraceSource;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Map;
 
-/** Replays each mutant of an implementation until a trace shows that it differs from the spec. */
+/** Tries mutants of an implementation by themselves, with the models and checks of a quick verification. */
 public final class MutantStage {
   private MutantStage() {}
 
   /**
-   * Replays all mutants that traces can show.
+   * Explores the quick models of a system that take mutants, smallest first, until all these mutants are killed.
    *
-   * @param traces in the order in which they are tried
+   * @param traces replayed first; the unmutated code must pass them
+   * @throws BadSpecException if the spec does not parse
    */
-  public static List<Verdict.MutantRow> run(
-      List<Implementation.Mutant> mutants, List<TraceSource> traces, int threads, Progress progress)
-      throws InterruptedException {
-    List<Callable<Verdict.MutantRow>> jobs = new ArrayList<>();
-    for (Implementation.Mutant mutant : mutants) {
-      if (!mutant.replayable()) {
-        continue;
+  public static List<Verdict.MutantRow> run(Path specDir, String system, Implementation implementation,
+      List<TraceSource> traces, int threads, Progress progress) throws IOException, InterruptedException {
+    Map<String, String> killed = new HashMap<>();
+    for (Implementation.Mutant mutant : implementation.mutants()) {
+      if (mutant.replayable() && !traces.isEmpty()) {
+        new ReplaySuite(new Replayer(mutant.variant().factory()), new ReplaySuite.Options(threads, true))
+            .run(traces, (done, steps, failures) -> {}).failures()
+            .forEach(failure -> killed.putIfAbsent(mutant.name(), failure.diverged().kind() + " at step "
+                + failure.diverged().step() + " of " + Path.of(failure.trace().name()).getFileName()));
       }
-      jobs.add(() -> {
-        progress.at(mutant.name(), "");
-        Verdict.MutantRow row = run(mutant, traces);
-        progress.done(mutant.name());
-        return row;
-      });
     }
-    return Jobs.run(threads, jobs, () -> false);
-  }
-
-  private static Verdict.MutantRow run(Implementation.Mutant mutant, List<TraceSource> traces) throws Exception {
-    ReplaySuite suite = new ReplaySuite(new Replayer(mutant.variant().factory()), new ReplaySuite.Options(1, true));
-    ReplaySuite.Summary summary = suite.run(traces, (done, steps, failures) -> {});
-    if (summary.passed()) {
-      return new Verdict.MutantRow(mutant.name(), false, "survived " + summary.steps() + " steps", List.of());
+    List<String> tried = new ArrayList<>();
+    for (Manifest.Model model : Manifest.read(specDir).modelsOf(ModelSet.QUICK).stream()
+        .filter(model -> model.system().equals(system) && model.mutants() && !model.liveness())
+        .sorted(Comparator.comparingLong(Manifest.Model::transitions)).toList()) {
+      List<Variant> alive = implementation.variants().stream().filter(v -> !killed.containsKey(v.name())).toList();
+      if (alive.isEmpty()) {
+        break;
+      }
+      ModelExploration explored = ModelExploration.run(specDir, model,
+          ModelExploration.KnownSpec.pinned(specDir, model, implementation.factory()), threads,
+          implementation.factory(), SpecJobs.checksOf(model, ModelSet.QUICK), alive, progress.tlc(system));
+      if (explored.verdict().isSpecError()) {
+        throw new BadSpecException(String.join("\n", explored.verdict().problems()));
+      }
+      // Stale pins do not matter here, but code that diverges without a mutation would kill every mutant.
+      boolean conforms = explored.exploration().passed() && explored.contradiction().isEmpty();
+      tried.add(model.name() + (conforms ? "" : " (fails without the mutation, so it kills nothing)"));
+      if (conforms) {
+        explored.exploration().noticed().forEach((name, by) -> by.forEach(
+            (check, step) -> killed.putIfAbsent(name, check.title() + ": " + step + " in " + model.name())));
+      }
     }
-    ReplayResult.Diverged diverged = summary.failures().get(0).diverged();
-    Path trace = Path.of(summary.failures().get(0).trace().name());
-    return new Verdict.MutantRow(mutant.name(), true,
-        diverged.kind() + " at step " + diverged.step() + " of " + trace.getFileName(), List.of());
+    progress.done(system);
+    String survived = "survived the quick models with \"mutants\": true: " + tried;
+    return implementation.mutants().stream().map(Implementation.Mutant::name)
+        .map(name -> new Verdict.MutantRow(name, killed.containsKey(name), killed.getOrDefault(name, survived),
+            List.of()))
+        .toList();
   }
 }

@@ -181,7 +181,7 @@ final class SpecJobs {
     return options.set() == ModelSet.QUICK ? Optional.of(checksOf(model, ModelSet.STANDARD)) : Optional.empty();
   }
 
-  private static ExploreOptions checksOf(Manifest.Model model, ModelSet set) {
+  static ExploreOptions checksOf(Manifest.Model model, ModelSet set) {
     if (set == ModelSet.FULL) {
       return ExploreOptions.ALL;
     }

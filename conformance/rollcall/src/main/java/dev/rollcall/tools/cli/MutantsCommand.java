@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,8 +35,8 @@ import picocli.CommandLine.Parameters;
         "Removes one guard at a time and shows which check fails.",
         "",
         "Each mutant lacks one guard of the specification or of the implementation. TLC kills the mutants of the "
-            + "specification, and trace replay kills those of the implementation. HeartbeatLease has no committed "
-            + "traces, so only scripts/verify kills its implementation mutants, by exploration."},
+            + "specification. Those of the implementation are killed as in scripts/verify --quick: by exploring the "
+            + "models that have \"mutants\": true."},
     footer = {
         "", Rollcall.EXIT_CODES,
         "", "Example:",
@@ -56,7 +55,7 @@ final class MutantsCommand implements Callable<Integer> {
   private World world;
 
   @Option(names = "--replay", paramLabel = "DIR",
-      description = "Additional traces for the mutants of the implementation, such as an exported covering suite.")
+      description = "Traces that may also kill mutants of the implementation, such as an exported covering suite.")
   private List<Path> more = List.of();
 
   @Option(names = "--prove",
@@ -88,8 +87,10 @@ final class MutantsCommand implements Callable<Integer> {
     }
     List<Manifest.Mutant> spec = world == World.PRODUCTION ? List.of()
         : manifest.mutants().stream().filter(m -> isWanted(m.name())).toList();
-    List<Implementation.Mutant> production = world == World.SPEC || proves || pins ? List.of()
-        : Production.systems().mutants().stream().filter(m -> isWanted(m.name())).toList();
+    Systems systems = Production.systems();
+    List<String> production = world == World.SPEC || proves || pins ? List.of()
+        : systems.byName().keySet().stream().filter(system -> !withWanted(systems.of(system)).mutants().isEmpty()
+            && (!names.isEmpty() || manifest.systems().contains(system))).toList();
     if (pins && spec.isEmpty() && all.stream().anyMatch(this::isWanted)) {
       throw new BadInputException("only mutants of the spec have a counterexample to store; leave out --pin");
     } else if (spec.isEmpty() && production.isEmpty() && names.isEmpty()) {
@@ -102,8 +103,10 @@ final class MutantsCommand implements Callable<Integer> {
       return Rollcall.exitCode(prove(spec, new ProofMutants(workspace.specDir(), manifest.proofs(), workDir)));
     }
     boolean killed = spec(manifest, spec, new SpecMutants(workspace.specDir(), workDir));
-    if (!production.isEmpty()) {
-      killed &= production();
+    Map<String, List<TraceSource>> traces = production.isEmpty() || more.isEmpty() ? Map.of()
+        : workspace.bySystem(systems, Workspace.traces(more).stream().map(TraceSource::file).toList());
+    for (String system : production) {
+      killed &= production(system, withWanted(systems.of(system)), traces.getOrDefault(system, List.of()));
     }
     return Rollcall.exitCode(killed);
   }
@@ -143,23 +146,18 @@ final class MutantsCommand implements Callable<Integer> {
     return results.stream().allMatch(ProofMutants.Result::passed);
   }
 
-  private boolean production() throws IOException, InterruptedException {
-    List<Path> directories = Stream.concat(Stream.of(workspace.tracesDir()), more.stream()).toList();
-    List<TraceSource> traces = Workspace.traces(directories).stream().map(TraceSource::file).toList();
-    boolean all = true;
-    Systems systems = Production.systems();
-    Map<String, List<TraceSource>> grouped = workspace.bySystem(systems, traces);
-    for (String system : systems.byName().keySet()) {
-      List<TraceSource> suite = grouped.getOrDefault(system, List.of());
-      Map<Boolean, List<Implementation.Mutant>> wanted = systems.of(system).mutants().stream()
-          .filter(m -> isWanted(m.name())).collect(Collectors.partitioningBy(m -> m.replayable() && !suite.isEmpty()));
-      if (!wanted.get(false).isEmpty()) {
-        notRun(wanted.get(false), suite.isEmpty());
-      }
-      all &= wanted.get(true).isEmpty()
-          || passesUnmutated(system, systems.of(system), suite) && production(wanted.get(true), suite);
+  /** The committed traces are not replayed: they kill mutants that survive a verification, and may be stale. */
+  private boolean production(String system, Implementation implementation, List<TraceSource> traces)
+      throws IOException, InterruptedException {
+    if (!traces.isEmpty() && !passesUnmutated(system, implementation, traces)) {
+      return false;
     }
-    return all;
+    List<Verdict.MutantRow> rows;
+    try (Progress progress = Workspace.progress("mutants", 1)) {
+      rows = MutantStage.run(workspace.specDir(), system, implementation, traces, workspace.threads(), progress);
+    }
+    rows.forEach(r -> System.out.printf("%s production: %s %s%n", r.killed() ? "ok  " : "FAIL", r.name(), r.by()));
+    return rows.stream().allMatch(Verdict.MutantRow::killed);
   }
 
   /** A trace from which the unmutated code diverges would kill every mutant. */
@@ -177,29 +175,8 @@ final class MutantsCommand implements Callable<Integer> {
     return failures.isEmpty();
   }
 
-  /** Says which mutants of production no trace can show, and what does. */
-  private void notRun(List<Implementation.Mutant> mutants, boolean lacksTraces) {
-    String named = mutants.stream().map(Implementation.Mutant::name).collect(Collectors.joining(", "));
-    String why = (lacksTraces ? "there is no trace of their system to replay"
-        : "they show only in steps that no committed trace takes")
-        + "; scripts/verify runs them by exploration, and so does "
-        + Rollcall.COMMAND + " explore --mutant";
-    if (!names.isEmpty()) {
-      throw new BadInputException("not run: " + named + ": " + why);
-    }
-    System.out.printf(Locale.ROOT, "--   production: %d mutants not run: %s%n     %s%n", mutants.size(), why, named);
-  }
-
-  private boolean production(List<Implementation.Mutant> mutants, List<TraceSource> traces)
-      throws InterruptedException {
-    boolean all = true;
-    try (Progress progress = Workspace.progress("mutants", mutants.size())) {
-      for (Verdict.MutantRow row : MutantStage.run(mutants, traces, workspace.threads(), progress)) {
-        System.out.printf("%s production: %s %s%n", row.killed() ? "ok  " : "FAIL", row.name(), row.by());
-        all &= row.killed();
-      }
-    }
-    return all;
+  private Implementation withWanted(Implementation all) {
+    return new Implementation(all.factory(), all.mutants().stream().filter(m -> isWanted(m.name())).toList());
   }
 
   private boolean isWanted(String mutant) {

@@ -10,13 +10,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MutantsCommandTest {
-  @Test
-  void aStaleTraceKillsNoMutant(@TempDir Path temp) throws IOException {
-    Path traces = Files.createDirectory(temp.resolve("traces"));
-    Path stale = Files.writeString(traces.resolve("Stale.itf.json"),
+  private static Path staleTrace(Path temp) throws IOException {
+    return Files.writeString(Files.createDirectory(temp.resolve("traces")).resolve("Stale.itf.json"),
         Files.readString(Path.of("../traces/SecondNodeJoins.itf.json")).replace("\"Active\"", "\"Leaving\""));
-    CommandRun run = CommandRun.of("mutants", "ElectPrimary.vacant", "--in", "production", "--spec", "../../tla",
-        "--traces", traces.toString(), "--out", temp.resolve("out").toString());
+  }
+
+  private static CommandRun mutant(Path temp, String option, Path traces) {
+    return CommandRun.of("mutants", "ElectPrimary.vacant", "--in", "production", "--spec", "../../tla",
+        option, traces.toString(), "--out", temp.resolve("out").toString());
+  }
+
+  @Test
+  void a_stale_witness_does_not_change_the_answer(@TempDir Path temp) throws IOException {
+    CommandRun run = mutant(temp, "--traces", staleTrace(temp).getParent());
+    assertThat(run.out()).as(run.err()).containsPattern("ok   production: ElectPrimary.vacant .* in Quick");
+    assertThat(run.exit()).isEqualTo(Rollcall.VERIFIED);
+  }
+
+  @Test
+  void a_given_trace_kills_a_mutant_unless_it_is_stale(@TempDir Path temp) throws IOException {
+    assertThat(mutant(temp, "--replay", Path.of("../traces/SecondNodeJoins.itf.json")).out())
+        .containsPattern("ok   production: ElectPrimary.vacant .* of SecondNodeJoins.itf.json");
+    Path stale = staleTrace(temp);
+    CommandRun run = mutant(temp, "--replay", stale);
     assertThat(run.out()).as(run.err()).doesNotContain("ok ")
         .contains("no mutant of membership was run: the unmutated code diverges", "replay " + stale);
     assertThat(run.exit()).isEqualTo(Rollcall.VIOLATION);

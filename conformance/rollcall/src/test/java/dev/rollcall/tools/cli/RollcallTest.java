@@ -379,7 +379,7 @@ class RollcallTest {
   @Test
   void mutantsOfProductionAreReplayed() {
     assertThat(
-        run("mutants", "ElectPrimary.vacant", "--in", "production", "--spec", "../../tla", "--traces", "../traces"))
+        run("mutants", "ElectPrimary.vacant", "--in", "production", "--spec", "../../tla", "--replay", "../traces"))
         .isZero();
     assertThat(out).contains("ok   production: ElectPrimary.vacant").doesNotContain("spec   ");
   }

@@ -1,0 +1,46 @@
+package dev.rollcall.conformance.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict.MutantRow;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MutantStageTest {
+  @TempDir
+  private Path temp;
+
+  private static List<MutantRow> run(DoorSpec door, Door.Flaw... unmutated) throws IOException, InterruptedException {
+    Implementation implementation = new Implementation(Door.factory(unmutated),
+        List.of(DoorVerification.NO_FREE, DoorVerification.mutant("Acquire.same", unmutated)));
+    return MutantStage.run(door.directory(), "door", implementation, List.of(), 1, Progress.NONE);
+  }
+
+  @Test
+  void without_traces_a_model_kills_the_mutants_that_differ() throws IOException, InterruptedException {
+    List<MutantRow> rows = run(DoorSpec.in(temp));
+    assertThat(rows).extracting(MutantRow::killed).containsExactly(true, false);
+    assertThat(rows.get(0).by()).endsWith(" in Small");
+    assertThat(rows.get(1).by()).contains("survived", "[Small]");
+  }
+
+  @Test
+  void a_model_from_which_the_unmutated_code_diverges_kills_nothing() throws IOException, InterruptedException {
+    assertThat(run(DoorSpec.in(temp), Door.Flaw.TOO_STRICT)).noneMatch(MutantRow::killed)
+        .allMatch(row -> row.by().contains("Small (fails without the mutation"));
+  }
+
+  @Test
+  void a_spec_that_does_not_parse_is_not_reported_as_a_surviving_mutant() {
+    DoorSpec door = DoorSpec.in(temp).replacing("Door.tla", "Init ==", "Init = =");
+    assertThatThrownBy(() -> run(door)).isInstanceOf(BadSpecException.class);
+  }
+}
