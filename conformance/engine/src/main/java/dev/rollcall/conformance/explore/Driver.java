@@ -2,6 +2,7 @@ package dev.rollcall.conformance.explore;
 
 import dev.rollcall.conformance.explore.Exploration.StepCounts;
 import dev.rollcall.conformance.explore.Frontier.PathReplayer;
+import dev.rollcall.conformance.explore.PossibleStates.Move;
 import dev.rollcall.conformance.explore.TraceReconstruction.StepFinding;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 
 /** One worker's system, which takes all steps of one state after the other. Used by one thread. */
 final class Driver {
@@ -48,6 +50,7 @@ final class Driver {
   private Object snapshot;
   private final BitSet enabled = new BitSet();
   private final List<ActionInstance> taken = new ArrayList<>();
+  private final List<ActionInstance> requested = new ArrayList<>();
   /** The step that is tried, for errors of the adapter. */
   private ActionInstance current;
 
@@ -66,8 +69,7 @@ final class Driver {
     this.equalSteps = injectsFailures && explorer.options.skipsEqualWork() && system instanceof Footprints tracked
         ? Optional.of(new EqualSteps(tracked)) : Optional.empty();
     this.instances = system.instances();
-    this.pathReplayer = new PathReplayer(
-        explorer.frontier, system, label -> steps.of(explorer.label(label)).instance);
+    this.pathReplayer = new PathReplayer(explorer.frontier, system, this::request);
     for (int i = 0; i < instances.size(); i++) {
       instanceOf.put(instances.get(i).step(), i);
     }
@@ -132,17 +134,26 @@ final class Driver {
     }
     enabled.clear();
     taken.clear();
+    requested.clear();
     current = null;
     try {
       byStep(allowed).forEach(this::take);
       tryDisabled();
+      if (explorer.factory.takesChoices() && explorer.options.has(Check.REFUSAL)) {
+        Successors.offers(system, state).filter(offer -> !requested.contains(offer.request()))
+            .forEach(offer -> tryChoice(offer, allowed));
+      }
     } catch (UnreplayableTraceException e) {
       List<String> way = explorer.frontier.wayTo(fingerprint).steps().stream()
-          .map(step -> steps.of(explorer.label(step.label())).instance.step()).toList();
+          .map(step -> request(step.label()).step()).toList();
       e.locate((current == null ? "" : "trying " + current + " ")
           + (way.isEmpty() ? "at the start" : "after " + String.join(", ", way)), way.size());
       throw e;
     }
+  }
+
+  private ActionInstance request(int label) {
+    return ActionInstance.asked(system, explorer.label(label).action(), explorer.label(label).params());
   }
 
   private Object reachAgain() {
@@ -162,8 +173,8 @@ final class Driver {
       if (step.place >= 0) {
         enabled.set(step.place);
       }
-      boolean isStuttering = transition.label().anonymous() && transition.to().values().equals(state.values());
-      if (!isStuttering) {
+      boolean mayStutter = transition.label().anonymous() || explorer.factory.skips(step.instance.action());
+      if (!mayStutter || !transition.to().values().equals(state.values())) {
         grouped.computeIfAbsent(step, key -> new ArrayList<>(1)).add(transition);
       }
     }
@@ -179,17 +190,22 @@ final class Driver {
     } else {
       Set<Transition> produced = new HashSet<>();
       for (Transition wanted : states.values()) {
-        produced.add(take(step, allowed, new Successors(wanted, states)));
+        produced.addAll(take(step, allowed, new Successors(wanted, states)));
       }
       counts.choices.count(step.instance, state, states.values(), produced);
     }
     step.performed += allowed.size();
   }
 
+  private List<Transition> take(Steps.Known step, List<Transition> allowed, Successors successors) {
+    return Successors.requests(explorer.factory, step.instance, state, successors.wanted()).stream()
+        .map(request -> take(step, request, allowed, successors)).toList();
+  }
+
   /** Takes a step once, and returns where it has led. */
-  private Transition take(Steps.Known step, List<Transition> allowed, Successors successors) {
-    ActionInstance instance = step.instance;
+  private Transition take(Steps.Known step, ActionInstance instance, List<Transition> allowed, Successors successors) {
     current = instance;
+    requested.add(instance);
     system.restore(snapshot);
     Transition landed = successors.wanted();
     Optional<Mismatch> mismatch = check.take(instance.action(), instance.params(), landed.to().values());
@@ -216,7 +232,7 @@ final class Driver {
           explorer.audit.get().check(hash.plain(), hidden).map(check::withExtraSteps));
     }
     if (!landed.isExcluded()) {
-      arrive(landed, instance);
+      arrive(landed, step.instance, instance);
     }
     Successors settled = new Successors(landed, successors.allowed());
     if (step.place >= 0 && effects.isPresent()) {
@@ -259,14 +275,15 @@ final class Driver {
             + " states. The implementation reaches none of them; the closest is shown."));
   }
 
-  private void arrive(Transition landed, ActionInstance instance) {
+  private void arrive(Transition landed, ActionInstance step, ActionInstance request) {
     Frontier frontier = explorer.frontier;
+    IntSupplier label = () -> explorer.remember(Successors.label(landed, request));
     if (landed.isNew()) {
-      frontier.add(landed.to().fingerprint(), fingerprint, explorer.remember(landed.label()), system.snapshot());
+      frontier.add(landed.to().fingerprint(), fingerprint, label.getAsInt(), system.snapshot());
     } else if (!frontier.isReached(landed.to().fingerprint())) {
-      frontier.detour(landed.to(), fingerprint, explorer.remember(landed.label()), system.snapshot());
+      frontier.detour(landed.to(), fingerprint, label.getAsInt(), system.snapshot());
     }
-    explorer.walks().ifPresent(walks -> walks.add(state, instance, landed.to()));
+    explorer.walks().ifPresent(walks -> walks.add(state, step, request, landed.to()));
   }
 
   private void tryDisabled() {
@@ -288,6 +305,17 @@ final class Driver {
       }
       variants.forEach(variant -> variant.settleLate(snapshot, taken, disabled));
     }
+  }
+
+  /** A system has to refuse a disabled choice, or else ignore it and reach a successor of the step. */
+  private void tryChoice(Move offer, List<Transition> allowed) {
+    current = offer.request();
+    system.restore(snapshot);
+    fail(Check.REFUSAL, current, Optional.empty(),
+        check.refuse(current, snapshot, state.values(), counts.coverage.refusals())
+            .filter(mismatch -> mismatch.kind() != Kind.PERFORMED_THOUGH_DISABLED || allowed.stream().noneMatch(
+                to -> steps.of(to.label()).instance.equals(offer.step())
+                    && to.to().values().equals(system.project()))));
   }
 
   /** Tries the offered steps that the system does not list, and records the guards of all refusals. */

@@ -35,6 +35,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -56,7 +57,9 @@ public final class Explorer implements TransitionListener {
   volatile List<String> properties = List.of();
   private final VariantKills kills;
   private final Map<Integer, ActionLabel> labels = new ConcurrentHashMap<>();
+  private final Map<ActionLabel, Integer> numbers = new ConcurrentHashMap<>();
   private final AtomicReference<StepFinding> finding = new AtomicReference<>();
+  private final AtomicInteger nextNumber = new AtomicInteger();
   private final AtomicReference<Throwable> broken = new AtomicReference<>();
   private final Queue<Driver> drivers = new ConcurrentLinkedQueue<>();
   private final Queue<ExplorableSystem> open = new ConcurrentLinkedQueue<>();
@@ -136,7 +139,7 @@ public final class Explorer implements TransitionListener {
         Optional<Outcome> cut = result.passed() ? goOn(run, result.stats().seconds()) : Optional.empty();
         Exploration found = exploration(cut.map(result::withOutcome).orElse(result), Optional.empty());
         return found.divergence().map(first -> found.with(shortest(run, first, searches))).orElse(found);
-      });
+      }).without(factory::skips);
     } finally {
       closeSystems();
     }
@@ -398,10 +401,11 @@ public final class Explorer implements TransitionListener {
     return driver;
   }
 
-  /** Keeps a label under its number, which is returned. */
+  /** Keeps a label, which may have choices among its parameters, under a number, which is returned. */
   int remember(ActionLabel label) {
-    labels.put(label.id(), label);
-    return label.id();
+    int number = numbers.computeIfAbsent(label, any -> nextNumber.getAndIncrement());
+    labels.put(number, label);
+    return number;
   }
 
   ActionLabel label(int id) {

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.explore;
 import dev.rollcall.conformance.explore.CoveringSuite.Walk;
 import dev.rollcall.conformance.explore.Exploration.Divergence;
 import dev.rollcall.conformance.explore.Exploration.Walked;
+import dev.rollcall.conformance.explore.PossibleStates.Move;
 import dev.rollcall.conformance.explore.TransitionGraph.TransitionGraphBuilder;
 import dev.rollcall.conformance.replay.ActionCoverage.RefusalCounts;
 import dev.rollcall.conformance.replay.ActionInstance;
@@ -43,18 +44,18 @@ final class LiveWalks {
   private static final int MOST_REPLAYS = 200;
 
   private final TraceHeader header;
-  private final SystemUnderTest.Factory factory;
+  private final ExplorableSystem.Factory factory;
   private final boolean triesRefusals;
   private final Map<Long, List<ActionInstance>> disabled = new HashMap<>();
   private final Map<Long, StateHandle> states = new HashMap<>();
-  private final Map<String, ActionInstance> steps = new HashMap<>();
+  private final Map<String, Move> steps = new HashMap<>();
   private TransitionGraphBuilder graph = new TransitionGraphBuilder();
   private boolean isTooLarge;
   private int walks;
   private long taken;
 
   /** @param triesRefusals whether only later steps can show that a refusal has changed the system */
-  LiveWalks(TraceHeader header, SystemUnderTest.Factory factory, boolean triesRefusals) {
+  LiveWalks(TraceHeader header, ExplorableSystem.Factory factory, boolean triesRefusals) {
     this.triesRefusals = triesRefusals;
     this.header = header;
     this.factory = factory;
@@ -65,11 +66,11 @@ final class LiveWalks {
     graph.initial(state.fingerprint());
   }
 
-  synchronized void add(StateHandle from, ActionInstance step, StateHandle to) {
+  synchronized void add(StateHandle from, ActionInstance step, ActionInstance request, StateHandle to) {
     if (!isTooLarge) {
       states.putIfAbsent(to.fingerprint(), to);
-      steps.putIfAbsent(step.step(), step);
-      graph.edge(from.fingerprint(), to.fingerprint(), step.step());
+      steps.putIfAbsent(request.step(), new Move(step, request, Map.of()));
+      graph.edge(from.fingerprint(), to.fingerprint(), request.step());
       if (states.size() > MOST_STATES) {
         isTooLarge = true;
         states.clear();
@@ -118,27 +119,27 @@ final class LiveWalks {
           return notRefused;
         }
         int edge = walk.edge(i);
-        ActionInstance step = steps.get(all.label(edge));
-        Optional<StateHandle> wanted = at.fingerprint() == all.key(all.source(edge))
-            ? Optional.of(states.get(all.key(all.target(edge))))
-            : allowed(at, step, system).filter(to -> !to.isExcluded()).map(Transition::to).findFirst();
-        if (wanted.isEmpty()) {
-          continue; // The system has chosen another way before, where there is no such step.
+        ActionInstance step = steps.get(all.label(edge)).step();
+        Map<String, Value> params = steps.get(all.label(edge)).request().params();
+        StateHandle to = states.get(all.key(all.target(edge)));
+        if (at.fingerprint() != all.key(all.source(edge))) {
+          Optional<Transition> other = allowed(at, step, system).filter(next -> !next.isExcluded()).findFirst();
+          if (other.isEmpty()) {
+            continue; // The system has chosen another way before, where there is no such step.
+          }
+          to = other.get().to();
+          params = Successors.requests(factory, step, at, other.get()).get(0).params();
         }
-        StateHandle to = wanted.get();
-        Optional<Mismatch> mismatch = check.take(step.action(), step.params(), to.values());
+        Optional<Mismatch> mismatch = check.take(step.action(), params, to.values());
         Optional<Transition> choice = mismatch.isPresent() ? choice(at, step, system, mismatch) : Optional.empty();
         if (choice.isPresent()) {
           to = choice.get().to();
-        }
-        Map<String, Value> params = step.params();
-        if (choice.isPresent()) {
           mismatch = Optional.empty();
         }
         if (mismatch.isEmpty() && check.returned().isPresent()) {
           List<Transition> allowed = allowed(at, step, system).toList();
           mismatch = Successors.compare(check.returned().get(), allowed, to);
-          params = params(allowed, to, check.returned().get());
+          params = factory.takesChoices() ? params : params(allowed, to, check.returned().get());
         }
         way.add(state(way.size(), step.action(), params, to));
         if (mismatch.isPresent()) {

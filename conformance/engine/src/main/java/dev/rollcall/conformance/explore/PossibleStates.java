@@ -43,9 +43,10 @@ record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List
   /**
    * A step to ask the implementation for.
    *
+   * @param request the step with the choices that the implementation is offered
    * @param wanted where it is to go if it has a choice; empty if no possible state allows the step
    */
-  record Move(ActionInstance step, Map<String, Value> wanted) {}
+  record Move(ActionInstance step, ActionInstance request, Map<String, Value> wanted) {}
 
   /** A state at the end of a behaviour of the specification. */
   static final class Possible {
@@ -63,11 +64,11 @@ record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List
       this.label = null;
     }
 
-    Possible(Possible before, Transition step) {
+    Possible(Possible before, Transition step, ActionInstance request) {
       this.state = step.to();
       this.isInModel = before.isInModel && !step.isExcluded();
       this.before = before;
-      this.label = step.label();
+      this.label = Successors.label(step, request);
     }
 
     ActionLabel label() {

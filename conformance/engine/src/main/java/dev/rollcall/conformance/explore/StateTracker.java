@@ -105,7 +105,12 @@ final class StateTracker {
     List<Move> moves = new ArrayList<>();
     for (ActionInstance step : steps) {
       List<Move> wanted = moves(system, from.states().values(), step);
-      moves.addAll(wanted.isEmpty() ? List.of(new Move(step, Map.of())) : wanted);
+      moves.addAll(wanted.isEmpty() ? List.of(new Move(step, step, Map.of())) : wanted);
+    }
+    if (triesRefusals && factory.takesChoices()) {
+      from.states().values().stream().flatMap(each -> Successors.offers(system, each.state))
+          .filter(offer -> moves.stream().noneMatch(move -> move.request().equals(offer.request())))
+          .forEachOrdered(moves::add);
     }
     return moves;
   }
@@ -122,8 +127,10 @@ final class StateTracker {
 
   /** Returns a step once for each successor of the given states. */
   List<Move> moves(SystemUnderTest system, Collection<Possible> from, ActionInstance step) {
-    return from.stream().flatMap(each -> allowed(system, each).getOrDefault(step, List.of()).stream())
-        .map(to -> new Move(step, to.to().values())).distinct().toList();
+    return from.stream().flatMap(each -> allowed(system, each).getOrDefault(step, List.of()).stream()
+        .flatMap(to -> Successors.requests(factory, step, each.state, to).stream()
+            .map(request -> new Move(step, request, to.to().values()))))
+        .distinct().toList();
   }
 
   /** Returns whether the outcome of a step can be judged: every possible state allows it, or it may be refused. */
@@ -134,11 +141,13 @@ final class StateTracker {
 
   /** Asks a system for a step that it {@linkplain #canTake can take}. */
   Observation take(SystemUnderTest system, PossibleStates from, Move move) {
-    ActionInstance step = move.step();
+    ActionInstance step = move.request();
     List<Possible> successors = new ArrayList<>();
-    from.states().values().forEach(each -> allowed(system, each).getOrDefault(step, List.of())
-        .forEach(to -> successors.add(new Possible(each, to))));
-    List<Possible> disabling = disabling(system, from, step);
+    from.states().values().forEach(each -> allowed(system, each).getOrDefault(move.step(), List.of())
+        .forEach(to -> successors.add(new Possible(each, to, step))));
+    List<Possible> disabling = step.equals(move.step()) ? disabling(system, from, step)
+        : from.states().values().stream().filter(each -> moves(system, List.of(each), move.step()).stream()
+            .noneMatch(other -> other.request().params().entrySet().containsAll(step.params().entrySet()))).toList();
     StepCheck check = new StepCheck(system);
     Object before;
     StepResult result;
@@ -166,8 +175,8 @@ final class StateTracker {
       return diverged(from, Check.REFUSAL, disabling.get(0), step, new Mismatch(Kind.CHANGED_THOUGH_REFUSED,
           check.changed(before, observed(disabling.get(0)), refused.reason())));
     }
-    return new Observation(successors.isEmpty() ? from : from.refused(step, disabling), Optional.of(refused.reason()),
-        Optional.empty());
+    return new Observation(disabling.size() == from.states().size() ? from : from.refused(step, disabling),
+        Optional.of(refused.reason()), Optional.empty());
   }
 
   private Observation performed(
@@ -249,7 +258,8 @@ final class StateTracker {
         if (!isListed && instances.stream().anyMatch(other -> other.action().equals(step.action()))) {
           throw new UnaskedStepException(step);
         }
-        boolean isStuttering = to.label().anonymous() && to.to().values().equals(values);
+        boolean isStuttering =
+            (to.label().anonymous() || factory.skips(step.action())) && to.to().values().equals(values);
         if (isListed || !isStuttering) {
           steps.computeIfAbsent(step, key -> new ArrayList<>()).add(to);
         }

@@ -65,7 +65,7 @@ record TraceReconstruction(
     add(states, TraceState.INIT, Map.of(), at);
     for (Frontier.Step step : way.steps()) {
       ActionLabel label = labels.apply(step.label());
-      at = at.steps().stream().filter(s -> s.label().equals(label)).map(Transition::to)
+      at = at.steps().stream().filter(s -> s.label().id() == label.id()).map(Transition::to)
           .filter(to -> to.fingerprint() == step.state()).findFirst()
           .orElseThrow(() -> new IllegalStateException("the way to a state cannot be found again"));
       add(states, label.action(), label.params(), at);

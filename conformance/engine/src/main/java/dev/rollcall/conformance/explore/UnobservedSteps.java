@@ -147,7 +147,7 @@ final class UnobservedSteps {
     List<Move> all = tracker.moves(system, node.possible);
     return seesHiddenState ? all : all.stream().filter(move -> {
       List<Move> own = tracker.moves(system, List.of(node.steered), move.step());
-      return own.isEmpty() || own.contains(move);
+      return own.isEmpty() || move.wanted().isEmpty() || own.contains(move);
     }).toList();
   }
 
@@ -222,7 +222,9 @@ final class UnobservedSteps {
 
   /** Tries steps that no possible state allows: only later steps can show that a refusal has changed something. */
   private Optional<Divergence> tryDisabled(ExplorableSystem system, PossibleStates possible, RefusalPass pass) {
-    List<Move> disabled = tracker.moves(system, possible).stream().filter(move -> move.wanted().isEmpty()).toList();
+    // A system that ignores a disabled choice would leave this state.
+    List<Move> disabled = tracker.moves(system, possible).stream()
+        .filter(move -> move.wanted().isEmpty() && move.request().equals(move.step())).toList();
     for (Move move : pass.select(disabled, Move::step)) {
       Optional<Divergence> divergence = tracker.take(system, possible, move).divergence();
       if (divergence.isPresent()) {

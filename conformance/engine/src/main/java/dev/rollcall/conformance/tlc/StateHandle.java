@@ -1,8 +1,10 @@
 package dev.rollcall.conformance.tlc;
 
+import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -36,6 +38,16 @@ public interface StateHandle {
    */
   default List<ActionLabel> offered() {
     return List.of();
+  }
+
+  /**
+   * Returns the parameters of a step with the choices inside its action, as {@code m} in {@code Ready /\ \E m \in inbox
+   * : ...}, once for each combination. Never empty.
+   *
+   * @param to the successor to which they lead; empty for all that the sets have, whether or not the guards hold
+   */
+  default List<Map<String, Value>> choices(ActionLabel step, Optional<StateHandle> to) {
+    return List.of(step.params());
   }
 
   /**

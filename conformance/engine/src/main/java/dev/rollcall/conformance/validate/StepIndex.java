@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -33,7 +34,7 @@ final class StepIndex {
     this.unlogged = unlogged;
   }
 
-  /** Returns the actions with the event's name and all parameters that it gives. */
+  /** Returns the actions with the event's name and parameters. Those that an action lacks may be choices inside it. */
   List<ActionLabel> named(TraceState event, StateHandle state) {
     read(state);
     List<ActionLabel> named = byName.getOrDefault(event.action(), List.of());
@@ -41,8 +42,16 @@ final class StepIndex {
       return named;
     }
     List<ActionLabel> known = byParams.computeIfAbsent(event.params(), params -> actions.stream()
-        .filter(label -> label.params().entrySet().containsAll(params.entrySet())).toList());
+        .filter(label -> params.entrySet().stream()
+            .allMatch(given -> label.params().getOrDefault(given.getKey(), given.getValue()).equals(given.getValue())))
+        .toList());
     return known.stream().filter(label -> label.action().equals(event.action())).toList();
+  }
+
+  /** Returns whether a transition of a {@link #named} action can have made the choices that the event gives. */
+  static boolean chooses(TraceState event, ActionLabel action, StateHandle from, StateHandle to) {
+    return action.params().keySet().containsAll(event.params().keySet()) || from.choices(action, Optional.of(to))
+        .stream().anyMatch(all -> all.entrySet().containsAll(event.params().entrySet()));
   }
 
   /** Returns the event with its parameters in the order of the spec, if it has this action. */
@@ -51,6 +60,7 @@ final class StepIndex {
     named(event, state).stream().findFirst().ifPresent(
         label -> label.params().keySet().stream().filter(event.params()::containsKey)
             .forEach(name -> params.put(name, event.params().get(name))));
+    params.putAll(event.params());
     return params.isEmpty() ? event : new TraceState(event.index(), event.action(), params, event.vars());
   }
 
@@ -64,8 +74,19 @@ final class StepIndex {
 
   /** Returns why no action of the spec can be this event; empty if one can. */
   String mismatch(TraceState event, StateHandle state) {
-    if (!named(event, state).isEmpty()) {
+    List<ActionLabel> named = named(event, state);
+    if (named.stream().anyMatch(label -> label.params().keySet().containsAll(event.params().keySet()))) {
       return "";
+    }
+    List<Map<String, Value>> enabled = named.stream().flatMap(label -> spec.successors(state, label).stream()
+        .flatMap(to -> state.choices(label, Optional.of(to)).stream())).distinct().toList();
+    if (enabled.stream().anyMatch(all -> all.entrySet().containsAll(event.params().entrySet()))
+        || (enabled.isEmpty() && named.stream().flatMap(label -> state.choices(label, Optional.empty()).stream())
+            .anyMatch(all -> all.keySet().containsAll(event.params().keySet())))) {
+      return "";
+    } else if (enabled.stream().anyMatch(all -> all.keySet().containsAll(event.params().keySet()))) {
+      return "No step of " + event.action() + " makes this choice here. The spec allows, for example, "
+          + TraceState.step(event.action(), enabled.get(0)) + ".";
     }
     List<ActionLabel> namesakes = byName.getOrDefault(event.action(), List.of());
     if (namesakes.isEmpty()) {
@@ -75,8 +96,11 @@ final class StepIndex {
     }
     for (Map.Entry<String, Value> param : event.params().entrySet()) {
       if (!namesakes.get(0).params().containsKey(param.getKey())) {
+        if (named.isEmpty()) {
+          continue; // It may be a choice; another parameter is at fault.
+        }
         return event.action() + " has no parameter " + param.getKey() + ". It has "
-            + String.join(", ", namesakes.get(0).params().keySet()) + ".";
+            + String.join(", ", namesakes.get(0).params().keySet()) + ". No choice inside it has this name here.";
       } else if (namesakes.stream().noneMatch(label -> param.getValue().equals(label.params().get(param.getKey())))) {
         return "No step of " + event.action() + " has " + param.getKey() + " = " + param.getValue().literal()
             + namesakes.stream().map(label -> label.params().getOrDefault(param.getKey(), Value.setOf()))

@@ -166,7 +166,7 @@ final class WayFinder {
     List<Way> ways = new ArrayList<>();
     for (ActionLabel action : index.named(event, before.to())) {
       for (StateHandle to : successors.of(before.to(), action)) {
-        if (shows(event, to)) {
+        if (shows(event, to) && StepIndex.chooses(event, action, before.to(), to)) {
           ways.add(before.through(to));
         }
       }

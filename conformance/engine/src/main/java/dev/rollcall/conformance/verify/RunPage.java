@@ -207,7 +207,8 @@ public final class RunPage {
 
   private static List<FalseConjunct> falseConjuncts(Evaluator spec, TraceState last, String tried) {
     StateHandle state = spec.with(spec.initialStates().get(0), last.vars());
-    return spec.actions(state).stream().filter(label -> label.step().equals(tried))
+    return spec.actions(state).stream().filter(label -> state.choices(label, Optional.empty()).stream()
+        .anyMatch(all -> label.step().equals(tried) || TraceState.step(label.action(), all).equals(tried)))
         .findFirst().map(label -> spec.falseConjuncts(state, label)).orElse(List.of());
   }
 

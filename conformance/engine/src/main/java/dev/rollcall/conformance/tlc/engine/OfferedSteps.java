@@ -4,13 +4,16 @@ import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Offer;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Part;
 import dev.rollcall.conformance.tlc.engine.GuardReader.Scoped;
+import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -19,9 +22,13 @@ import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
 import tlc2.tool.Action;
 import tlc2.tool.BuiltInOPs;
+import tlc2.tool.EvalControl;
+import tlc2.tool.IContextEnumerator;
 import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
+import tlc2.value.IValue;
+import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
 
 /**
@@ -33,6 +40,7 @@ final class OfferedSteps {
   private static final int MAX_DEPTH = 12;
   private static final int MAX_TEXT = 80;
 
+  private final FastTool tool;
   private final SourceText source;
   private final GuardReader reader;
   private final Function<Action, ActionLabel> labels;
@@ -48,6 +56,7 @@ final class OfferedSteps {
 
   /** @param hasRow whether a named action of the run has this name; it does not if constants disable all its steps */
   OfferedSteps(FastTool tool, Function<Action, ActionLabel> labels, Predicate<String> hasRow) {
+    this.tool = tool;
     this.source = new SourceText(tool.getResolver());
     this.reader = new GuardReader(tool, source);
     this.labels = labels;
@@ -81,6 +90,50 @@ final class OfferedSteps {
   private static boolean hasArguments(Action action) {
     return Stream.ofNullable(action.getOpDef().getParams()).flatMap(Arrays::stream)
         .noneMatch(param -> action.con.lookup(param) instanceof LazyValue);
+  }
+
+  /**
+   * Adds the witnesses of a formula's quantifiers to the known values; of two with one name, the first is kept. The
+   * formula is evaluated on a transition that TLC has found, so a set may depend on the next state.
+   *
+   * @param to {@link TLCState#Empty} to ignore guards and effects
+   */
+  Stream<Map<String, Value>> choices(Scoped at, Map<String, Value> known, TLCState from, TLCState to, int depth) {
+    boolean isOffer = to == TLCState.Empty;
+    List<Map<String, Value>> ways = List.of();
+    try {
+      Scoped inner = reader.unwrapped(at, from);
+      Predicate<SemanticNode> holds =
+          formula -> ((BoolValue) tool.eval(formula, inner.names(), from, to, EvalControl.Clear)).val;
+      BiFunction<SemanticNode, Map<String, Value>, Stream<Map<String, Value>>> part =
+          (formula, before) -> choices(new Scoped(formula, inner.names()), before, from, to, depth + 1);
+      OpApplNode use = (OpApplNode) inner.formula();
+      // A quantifier in a guard chooses nothing. Without guards, a recursive definition has no end.
+      boolean isLeaf = (isOffer && depth > 2 * MAX_DEPTH)
+          || (!GuardReader.isConjunction(use) && ActionSplitter.isOfState(use));
+      SemanticNode[] args = isLeaf ? new SemanticNode[0] : use.getArgs();
+      ways = (switch (isLeaf ? 0 : BuiltInOPs.getOpCode(use.getOperator().getName())) {
+        case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> Arrays.stream(args).reduce(Stream.of(known),
+            (before, arg) -> before.flatMap(way -> part.apply(arg, way)).distinct(), Stream::concat);
+        case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> Arrays.stream(args).flatMap(a -> part.apply(a, known));
+        case ToolGlobals.OPCODE_ite -> part.apply(args[holds.test(args[0]) ? 1 : 2], known);
+        case ToolGlobals.OPCODE_case -> Arrays.stream(args).map(arm -> ((OpApplNode) arm).getArgs())
+            .filter(arm -> arm[0] == null || holds.test(arm[0])).limit(1).flatMap(arm -> part.apply(arm[1], known));
+        case ToolGlobals.OPCODE_be -> {
+          IContextEnumerator all = tool.contexts(use, inner.names(), from, to, EvalControl.Clear);
+          yield Stream.iterate(all.nextElement(), Objects::nonNull, last -> all.nextElement()).flatMap(names -> {
+            Map<String, Value> more = new LinkedHashMap<>(known);
+            Arrays.stream(use.getBdedQuantSymbolLists()).flatMap(Arrays::stream).forEach(name -> more
+                .putIfAbsent(name.getName().toString(), ValueConverter.convert((IValue) names.lookup(name))));
+            return choices(new Scoped(args[0], names), more, from, to, depth + 1);
+          });
+        }
+        default -> Stream.of(known).filter(any -> isOffer || holds.test(inner.formula()));
+      }).toList();
+    } catch (RuntimeException e) {
+      // The formula stands behind a false guard, needs the next state, or belongs to a way that leads elsewhere.
+    }
+    return isOffer && ways.isEmpty() ? Stream.of(known) : ways.stream();
   }
 
   /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#guards}. */

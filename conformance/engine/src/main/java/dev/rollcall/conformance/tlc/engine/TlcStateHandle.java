@@ -3,10 +3,12 @@ package dev.rollcall.conformance.tlc.engine;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Transition;
+import dev.rollcall.conformance.tlc.engine.GuardReader.Scoped;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
@@ -89,6 +91,16 @@ final class TlcStateHandle implements StateHandle {
   @Override
   public Map<String, Boolean> guards(ActionLabel step, Predicate<String> isWanted) {
     return actions.offered().guards(offers().offers().getOrDefault(step, List.of()), state, isWanted);
+  }
+
+  @Override
+  public List<Map<String, Value>> choices(ActionLabel step, Optional<StateHandle> to) {
+    TLCState next = to.map(handle -> ((TlcStateHandle) handle).state).orElse(TLCState.Empty);
+    List<Map<String, Value>> found = offers().offers().entrySet().stream()
+        .filter(each -> each.getKey().action().equals(step.action()) && each.getKey().params().equals(step.params()))
+        .flatMap(each -> each.getValue().stream()).map(offer -> new Scoped(offer.action().pred, offer.action().con))
+        .flatMap(action -> actions.offered().choices(action, step.params(), state, next, 0)).distinct().toList();
+    return found.isEmpty() ? List.of(step.params()) : found;
   }
 
   private synchronized OfferedSteps.InState offers() {

@@ -1,0 +1,139 @@
+package dev.rollcall.conformance.exec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.exec.ChildProcess.Options;
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.Exploration.Divergence;
+import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.replay.ReplayResult.Diverged;
+import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.TraceState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A child is offered the choices inside an action. Each case runs with and without an unobserved variable. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "not run: the children are shell scripts")
+@Timeout(300)
+class ChildChoicesTest {
+  private static final String SPEC = """
+      ---- MODULE Sum ----
+      EXTENDS Naturals
+      VARIABLES n, u
+      vars == <<n, u>>
+      Init == n = 0 /\\ u = 0
+      Add == n < 4 /\\ u' = u /\\ \\E k \\in 1..3 : k # 2 /\\ n' = n + k
+      Terminating == %s
+      Next == Add \\/ Terminating
+      ====
+      """;
+  private static final String AT_THE_END = "n >= 4 /\\ UNCHANGED vars";
+  /** Has no action but Add. Its k is 0 if it gets none. */
+  private static final String CHILD = """
+      while read -r r; do a=; case $r in
+        *'"reset"'*) n=0; a='%s' ;;
+        *'"Add"'*) k=0; case $r in *bigint*) k=${r#*bigint\\":\\"}; k=${k%%%%\\"*} ;; esac
+          if %s; then n=$((n + %s)); else a='"refused":"no",'; fi ;;
+        *) echo "$r" >>"$0/others"; a='"refused":"unknown",' ;;
+      esac; echo "{$a\\"state\\":{\\"n\\":$n%s}}"; done
+      """;
+  private static final String GUARDS = "[ $n -lt 4 -a $k -ne 0 -a $k -ne 2 ]";
+
+  @TempDir
+  Path directory;
+
+  private TlcRun run(String terminating) throws IOException {
+    return TlcRun.of(Files.writeString(directory.resolve("Sum.tla"), SPEC.formatted(terminating)),
+        Files.writeString(directory.resolve("Sum.cfg"), "INIT Init NEXT Next CHECK_DEADLOCK FALSE"));
+  }
+
+  private ChildProcess child(TlcRun run, boolean hides, String guard, String amount) {
+    String script = CHILD.formatted(hides ? "\"unobserved\":[\"u\"]," : "", guard, amount, hides ? "" : ",\\\"u\\\":0");
+    return ChildProcess.factory(List.of("sh", "-c", script, directory.toString()), Options.forModel(run));
+  }
+
+  private Exploration explore(String terminating, boolean hides, String guard, String amount) throws IOException {
+    TlcRun run = run(terminating);
+    try (ChildProcess child = child(run, hides, guard, amount)) {
+      return Explorer.run(run, child, ExploreOptions.ALL);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_child_that_takes_the_choices_reaches_every_state_and_is_not_asked_to_terminate(boolean hides)
+      throws IOException {
+    Exploration found = explore(AT_THE_END, hides, GUARDS, "k");
+
+    assertThat(found.divergence()).isEmpty();
+    assertThat(found.reached()).isEqualTo(7);
+    assertThat(found.neverTaken()).isEmpty();
+    assertThat(found.untriedGuards()).noneMatch(guard -> guard.startsWith("Terminating"));
+    assertThat(directory.resolve("others")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_child_that_ignores_the_choices_may_reach_any_successor(boolean hides) throws IOException {
+    Exploration found = explore(AT_THE_END, hides, "[ $n -lt 4 ]", "3");
+
+    assertThat(found.divergence()).isEmpty();
+    assertThat(found.reached()).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_missing_guard_inside_the_choice_is_found(boolean hides) throws IOException {
+    Divergence found = explore(AT_THE_END, hides, "[ $n -lt 4 -a $k -ne 0 ]", "k").divergence().orElseThrow();
+
+    assertThat(found.text("")).contains("Add(k = 2)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void refusing_a_request_without_a_choice_does_not_hide_a_missing_guard(boolean hides) throws IOException {
+    Divergence found = explore(AT_THE_END, hides, "[ $k -ne 0 -a $k -ne 2 ]", "k").divergence().orElseThrow();
+
+    assertThat(found.check()).isEqualTo(Check.REFUSAL);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_enabled_choice_must_not_be_refused(boolean hides) throws IOException {
+    Divergence found = explore(AT_THE_END, hides, "[ $n -lt 4 -a $k -eq 1 ]", "k").divergence().orElseThrow();
+
+    assertThat(found.trace().states()).map(TraceState::step).containsExactly("Init", "Add(k = 3)");
+  }
+
+  @Test
+  void the_trace_of_a_divergence_has_the_choices_and_can_be_replayed() throws IOException {
+    TlcRun run = run(AT_THE_END);
+    try (ChildProcess child = child(run, false, GUARDS, "(n == 3 && k == 3 ? 2 : k)")) {
+      Divergence found = Explorer.run(run, child, ExploreOptions.ALL).divergence().orElseThrow();
+
+      assertThat(found.trace().states()).map(TraceState::step).containsExactly("Init", "Add(k = 3)", "Add(k = 3)");
+      assertThat(new Replayer(child).replay(found.trace().stream("found"), new ActionCoverage()))
+          .isInstanceOfSatisfying(Diverged.class, diverged -> assertThat(diverged.step()).isEqualTo(2));
+    }
+  }
+
+  @Test
+  void an_action_named_terminating_that_has_an_effect_is_sent() throws IOException {
+    Exploration found = explore("n >= 4 /\\ n' = 0 /\\ UNCHANGED u", false, GUARDS, "k");
+
+    assertThat(found.divergence().orElseThrow().text("")).contains("Terminating");
+  }
+}
