@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The values that a covered model gives to the constants of a proof, checked against the kinds that {@link Theory}
@@ -88,8 +89,10 @@ final class CoveredConstants {
     }
     List<Kind> kinds =
         example instanceof Value.Set set && !set.elements().isEmpty() ? kindsOfSet(set, source) : List.of();
+    // A record reads as a function only if its fields are a constant set, which may differ between the two specs.
     return !kinds.isEmpty() ? kinds : Theory.shape(constant, proof).map(type -> new Kind("an element of " + type,
-        value -> Theory.shape(value, source).filter(type::includes).isPresent())).stream().toList();
+        value -> Stream.of(source, proof).flatMap(spec -> Theory.shape(value, spec).stream()).anyMatch(type::includes)))
+        .stream().toList();
   }
 
   private List<Kind> kindsOfName(Value example, Spec source) {

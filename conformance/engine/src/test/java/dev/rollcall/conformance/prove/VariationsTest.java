@@ -57,6 +57,8 @@ class VariationsTest {
       C => up = {}                                 ; Nodes = {n1} C = FALSE   ; C = TRUE
       up \\cap C = {} ASSUME C \\subseteq Nodes    ; Nodes = {n1} C = {}      ; C = {n1}
       Cardinality(up) < 3 ASSUME C = Nodes /\\ C # {} ; Nodes = {n1, n2} C = {n1, n2} ; {n1, n2, n3}
+      up = Nodes => Cardinality(up) > C["a"] Ones == [n \\in Nodes |-> 1] \
+          ; Nodes = {"a", "b"} C <- Ones ; Nodes = {a}
       Cardinality(up) < 3 Few == C[1] \\in Nodes => Cardinality(up) < [n \\in {2} |-> 9][Cardinality(Nodes)] \
           One == <<1>> ; Nodes = {1, 2} C <- One CONSTRAINT Few ; Nodes = {1, 2, 3}
       Cardinality(up) < 3 Alike == IF Cardinality(Nodes) = 2 THEN Permutations(Nodes) ELSE Assert(FALSE, "two") \
