@@ -317,7 +317,7 @@ final class Steps {
       others = others.when(logic.not(condition));
     }
     assertions.add(new Assertion(logic.no, others.conditions, former == null, formula.at(),
-        "has a CASE of which no arm may be true: add OTHER, or an invariant that implies one of the conditions"));
+        "has a CASE of which no arm may be true: add OTHER, or an invariant or ASSUME that implies a condition"));
     return steps;
   }
 

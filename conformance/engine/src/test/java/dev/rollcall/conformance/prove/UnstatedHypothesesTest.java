@@ -107,7 +107,7 @@ class UnstatedHypothesesTest {
     String config = "CONSTANT Max = 3 INVARIANT Small";
 
     assertThatThrownBy(() -> prove(module.formatted("Max"), config)).isInstanceOf(UnprovableException.class)
-        .hasMessageContainingAll("has a CASE of which no arm may be true", "(Root.tla, line 5)");
+        .hasMessageContainingAll("has a CASE of which no arm may be true", "or ASSUME", "(Root.tla, line 5)");
     assertThat(proved(module.formatted("3"), config)).containsExactly("Small");
   }
 
