@@ -23,13 +23,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An edit of an accepted specification ends in one of three answers, and only the third can be accepted. */
 class ChangeTest extends DoorVerification {
+  private static final Implementation STRICT = new Implementation(Door.factory(Door.Flaw.TOO_STRICT),
+      List.of(mutant("Acquire.free", Door.Flaw.TOO_STRICT, Door.Flaw.NO_FREE)));
+
   private final List<String> stages = new ArrayList<>();
   private List<String> unmatched = List.of();
 
   @BeforeEach
   void accept_the_spec() throws Exception {
     keepOneSpecMutant();
-    door.with("Larger.cfg", Files.readString(door.file("Small.cfg")).replace("c2", "c2, c3"))
+    door.with("Larger.cfg", Files.readString(door.file("Small.cfg")))
         .replacing("models.json", "\"models\": [", "\"models\": [{\"name\": \"Larger\", \"module\": \"Door\"},");
     Pins.write(door.directory(), ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}));
     assertThat(verification(RIGHT, ModelSet.QUICK, false).accept().verified()).isTrue();
@@ -65,9 +68,10 @@ class ChangeTest extends DoorVerification {
     return all;
   }
 
-  /** The implementation reads this constant, so it follows the change. */
-  private void addClient() {
-    door.replacing("Small.cfg", "c2", "c2, c3").replacing("Larger.cfg", "c3", "c3, c4");
+  /** Adds the guard that {@link #STRICT} has. */
+  private void addGuard() {
+    door.replacing("Door.tla", "  /\\ uses[c] < MaxUses",
+        "  /\\ uses[c] < MaxUses\n  /\\ \\A other \\in Clients \\ {c} : uses[c] + uses[other] # 3");
   }
 
   @ParameterizedTest
@@ -101,37 +105,58 @@ class ChangeTest extends DoorVerification {
 
   @Test
   void a_changed_behaviour_is_accepted_without_repeating_the_checks() throws Exception {
-    addClient();
-    Verdict.Answer answer = verification(RIGHT, ModelSet.QUICK, true).run().answer();
+    addGuard();
+    Verdict.Answer answer = verification(STRICT, ModelSet.QUICK, true).run().answer();
     assertThat(answer.kind()).isEqualTo("changed");
-    assertThat(answer.text()).containsPattern("Models: Small\n +states +21 -> 81\n").endsWith("To accept it: ACCEPT");
+    assertThat(answer.text()).containsPattern("Models: Small\n +states +21 -> 18\n").endsWith("To accept it: ACCEPT");
 
-    Verdict accepted = verification(RIGHT, ModelSet.QUICK, true).accept();
+    Verdict accepted = verification(STRICT, ModelSet.QUICK, true).accept();
     assertThat(accepted.verified()).isTrue();
     assertThat(accepted.kept()).contains("Small", "Small on production", "EachWasInside", "Acquire.free");
-    assertThat(accepted.answer().text()).contains("models.json", "EachWasInside.itf.json").endsWith("directly: Larger");
-    assertThat(door.small().distinct()).isEqualTo(81);
+    assertThat(accepted.answer().text()).contains("models.json", "definitions.json", "pins.json").endsWith("directly: Larger");
+    assertThat(door.small().distinct()).isEqualTo(18);
+    assertThat(verification(STRICT, ModelSet.QUICK, true).run().problems()).isEmpty();
+  }
+
+  @Test
+  void outdated_witnesses_and_counterexamples_are_rewritten() throws Exception {
+    door.replacing("Door.tla", "uses[c] = 1", "uses[c] = 2").without("mutants/counterexamples.json");
+    assertThat(verification(RIGHT, ModelSet.QUICK, true).run().answer().text()).contains("Witness traces: EachWasInside");
+    assertThat(verification(RIGHT, ModelSet.QUICK, true).accept().answer().text())
+        .contains("EachWasInside.itf.json", "counterexamples.json").doesNotContain("SomeoneComesOut");
+    assertThat(door.manifest().witnesses().get(0).depth()).isEqualTo(8);
     assertThat(verification(RIGHT, ModelSet.QUICK, true).run().problems()).isEmpty();
   }
 
   @Test
+  void a_violation_that_no_model_has_is_found_in_the_configuration_of_a_mutant() throws Exception {
+    door.with("Unchecked.cfg", Files.readString(door.file("Small.cfg")).replace("  MutualExclusion\n", ""))
+        .replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c]", "  /\\ uses[c]");
+    Files.writeString(door.file("models.json"),
+        Files.readString(door.file("models.json")).replaceFirst("Small.cfg", "Unchecked.cfg"));
+    assertThat(refused(RIGHT, false).text())
+        .startsWith("The specification is wrong: configuration Small.cfg: MutualExclusion is violated after 2 steps");
+  }
+
+  @Test
   void a_larger_model_is_checked_directly_until_its_pins_are_renewed() throws Exception {
-    addClient();
-    verification(RIGHT, ModelSet.QUICK, true).accept();
+    addGuard();
+    verification(STRICT, ModelSet.QUICK, true).accept();
     assertThat(ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}).problems())
         .isEmpty();
-    Verdict stale = verification(RIGHT, ModelSet.STANDARD, true).run();
+    Verdict stale = verification(STRICT, ModelSet.STANDARD, true).run();
     assertThat(stale.problems()).isEmpty();
     assertThat(stale.explorations()).extracting(Verdict.ExplorationRow::name).contains("Larger");
     assertThat(stale.notRun()).extracting(Verdict.NotRun::name).contains("comparison with the pins of Larger");
 
-    verification(RIGHT, ModelSet.STANDARD, true).accept();
+    verification(STRICT, ModelSet.STANDARD, true).accept();
     assertThat(door.manifest().model("Larger").orElseThrow().digestOf(door.directory())).isPresent();
   }
 
   @Test
   void an_edit_that_only_a_larger_model_shows_does_not_fail_it_for_its_pins() throws Exception {
-    door.replacing("Larger.cfg", "c3", "c3, c4");
+    door.replacing("Door.tla", "Next ==", "Few == \\A c \\in Clients : uses[c] < 2\n\nNext ==")
+        .replacing("Larger.cfg", "INVARIANTS", "CONSTRAINT Few\nINVARIANTS");
     assertThat(verification(RIGHT, ModelSet.STANDARD, true).run().problems()).isEmpty();
   }
 
@@ -145,11 +170,11 @@ class ChangeTest extends DoorVerification {
 
   @Test
   void a_surviving_mutant_is_never_accepted() throws Exception {
-    addClient();
-    Implementation blind = new Implementation(Door.factory(), List.of(NO_FREE, mutant("Acquire.nothing")));
+    addGuard();
+    Implementation blind = new Implementation(STRICT.factory(), List.of(mutant("Acquire.nothing", Door.Flaw.TOO_STRICT)));
     assertThat(refused(blind, false).text()).contains("Acquire.nothing was not killed");
     door.replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");
-    assertThat(refused(RIGHT, false).text()).startsWith("The specification is wrong: spec mutant Acquire.free");
+    assertThat(refused(STRICT, false).text()).startsWith("The specification is wrong: spec mutant Acquire.free");
   }
 
   @Test
