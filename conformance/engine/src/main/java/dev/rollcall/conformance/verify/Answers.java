@@ -78,10 +78,11 @@ final class Answers {
     }
     head.addAll(changedDefinitions());
     String subject = cause.subject();
-    List<String> others = problems.stream().filter(problem -> problem.kind() != Kind.OUTDATED).map(Problem::subject)
+    List<Problem> failures = problems.stream().filter(problem -> problem.kind() != Kind.OUTDATED).toList();
+    List<String> others = failures.stream().map(Problem::subject)
         .filter(name -> !name.isEmpty() && !name.equals(subject)).distinct().toList();
-    if (problems.size() > 1) {
-      tail.add(cut("--details lists " + (problems.size() - 1) + " more"
+    if (failures.size() > 1) {
+      tail.add(cut("--details lists " + (failures.size() - 1) + " more"
           + (others.isEmpty() ? "." : "; also failing: " + some(others))));
     }
     head.addAll(abridged(body, Math.max(3, MAX_LINES - head.size() - tail.size())));

@@ -132,9 +132,9 @@ final class SpecJobs {
         ? problem.withTrace(Counterexamples.file(entry, violated, options.counterexamplesDir())) : problem;
   }
 
-  /** Returns whether a mutant changes one of these definitions, or is new. */
+  /** Returns whether a mutant changes one of these definitions, or is new. Those of the full set can take minutes. */
   boolean concerns(Manifest.Mutant mutant, Set<String> definitions) {
-    return !definitions.isEmpty()
+    return !definitions.isEmpty() && ModelSet.STANDARD.includes(mutant.set())
         && (definitions.contains(mutants.definitionOf(mutant)) || counterexamples.of(mutant.name()).isEmpty());
   }
 

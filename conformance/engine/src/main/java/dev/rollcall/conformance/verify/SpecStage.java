@@ -182,7 +182,7 @@ final class SpecStage {
     addMutantProofs(on, all);
     Set<String> changed = changes.stream().map(Change::name).collect(Collectors.toSet());
     for (Manifest.Mutant mutant : manifest.mutants()) {
-      // The mutants of an edited definition run in any set, or a larger one could fail for them later.
+      // The mutants of an edited definition also run in the quick set, or CI could fail for them later.
       boolean isAffected = jobs.concerns(mutant, changed);
       if (isAffected) {
         all.add(new Job(mutant.name() + " unmutated", mutant, Turn.EDITED, SpecFindings.Suspicion.class,

@@ -75,7 +75,7 @@ final class VerifyCommand implements Callable<Integer> {
   private boolean details;
 
   @Option(names = "--fail-fast", negatable = true,
-      description = "Stop at the first problem (default: only on a terminal).")
+      description = "Stop as soon as the cause of a failure is known (default: only on a terminal).")
   private Boolean failFast;
 
   @Option(names = "--accept",

@@ -10,6 +10,7 @@ import dev.rollcall.conformance.explore.EffectCoverage;
 import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.explore.GraphDigest;
 import dev.rollcall.conformance.explore.Variant;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelExploration;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -54,11 +56,16 @@ class EffectsTest {
     return new MembershipFactory(Protocol.standard().with(GuardedAction.withGuards(new PrimaryResign(), guards)));
   }
 
+  /** It stays valid after an edit that changes no behaviour, which needs no new pins. */
+  private static Optional<GraphDigest> pinnedDigest() {
+    return Optional.of(GraphDigest.parse(model("QuickBystanders").digest()));
+  }
+
   @Test
   void a_resignation_that_clears_all_suspicions_has_another_state_graph() {
     Exploration found = explore("QuickBystanders",
         resigningAnd(registry -> registry.records().keySet().forEach(registry::clearSuspicions)));
-    assertThat(found.digest()).isPresent().isNotEqualTo(model("QuickBystanders").digestOf(SPEC));
+    assertThat(found.digest()).isPresent().isNotEqualTo(pinnedDigest());
   }
 
   @Test
@@ -72,7 +79,7 @@ class EffectsTest {
   @Test
   void next_to_other_nodes_each_derived_mutant_is_killed() {
     Exploration found = explore("QuickBystanders", new MembershipFactory());
-    assertThat(found.digest()).isEqualTo(model("QuickBystanders").digestOf(SPEC));
+    assertThat(found.digest()).isEqualTo(pinnedDigest());
     assertThat(found.effects().situations())
         .containsEntry(EffectCoverage.withAnotherNode("PrimaryResign"), true)
         .containsEntry(EffectCoverage.preserving("PrimaryResign", "suspicions"), true)
