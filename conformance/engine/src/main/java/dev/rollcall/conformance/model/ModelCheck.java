@@ -44,7 +44,8 @@ public final class ModelCheck {
       List<String> failures) {
     /** Returns the failures, and how a complete run differs from the pins. */
     public List<String> problems() {
-      return Stream.concat(result.passed() ? pin.differences(model).stream() : Stream.empty(), failures.stream()).toList();
+      return Stream.concat(result.passed() ? pin.differences(model).stream() : Stream.empty(), failures.stream())
+          .toList();
     }
 
     public boolean passed() {

@@ -190,7 +190,8 @@ final class SpecJobs {
             found.faults().total(Kind.UNKNOWN_COMMITTED, Kind.UNKNOWN_NOT_COMMITTED),
             found.faults().total(Kind.UNAVAILABLE, Kind.CONFLICT), found.audited(), found.hiddenStates(),
             found.reachedAgain()),
-        digest.map(GraphDigest::toString).orElse(""), found.coverage().counts(), found.coverage().refusals().counts(), found.noticed(), found.effects(), problems);
+        digest.map(GraphDigest::toString).orElse(""), found.coverage().counts(), found.coverage().refusals().counts(),
+        found.noticed(), found.effects(), problems);
   }
 
   /** Mutants of production that are tried in this model. */
@@ -262,7 +263,8 @@ final class SpecJobs {
     Witnesses.Result shortest = found.passed() && options.set() == ModelSet.FULL ? witnesses.find(witness) : found;
     Problem.Kind kind = shortest.trace().isPresent() ? OUTDATED : WEAK_SPEC;
     List<Problem> problems = new ArrayList<>();
-    shortest.problems().forEach(text -> problems.add(kind.of(witness.name(), "witness " + witness.name() + ": " + text)));
+    shortest.problems()
+        .forEach(text -> problems.add(kind.of(witness.name(), "witness " + witness.name() + ": " + text)));
     witnessFiles.difference(found, options.command() + " export --witnesses")
         .ifPresent(text -> problems.add(OUTDATED.of(witness.name(), text)));
     Optional<Trace> trace = (shortest.passed() ? found : shortest).trace();

@@ -294,12 +294,14 @@ final class SpecStage {
   void run(Turn turn) throws InterruptedException {
     if (turn == Turn.THE_REST_OF_PRODUCTION) {
       // A pinned digest was trusted before TLC ran. If it was wrong, production is compared with the right one.
-      manifest.modelsOf(options.set()).forEach(model -> List.of(nameOfSteps(model), nameOfFaults(model)).forEach(name -> {
-        if (found.get(name) instanceof SpecFindings.Explored explored && explored.row().passed()
-            && !explored.digest().isEmpty() && !digest(model).equals(Optional.of(GraphDigest.parse(explored.digest())))) {
-          found.remove(name);
-        }
-      }));
+      manifest.modelsOf(options.set())
+          .forEach(model -> List.of(nameOfSteps(model), nameOfFaults(model)).forEach(name -> {
+            if (found.get(name) instanceof SpecFindings.Explored explored && explored.row().passed()
+                && !explored.digest().isEmpty()
+                && !digest(model).equals(Optional.of(GraphDigest.parse(explored.digest())))) {
+              found.remove(name);
+            }
+          }));
     }
     List<Job> meant = turn == Turn.EDITED ? firstAfterEdit() : left().filter(job -> job.turn == turn
         || (turn == Turn.THE_REST_OF_PRODUCTION && job.turn == Turn.PRODUCTION)).toList();

@@ -129,7 +129,8 @@ final class SystemFindings {
         .forEach(reason -> missing.add(Kind.UNTESTED.of(name, "the implementation never refused " + reason
             + " in any model of this set, so that refusal is untested")));
     listedMutants(spec).stream().filter(mutant -> !mutant.killed()).forEach(mutant -> missing.add(Kind.UNTESTED
-        .of(mutant.name(), "implementation mutant " + mutant.name() + " was not killed by exploration: " + mutant.by())));
+        .of(mutant.name(),
+            "implementation mutant " + mutant.name() + " was not killed by exploration: " + mutant.by())));
     problems.add(missing);
   }
 

@@ -34,14 +34,16 @@ class ChangeTest extends DoorVerification {
     keepOneSpecMutant();
     door.with("Larger.cfg", Files.readString(door.file("Small.cfg")))
         .replacing("models.json", "\"models\": [", "\"models\": [{\"name\": \"Larger\", \"module\": \"Door\"},");
-    Pins.write(door.directory(), ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}));
+    Pins.write(door.directory(),
+        ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}));
     assertThat(verification(RIGHT, ModelSet.QUICK, false).accept().verified()).isTrue();
     stages.clear();
   }
 
   private Verification verification(Implementation code, ModelSet set, boolean failFast) {
     return new Verification(
-        new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"), set, 1, 2, "rollcall", failFast,
+        new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"), set, 1, 2, "rollcall",
+            failFast,
             false),
         new Systems(Map.of("door", code)), (stage, jobs) -> Progress.NONE, problem -> {})
         .reporting(stage -> stages.add(stage.stage()))
@@ -60,8 +62,8 @@ class ChangeTest extends DoorVerification {
 
   private Map<Path, String> files() throws IOException {
     Map<Path, String> all = new TreeMap<>();
-    try (Stream<Path> files = Stream.concat(Files.walk(door.directory()), Files.walk(temp.resolve("traces")))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+    try (Stream<Path> spec = Files.walk(door.directory()); Stream<Path> traces = Files.walk(temp.resolve("traces"))) {
+      for (Path file : Stream.concat(spec, traces).filter(Files::isRegularFile).toList()) {
         all.put(file, Files.readString(file));
       }
     }
@@ -91,7 +93,8 @@ class ChangeTest extends DoorVerification {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1");
     Verdict.Answer answer = refused(RIGHT, failFast);
     assertThat(answer.kind()).isEqualTo("implementation");
-    assertThat(answer.text()).contains("  try  Acquire(c = c1)\nBroken guard: uses[c] < 1 (Door.tla, line 19)\n    uses[",
+    assertThat(answer.text()).contains(
+        "  try  Acquire(c = c1)\nBroken guard: uses[c] < 1 (Door.tla, line 19)\n    uses[",
         "Java class: Acquire.java");
     assertThat(stages).doesNotContain("conformance");
   }
@@ -113,7 +116,8 @@ class ChangeTest extends DoorVerification {
     Verdict accepted = verification(STRICT, ModelSet.QUICK, true).accept();
     assertThat(accepted.verified()).isTrue();
     assertThat(accepted.kept()).contains("Small", "Small on production", "EachWasInside", "Acquire.free");
-    assertThat(accepted.answer().text()).contains("models.json", "definitions.json", "pins.json").endsWith("directly: Larger");
+    assertThat(accepted.answer().text()).contains("models.json", "definitions.json", "pins.json")
+        .endsWith("directly: Larger");
     assertThat(door.small().distinct()).isEqualTo(18);
     assertThat(verification(STRICT, ModelSet.QUICK, true).run().problems()).isEmpty();
   }
@@ -121,7 +125,8 @@ class ChangeTest extends DoorVerification {
   @Test
   void outdated_witnesses_and_counterexamples_are_rewritten() throws Exception {
     door.replacing("Door.tla", "uses[c] = 1", "uses[c] = 2").without("mutants/counterexamples.json");
-    assertThat(verification(RIGHT, ModelSet.QUICK, true).run().answer().text()).contains("Witness traces: EachWasInside");
+    assertThat(verification(RIGHT, ModelSet.QUICK, true).run().answer().text())
+        .contains("Witness traces: EachWasInside");
     assertThat(verification(RIGHT, ModelSet.QUICK, true).accept().answer().text())
         .contains("EachWasInside.itf.json", "counterexamples.json").doesNotContain("SomeoneComesOut");
     assertThat(door.manifest().witnesses().get(0).depth()).isEqualTo(8);
@@ -162,7 +167,8 @@ class ChangeTest extends DoorVerification {
 
   @Test
   void an_always_true_disjunction_is_no_change() throws Exception {
-    door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] >= 0 \\/ uses[c] < 5");
+    door.replacing("Door.tla", "  /\\ uses[c] < MaxUses",
+        "  /\\ uses[c] < MaxUses\n  /\\ uses[c] >= 0 \\/ uses[c] < 5");
     Verdict verdict = verification(RIGHT, ModelSet.QUICK, true).run();
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.models().get(0).transitions()).isGreaterThan(door.small().transitions());
@@ -171,7 +177,8 @@ class ChangeTest extends DoorVerification {
   @Test
   void a_surviving_mutant_is_never_accepted() throws Exception {
     addGuard();
-    Implementation blind = new Implementation(STRICT.factory(), List.of(mutant("Acquire.nothing", Door.Flaw.TOO_STRICT)));
+    Implementation blind =
+        new Implementation(STRICT.factory(), List.of(mutant("Acquire.nothing", Door.Flaw.TOO_STRICT)));
     assertThat(refused(blind, false).text()).contains("Acquire.nothing was not killed");
     door.replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");
     assertThat(refused(STRICT, false).text()).startsWith("The specification is wrong: spec mutant Acquire.free");

@@ -15,7 +15,8 @@ class EffectFindingsTest {
   private static final SpecFindings.Explored SHARP = explored("Small", true, "Release(c = c1)");
 
   private static SpecFindings.Explored explored(String model, boolean isMet, String killer) {
-    return new SpecFindings.Explored("door", new Verdict.ExplorationRow(model, true, 1, 0, 0, 0, 0, 0, 0, 0), "", Map.of(),
+    return new SpecFindings.Explored("door", new Verdict.ExplorationRow(model, true, 1, 0, 0, 0, 0, 0, 0, 0), "",
+        Map.of(),
         Map.of(), Map.of(), new EffectCoverage(Map.of(SITUATION, isMet), Map.of(MUTANT, killer)), List.of());
   }
 

@@ -16,7 +16,7 @@ class SpecFindingsTest {
   }
 
   private static SpecFindings.Model model(String system, Map<String, Long> taken) {
-    return new SpecFindings.Model(system, new Verdict.ModelRow("M", "", true, true, "", List.of(), 1, 1, 1, 1), 
+    return new SpecFindings.Model(system, new Verdict.ModelRow("M", "", true, true, "", List.of(), 1, 1, 1, 1),
         new Pin(1, 1, 1, "", "", new TreeMap<>(taken), new TreeMap<>()), false, List.of());
   }
 

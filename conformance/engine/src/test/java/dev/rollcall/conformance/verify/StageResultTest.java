@@ -42,14 +42,16 @@ class StageResultTest {
   @Test
   void eachStageIsReportedWhenItHasPassed() throws IOException, InterruptedException {
     List<StageResult> stages = passed(Door.Flaw.NO_FREE);
-    assertThat(stages).extracting(StageResult::stage).containsExactly("model check", "conformance", "store failures", "the checker");
+    assertThat(stages).extracting(StageResult::stage).containsExactly("model check", "conformance", "store failures",
+        "the checker");
     assertThat(stages.get(0).evidence()).isEqualTo("21 states of 1 model");
     assertThat(stages.get(0).properties()).contains("MutualExclusion");
   }
 
   @Test
   void theCheckerHasNotPassedIfAMutantOfProductionSurvives() throws IOException, InterruptedException {
-    assertThat(passed(Door.Flaw.STUCK)).extracting(StageResult::stage).containsExactly("model check", "conformance", "store failures");
+    assertThat(passed(Door.Flaw.STUCK)).extracting(StageResult::stage).containsExactly("model check", "conformance",
+        "store failures");
   }
 
   @Test

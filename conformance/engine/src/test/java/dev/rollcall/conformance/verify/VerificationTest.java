@@ -257,7 +257,8 @@ class VerificationTest extends DoorVerification {
     verify(RIGHT);
     door.replacing("mutants/Acquire.free.mutant", "What:", "What: ");
     Files.writeString(options("out", 1).walksDir("Wander").resolve("00001.itf.json"), "damaged");
-    assertThat(verify(RIGHT).kept()).containsExactly("EachWasInside", "Small", "Small on production", "Small with faults and mutants",
+    assertThat(verify(RIGHT).kept()).containsExactly("EachWasInside", "Small", "Small on production",
+        "Small with faults and mutants",
         "SomeoneComesOut");
     assertThat(verify(RIGHT, options("out", 2)).kept()).hasSize(6).doesNotContain("Wander");
     Path witness = temp.resolve("traces/EachWasInside.itf.json");

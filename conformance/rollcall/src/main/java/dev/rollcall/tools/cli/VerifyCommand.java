@@ -180,7 +180,8 @@ final class VerifyCommand implements Callable<Integer> {
   }
 
   private String acceptCommand(ModelSet models) {
-    return "scripts/verify" + (models == ModelSet.STANDARD ? "" : " --" + models) + " --accept" + workspace.specOption() + workspace.tracesOption() + workspace.outOption();
+    return "scripts/verify" + (models == ModelSet.STANDARD ? "" : " --" + models) + " --accept" + workspace.specOption()
+        + workspace.tracesOption() + workspace.outOption();
   }
 
   private void print(String problem) {
