@@ -84,13 +84,18 @@ final class ProveCommand implements Callable<Integer> {
     if (list.isWanted()) {
       return ListOption.print(manifest.proofs().stream().map(Manifest.Proof::name).toList());
     }
-    boolean holds = true;
+    int exit = Rollcall.VERIFIED;
     for (Manifest.Proof entry : proofs(manifest)) {
       TlcRun run = entry.runIn(workspace.specDir());
-      holds &= infer ? infer(entry, run)
-          : prove(entry, run, Rollcall.COMMAND + " prove " + entry.name() + workspace.specOption());
+      try {
+        exit = Math.max(exit, Rollcall.exitCode(infer ? infer(entry, run)
+            : prove(entry, run, Rollcall.COMMAND + " prove " + entry.name() + workspace.specOption())));
+      } catch (BadSpecException | BadInputException refused) {
+        System.err.println("error: " + refused.getMessage());
+        exit = Rollcall.BAD_INPUT;
+      }
     }
-    return Rollcall.exitCode(holds);
+    return exit;
   }
 
   private Set<Manifest.Proof> proofs(Manifest manifest) {

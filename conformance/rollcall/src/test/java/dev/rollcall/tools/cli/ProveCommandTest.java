@@ -71,6 +71,29 @@ class ProveCommandTest {
   }
 
   @Test
+  void a_refused_proof_is_reported_and_the_later_ones_run() throws IOException {
+    write("Arms.tla", """
+        ---- MODULE Arms ----
+        VARIABLE x
+        Init == x = 0
+        Step == CASE x = 1 -> x' = 0 [] x = 2 -> x' = 1
+        Next == Step
+        TypeOK == x \\in {0, 1}
+        ====
+        """);
+    write("Arms.cfg", "INIT Init NEXT Next INVARIANT TypeOK");
+    write("models.json",
+        MODELS.replace("[",
+            "[{\"name\": \"First\", \"module\": \"Arms\", \"cfg\": \"Arms.cfg\", \"set\": \"quick\"}, "));
+
+    CommandRun done = prove();
+
+    assertThat(done.err()).contains("error: First", "CASE");
+    assertThat(done.out()).contains("ok   AnyClients");
+    assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
+  }
+
+  @Test
   void when_all_follows_from_the_invariants_then_it_says_for_which_constants_and_what_is_left() {
     CommandRun done = prove();
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
