@@ -1,9 +1,10 @@
 package dev.rollcall.conformance.validate;
 
 import dev.rollcall.conformance.trace.Value;
+import java.math.BigInteger;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -26,16 +27,33 @@ final class PartialValue {
         entry -> all.containsKey(entry.getKey()) && isPart(entry.getValue(), all.get(entry.getKey())));
   }
 
-  /** Returns advice if the part has an integer key as a string, where the whole has integer keys. */
-  static Optional<String> quotedKey(String path, Value part, Value whole) {
+  /** Returns the part with the keys of its JSON objects read as integers, where the whole has only integer keys. */
+  static Value withIntegerKeys(Value part, Value whole) {
+    if (part.equals(whole) || !hasNumerals(part)) {
+      return part;
+    } else if (part instanceof Value.Set && whole instanceof Value.Set set) {
+      return Value.setOf(part.parts().stream().map(each -> set.contains(each) ? each
+          : set.parts().stream().map(other -> withIntegerKeys(each, other)).filter(read -> !read.equals(each))
+              .max(Comparator.comparing(set::contains)).orElse(each))
+          .toList());
+    }
     SortedMap<Value, Value> all = whole.asFunction();
-    SortedMap<Value, Value> shown = part.asFunction();
-    return shown.keySet().stream().filter(key -> !all.isEmpty() && all.firstKey() instanceof Value.Int
-        && key instanceof Value.Str name && name.value().matches("-?\\d+")).findFirst()
-        .map(key -> path + " has integer keys, but the log has the string " + key.literal()
-            + ". The keys of a JSON object are strings: write {\"#map\": [[" + key + ", ...]]} instead.")
-        .or(() -> shown.keySet().stream().filter(all::containsKey)
-            .flatMap(at -> quotedKey(path + "[" + at.literal() + "]", shown.get(at), all.get(at)).stream()).findAny());
+    boolean integers = areNumerals(part) && all.keySet().stream().allMatch(Value.Int.class::isInstance);
+    SortedMap<Value, Value> read = new TreeMap<>();
+    part.asFunction().forEach((key, value) -> {
+      Value at = integers ? Value.of(new BigInteger(key.toString())) : key;
+      read.put(at, withIntegerKeys(value, all.getOrDefault(at, value)));
+    });
+    return all.isEmpty() || read.isEmpty() ? part : integers ? Value.funOf(read) : like(part, read);
+  }
+
+  private static boolean hasNumerals(Value value) {
+    return areNumerals(value) || value.parts().stream().anyMatch(PartialValue::hasNumerals);
+  }
+
+  /** Accepts one spelling of each integer, so that two keys never become one. */
+  private static boolean areNumerals(Value of) {
+    return of instanceof Value.Rec rec && rec.fields().keySet().stream().allMatch(key -> key.matches("0|-?[1-9]\\d*"));
   }
 
   /** Returns the whole, with the known part put in its place. The part may add arguments, but removes none. */
@@ -48,11 +66,17 @@ final class PartialValue {
       return part;
     }
     shown.forEach((key, value) -> all.merge(key, value, (old, known) -> isPart(known, old) ? old : merged(known, old)));
-    if (whole instanceof Value.Rec) {
+    return like(whole, all);
+  }
+
+  /** Returns a function as a record or sequence, if the other value is one and the keys allow it. */
+  private static Value like(Value other, SortedMap<Value, Value> all) {
+    if (other instanceof Value.Rec) {
       Map<String, Value> fields = new HashMap<>();
       all.forEach((key, value) -> fields.put(key.toString(), value));
       return Value.recOf(fields);
     }
-    return Value.funOf(all);
+    Value sequence = Value.seqOf(all.values().toArray(Value[]::new));
+    return other instanceof Value.Seq && sequence.equals(Value.funOf(all)) ? sequence : Value.funOf(all);
   }
 }

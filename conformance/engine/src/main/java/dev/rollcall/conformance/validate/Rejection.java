@@ -61,8 +61,6 @@ public record Rejection(
       effects.forEach(variable -> variable.parts()
           .forEach(part -> table.row("  " + part.path(), part.left(), part.right())));
       table.lines().forEach(out::line);
-      effects.stream().flatMap(each -> PartialValue.quotedKey(each.variable(), each.actual(), each.expected()).stream())
-          .forEach(advice -> out.blank().hanging("", advice));
     }
     return out.toString();
   }

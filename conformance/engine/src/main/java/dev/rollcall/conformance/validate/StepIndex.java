@@ -28,6 +28,7 @@ final class StepIndex {
   private final Map<String, List<ActionLabel>> byName = new HashMap<>();
   private final Map<Map<String, Value>, List<ActionLabel>> byParams = new HashMap<>();
   private final Map<Set<Value>, List<ActionLabel>> related = new HashMap<>();
+  final Set<String> integerKeyed = new TreeSet<>();
 
   StepIndex(Evaluator spec, Set<String> unlogged) {
     this.spec = spec;
@@ -42,16 +43,28 @@ final class StepIndex {
       return named;
     }
     List<ActionLabel> known = byParams.computeIfAbsent(event.params(), params -> actions.stream()
-        .filter(label -> params.entrySet().stream()
+        .filter(label -> keyed(params, label.params()).entrySet().stream()
             .allMatch(given -> label.params().getOrDefault(given.getKey(), given.getValue()).equals(given.getValue())))
         .toList());
     return known.stream().filter(label -> label.action().equals(event.action())).toList();
   }
 
   /** Returns whether a transition of a {@link #named} action can have made the choices that the event gives. */
-  static boolean chooses(TraceState event, ActionLabel action, StateHandle from, StateHandle to) {
+  boolean chooses(TraceState event, ActionLabel action, StateHandle from, StateHandle to) {
     return action.params().keySet().containsAll(event.params().keySet()) || from.choices(action, Optional.of(to))
-        .stream().anyMatch(all -> all.entrySet().containsAll(event.params().entrySet()));
+        .stream().anyMatch(all -> has(all, event.params()));
+  }
+
+  private boolean has(Map<String, Value> ofSpec, Map<String, Value> logged) {
+    return ofSpec.entrySet().containsAll(keyed(logged, ofSpec).entrySet());
+  }
+
+  /** Returns variables or parameters {@link PartialValue#withIntegerKeys}, and records the names that this changes. */
+  Map<String, Value> keyed(Map<String, Value> logged, Map<String, Value> ofSpec) {
+    Map<String, Value> read = new HashMap<>(logged);
+    read.replaceAll((name, value) -> PartialValue.withIntegerKeys(value, ofSpec.getOrDefault(name, value)));
+    read.keySet().stream().filter(name -> !logged.get(name).equals(read.get(name))).forEach(integerKeyed::add);
+    return read;
   }
 
   /** Returns the event with its parameters in the order of the spec, if it has this action. */
@@ -80,7 +93,7 @@ final class StepIndex {
     }
     List<Map<String, Value>> enabled = named.stream().flatMap(label -> spec.successors(state, label).stream()
         .flatMap(to -> state.choices(label, Optional.of(to)).stream())).distinct().toList();
-    if (enabled.stream().anyMatch(all -> all.entrySet().containsAll(event.params().entrySet()))
+    if (enabled.stream().anyMatch(all -> has(all, event.params()))
         || (enabled.isEmpty() && named.stream().flatMap(label -> state.choices(label, Optional.empty()).stream())
             .anyMatch(all -> all.keySet().containsAll(event.params().keySet())))) {
       return "";
@@ -101,7 +114,7 @@ final class StepIndex {
         }
         return event.action() + " has no parameter " + param.getKey() + ". It has "
             + String.join(", ", namesakes.get(0).params().keySet()) + ". No choice inside it has this name here.";
-      } else if (namesakes.stream().noneMatch(label -> param.getValue().equals(label.params().get(param.getKey())))) {
+      } else if (namesakes.stream().noneMatch(label -> has(label.params(), Map.ofEntries(param)))) {
         return "No step of " + event.action() + " has " + param.getKey() + " = " + param.getValue().literal()
             + namesakes.stream().map(label -> label.params().getOrDefault(param.getKey(), Value.setOf()))
                 .filter(value -> value.toString().equals(param.getValue().toString())).findFirst()
@@ -115,7 +128,8 @@ final class StepIndex {
   private static boolean isRelated(Value value, Set<Value> names) {
     Set<Value> own = new HashSet<>();
     addNames(value, own);
-    return names.isEmpty() || names.contains(value) || own.stream().anyMatch(names::contains);
+    return names.isEmpty() || own.stream().anyMatch(names::contains)
+        || names.stream().anyMatch(name -> PartialValue.withIntegerKeys(name, value).equals(value));
   }
 
   /** Returns these values, and all names in them. */

@@ -159,14 +159,14 @@ final class WayFinder {
 
   private List<Way> through(TraceState event, Way before) {
     if (event.action().equals(TraceValidator.GIVEN)) {
-      Map<String, Value> given = new HashMap<>(event.vars());
+      Map<String, Value> given = index.keyed(event.vars(), before.to().values());
       given.replaceAll((name, part) -> PartialValue.merged(part, before.to().values().get(name)));
       return List.of(before.through(spec.with(before.to(), given)));
     }
     List<Way> ways = new ArrayList<>();
     for (ActionLabel action : index.named(event, before.to())) {
       for (StateHandle to : successors.of(before.to(), action)) {
-        if (shows(event, to) && StepIndex.chooses(event, action, before.to(), to)) {
+        if (shows(event, to) && index.chooses(event, action, before.to(), to)) {
           ways.add(before.through(to));
         }
       }
@@ -175,9 +175,9 @@ final class WayFinder {
   }
 
   /** Returns whether the state has the variables that the event shows. */
-  static boolean shows(TraceState event, StateHandle state) {
+  boolean shows(TraceState event, StateHandle state) {
     Map<String, Value> values = state.values();
-    return event.vars().entrySet().stream()
+    return index.keyed(event.vars(), values).entrySet().stream()
         .allMatch(shown -> PartialValue.isPart(shown.getValue(), values.get(shown.getKey())));
   }
 

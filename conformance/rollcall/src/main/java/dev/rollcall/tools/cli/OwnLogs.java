@@ -29,6 +29,10 @@ final class OwnLogs {
         for (Path file : files) {
           all &= tell(model, file, validate(validator, file, limits), unlogged);
         }
+        if (!validator.integerKeyed().isEmpty()) {
+          System.out.println("note: the keys of JSON objects are strings; they were read as integers where the spec "
+              + "has integer keys, in: " + String.join(", ", validator.integerKeyed()));
+        }
         return Rollcall.exitCode(all);
       }));
     } catch (SpecErrorException e) {

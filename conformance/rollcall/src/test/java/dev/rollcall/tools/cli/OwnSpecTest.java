@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -170,7 +169,7 @@ class OwnSpecTest {
   }
 
   @Test
-  void integers_written_as_strings_are_reported_with_what_to_write() throws IOException {
+  void integer_keys_written_as_strings_are_read_with_one_note() throws IOException {
     spec = Files.writeString(temp.resolve("Slots.tla"), """
         ---- MODULE Slots ----
         EXTENDS Naturals
@@ -181,20 +180,18 @@ class OwnSpecTest {
         ====
         """);
     Files.writeString(temp.resolve("Slots.cfg"), "INIT Init NEXT Next");
-    String keys = "{'action': 'Fill', 'params': {'i': 1}, 'state': {'s': {'at': {'1': 1}}}}";
-    List<String> logs = new ArrayList<>();
-    for (String event : List.of(keys, "{'action': 'Fill', 'params': {'i': '1'}}",
-        keys.replace("{'1': 1}", "{'#map': [[1, 1]]}"), keys.replace("Fill", "Given"))) {
-      logs.add(Files.writeString(temp.resolve(logs.size() + ".jsonl"), event.replace('\'', '"')).toString());
-    }
+    String event = "{'action': 'Fill', 'params': {'i': 1}, 'state': {'s': {'at': {'1': 1}}}}\n".replace('\'', '"');
 
-    CommandRun run = run("validate", logs.toArray(String[]::new));
+    CommandRun passed = validate(event + event);
+    CommandRun rejected = validate(event.replace("\"1\": 1", "\"1\": \"1\""));
 
-    String advice = "s[at] has integer keys, but the log has the string \"1\". The keys of a JSON object are strings: "
-        + "write {\"#map\": [[1, ...]]} instead.";
-    assertThat(run.out()).containsIgnoringWhitespaces(advice).contains("[\"1\" |-> 1]",
-        "No step of Fill has i = \"1\". The spec has 1: log the value with that type.", "VERIFIED  " + logs.get(2));
-    assertThat(run.err()).contains("3.jsonl:1: ").containsIgnoringWhitespaces(advice);
+    assertThat(passed.exit()).as(passed.out()).isZero();
+    assertThat(rejected.exit()).isEqualTo(1);
+    assertThat(rejected.out()).containsIgnoringWhitespaces("s.at[1] 1 \"1\"");
+    assertThat(List.of(passed.out(), rejected.out()))
+        .allSatisfy(out -> assertThat(out).containsOnlyOnce("read as integers").contains("integer keys, in: s"));
+    assertThat(validate("{\"action\": \"Fill\", \"params\": {\"i\": \"1\"}}").out()).doesNotContain("note:")
+        .contains("No step of Fill has i = \"1\". The spec has 1: log the value with that type.");
   }
 
   @Test
