@@ -324,6 +324,7 @@ final class Driver {
     if (!explorer.options.has(Check.REFUSAL)) {
       return;
     }
+    offered.keySet().removeIf(step -> explorer.factory.takesChoices() && !instanceOf.containsKey(step.step()));
     for (ActionInstance step : ActionInstance.unlisted(system, offered.keySet())) {
       refuse(step, null);
       counts.guards.refused(step.action(), Map.of(state, offered.get(step)));

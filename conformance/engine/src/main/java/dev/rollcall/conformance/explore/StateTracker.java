@@ -100,7 +100,7 @@ final class StateTracker {
     from.states().values().forEach(each -> offered.addAll(offered(system, each).keySet()));
     if (triesRefusals) {
       steps.addAll(system.instances());
-      steps.addAll(ActionInstance.unlisted(system, offered));
+      steps.addAll(factory.takesChoices() ? List.of() : ActionInstance.unlisted(system, offered));
     }
     List<Move> moves = new ArrayList<>();
     for (ActionInstance step : steps) {

@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.exec.ChildProcess.Options;
 import dev.rollcall.conformance.explore.Check;
@@ -116,6 +117,43 @@ class ChildChoicesTest {
     Divergence found = explore(AT_THE_END, hides, "[ $n -lt 4 -a $k -eq 1 ]", "k").divergence().orElseThrow();
 
     assertThat(found.trace().states()).map(TraceState::step).containsExactly("Init", "Add(k = 3)");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_child_that_fails_on_every_choice_is_asked_without_them(boolean hides) throws IOException {
+    TlcRun run = run(AT_THE_END);
+    try (ChildProcess child = child(run, hides, "[ $k -eq 0 ] || exit 1; [ $n -lt 4 ]", "3")) {
+      Exploration found = Explorer.run(run, child, ExploreOptions.ALL);
+
+      assertThat(found.passed()).isTrue();
+      assertThat(found.reached()).isEqualTo(3);
+      assertThat(child.notChecked()).singleElement().asString().startsWith("the choices inside Add");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void a_failure_on_one_choice_is_an_error(int k) {
+    assertThatThrownBy(() -> explore(AT_THE_END, false, "[ $k -ne " + k + " ] || exit 1; [ $n -lt 4 ]", "3"))
+        .isInstanceOf(ChildProcessException.class).hasMessageContaining("{\"#bigint\":\"" + k + "\"}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_argument_of_a_kind_that_is_never_enabled_is_not_sent(boolean hides) throws IOException {
+    TlcRun run = run(AT_THE_END);
+    Files.writeString(directory.resolve("Sum.tla"), """
+        ---- MODULE Sum ----
+        VARIABLES n, u
+        Init == n = 0 /\\ u = 0
+        Add(k) == UNCHANGED <<n, u>>
+        Next == Add(1) \\/ (n = 1 /\\ Add("none"))
+        ====
+        """);
+    try (ChildProcess child = child(run, hides, "[ $k -eq 1 ] || exit 1", "0")) {
+      assertThat(Explorer.run(run, child, ExploreOptions.ALL).passed()).isTrue();
+    }
   }
 
   @Test

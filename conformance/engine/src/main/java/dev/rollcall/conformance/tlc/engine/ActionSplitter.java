@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -35,6 +36,7 @@ import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
 import tlc2.value.impl.BoolValue;
+import tlc2.value.impl.Enumerable;
 
 /**
  * Splits what TLC leaves whole. TLC splits the next-state relation once, when it knows no state yet: {@code \E t \in
@@ -286,18 +288,29 @@ final class ActionSplitter {
         });
   }
 
-  /** In {@code \E m \in {x \in msgs : x.to = n}}, the filter is a guard. Returns false for any other quantifier. */
+  /** A filter, intersection or difference as the set of a quantifier is a guard. Returns false for any other set. */
   private boolean splitFiltered(OpApplNode exists, Part body, Context context, TLCState state, Consumer<Offer> found) {
-    SemanticNode bound = exists.getBdedQuantBounds()[0];
+    ExprOrOpArgNode bound = exists.getBdedQuantBounds()[0];
     Scoped set = guardReader.orElseThrow().unwrapped(new Scoped(bound, context), state);
-    if (isConstant(bound) || !bindsOneName(exists) || !(set.formula() instanceof OpApplNode filter)
-        || BuiltInOPs.getOpCode(filter.getOperator().getName()) != ToolGlobals.OPCODE_sso || !bindsOneName(filter)) {
+    if (isConstant(bound) || !bindsOneName(exists) || !(set.formula() instanceof OpApplNode use)) {
       return false;
     }
-    for (Scoped condition : guardReader.orElseThrow().choices(filter, set.names(), state)) {
-      Object element = condition.names().lookup(filter.getBdedQuantSymbolLists()[0][0]);
-      body.split(context.cons(exists.getBdedQuantSymbolLists()[0][0], element), state,
-          offer -> found.accept(offer.behind(new Guard(condition, true))));
+    FormalParamNode name = exists.getBdedQuantSymbolLists()[0][0];
+    BiConsumer<Object, Scoped> split = (element, condition) -> body.split(context.cons(name, element), state,
+        offer -> found.accept(offer.behind(new Guard(condition, true))));
+    int code = BuiltInOPs.getOpCode(use.getOperator().getName());
+    int wider = code == ToolGlobals.OPCODE_cap && isConstant(use.getArgs()[0]) ? 1 : 0;
+    if ((code == ToolGlobals.OPCODE_cap || code == ToolGlobals.OPCODE_setdiff)
+        && tool.eval(use.getArgs()[wider], set.names(), state) instanceof Enumerable all) {
+      OpApplNode member = new OpApplNode(ToolGlobals.OP_in, new ExprOrOpArgNode[] {new OpApplNode(name), bound},
+          bound.getTreeNode(), tool.getSpecProcessor().getRootModule());
+      member.levelCheck(1);
+      all.elements().forEach(element -> split.accept(element, new Scoped(member, context.cons(name, element))));
+    } else if (code == ToolGlobals.OPCODE_sso && bindsOneName(use)) {
+      guardReader.orElseThrow().choices(use, set.names(), state)
+          .forEach(filter -> split.accept(filter.names().lookup(use.getBdedQuantSymbolLists()[0][0]), filter));
+    } else {
+      return false;
     }
     return true;
   }

@@ -7,7 +7,7 @@ import dev.rollcall.conformance.tlc.engine.GuardReader.Scoped;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tla2sany.semantic.OpApplNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.st.Location;
 import tlc2.tool.Action;
 import tlc2.tool.BuiltInOPs;
 import tlc2.tool.EvalControl;
@@ -48,7 +49,7 @@ final class OfferedSteps {
   private final Action[] actions;
   private final List<Part> parts;
   private final boolean isFixed;
-  private final IdentityHashMap<SemanticNode, String> texts = new IdentityHashMap<>();
+  private final Map<Location, String> texts = new HashMap<>();
   private Optional<InState> fixed = Optional.empty();
 
   /** The steps of one state. Several offers have one label where an action is split at a disjunction. */
@@ -219,7 +220,8 @@ final class OfferedSteps {
     }
 
     private Lack guard(Scoped at, boolean expected) {
-      String text = (expected ? "" : "not ") + texts.computeIfAbsent(at.formula(), OfferedSteps.this::text);
+      String text =
+          (expected ? "" : "not ") + texts.computeIfAbsent(at.formula().getLocation(), any -> text(at.formula()));
       guards.put(text, false);
       Lack lack = evaluated(() -> !isEvaluated.test(text) || reader.isTrue(at.formula(), at.names(), state) == expected
           ? Lack.NOTHING : new Lack(false, List.of(text)));

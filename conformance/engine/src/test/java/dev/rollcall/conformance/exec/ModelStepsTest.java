@@ -1,0 +1,83 @@
+package dev.rollcall.conformance.exec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The steps that a child is asked for, and what the result says about the others. */
+class ModelStepsTest {
+  @TempDir
+  Path directory;
+
+  private ModelSteps steps(String next) throws IOException {
+    return ModelSteps.of(TlcRun.of(Files.writeString(directory.resolve("Steps.tla"), """
+        ---- MODULE Steps ----
+        EXTENDS Naturals
+        CONSTANTS Users, None
+        VARIABLES on, holder
+        Init == on = Users /\\ holder = None
+        A(x) == holder' = "a" /\\ UNCHANGED on
+        B(x, y) == UNCHANGED <<on, holder>>
+        Next == %s
+        ====
+        """.formatted(next)), Files.writeString(directory.resolve("Steps.cfg"),
+        "INIT Init NEXT Next CHECK_DEADLOCK FALSE CONSTANTS Users = {\"a\", \"b\"} None = None")));
+  }
+
+  private static List<String> asked(ModelSteps steps) {
+    return steps.asked().stream().map(ActionInstance::step).toList();
+  }
+
+  @Test
+  void values_that_next_does_not_combine_are_combined() throws IOException {
+    assertThat(asked(steps("\\E i \\in 0..1 : B(i, 1 - i)")))
+        .containsExactlyInAnyOrder("B(x = 0, y = 0)", "B(x = 0, y = 1)", "B(x = 1, y = 0)", "B(x = 1, y = 1)");
+  }
+
+  @Test
+  void steps_with_different_kinds_of_arguments_are_not_combined() throws IOException {
+    assertThat(asked(steps("B(\"n\", 1) \\/ B(\"r\", [f |-> 1]) \\/ B(\"s\", [g |-> 1])"))).hasSize(3);
+  }
+
+  @Test
+  void the_bound_on_combinations_keeps_the_offered_steps_and_is_reported() throws IOException {
+    ModelSteps steps = steps("\\E i \\in 1..40 : B(i, i)");
+
+    assertThat(steps.asked()).hasSize(1040).containsAll(steps.instances());
+    assertThat(steps.notChecked()).contains("B with new combinations of its arguments beyond the first 1000")
+        .allMatch(clause -> clause.length() < 120);
+  }
+
+  @Test
+  void an_intersection_or_difference_on_the_state_is_a_guard() throws IOException {
+    assertThat(asked(steps("\\E u \\in on \\cap {\"a\"} : A(u)"))).contains("A(x = b)");
+    assertThat(asked(steps("\\E u \\in {\"a\"} \\cap on : A(u)"))).contains("A(x = b)");
+    assertThat(asked(steps("\\E u \\in on \\ {\"b\"} : A(u)"))).contains("A(x = b)");
+  }
+
+  @Test
+  void the_values_that_are_tried_are_reported() throws IOException {
+    assertThat(steps("\\E u \\in Users : A(u) \\/ B(u, 1)").notChecked())
+        .containsExactly("A, B with x not in {a, b}", "B with y not in {1}");
+  }
+
+  @Test
+  void a_kind_that_is_never_enabled_is_left_out_and_reported() throws IOException {
+    ModelSteps steps = steps("\\E u \\in Users \\cup {None} : u = \"a\" /\\ A(u)");
+
+    assertThat(asked(steps)).containsExactly("A(x = a)", "A(x = b)");
+    assertThat(steps.notChecked()).contains("A with arguments of a kind that none of its enabled steps has");
+  }
+
+  @Test
+  void a_kind_that_is_enabled_only_after_the_first_state_is_asked_for() throws IOException {
+    assertThat(asked(steps("A(1) \\/ (holder # None /\\ A(None))"))).containsExactly("A(x = 1)", "A(x = None)");
+  }
+}
