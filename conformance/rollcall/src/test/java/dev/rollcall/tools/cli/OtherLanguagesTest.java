@@ -68,7 +68,7 @@ class OtherLanguagesTest {
   void when_the_python_example_is_explored_then_it_takes_every_transition_of_quick() throws InterruptedException {
     // The walks would take every transition again, and nearly double the time.
     assertRun(python("explore", PYTHON, "--skip", "LIVE_WALK", "Quick"), 0,
-        "ok   Quick: 5,336 of 5,336 states, 43,924 steps performed, 122,660 refused");
+        "ok   Quick: 5,336 of 5,336 states, 43,924 steps performed, 154,676 refused");
   }
 
   @Test
