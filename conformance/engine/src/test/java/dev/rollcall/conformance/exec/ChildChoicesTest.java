@@ -139,20 +139,37 @@ class ChildChoicesTest {
         .isInstanceOf(ChildProcessException.class).hasMessageContaining("{\"#bigint\":\"" + k + "\"}");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void an_argument_of_a_kind_that_is_never_enabled_is_not_sent(boolean hides) throws IOException {
+  /** Returns a model that enables Add for the first argument, and offers it for the second behind a false guard. */
+  private TlcRun offering(String enabled, String disabled) throws IOException {
     TlcRun run = run(AT_THE_END);
     Files.writeString(directory.resolve("Sum.tla"), """
         ---- MODULE Sum ----
         VARIABLES n, u
         Init == n = 0 /\\ u = 0
         Add(k) == UNCHANGED <<n, u>>
-        Next == Add(1) \\/ (n = 1 /\\ Add("none"))
+        Next == Add(%s) \\/ (n = 1 /\\ Add(%s))
         ====
-        """);
+        """.formatted(enabled, disabled));
+    return run;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_argument_of_a_type_that_is_never_enabled_is_not_sent(boolean hides) throws IOException {
+    TlcRun run = offering("1", "\"none\"");
     try (ChildProcess child = child(run, hides, "[ $k -eq 1 ] || exit 1", "0")) {
       assertThat(Explorer.run(run, child, ExploreOptions.ALL).passed()).isTrue();
+    }
+  }
+
+  @Test
+  void a_child_may_fail_on_a_record_of_another_shape_but_must_not_take_it() throws IOException {
+    TlcRun run = offering("[vote |-> 1]", "[ask |-> 2]");
+    try (ChildProcess failing = child(run, false, "[ $k -eq 1 ] || exit 1", "0");
+        ChildProcess taking = child(run, false, "true", "0")) {
+      assertThat(Explorer.run(run, failing, ExploreOptions.ALL).passed()).isTrue();
+      assertThat(failing.notChecked()).contains("Add with records of other shapes, on which the program fails");
+      assertThat(Explorer.run(run, taking, ExploreOptions.ALL).divergence().orElseThrow().text("")).contains("ask");
     }
   }
 

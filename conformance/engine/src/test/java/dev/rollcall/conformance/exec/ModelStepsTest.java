@@ -51,7 +51,7 @@ class ModelStepsTest {
     ModelSteps steps = steps("\\E i \\in 1..40 : B(i, i)");
 
     assertThat(steps.asked()).hasSize(1040).containsAll(steps.instances());
-    assertThat(steps.notChecked()).contains("B with new combinations of its arguments beyond the first 1000")
+    assertThat(steps.notChecked()).contains("B with new combinations beyond the first 1000")
         .allMatch(clause -> clause.length() < 120);
   }
 
