@@ -49,6 +49,7 @@ public final class Summary {
       printAnswer();
       line("");
       line(conclusion() + " " + verdict.answer().text().split("[:.]", 2)[0].toLowerCase(Locale.ROOT) + ".");
+      verdict.notRun().stream().filter(part -> !part.isProof()).limit(2).forEach(part -> line(notRun(part)));
       return;
     }
     line("");

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /** Reduces the problems of a run to their cause, in few enough lines to fit a screen. Immutable. */
 final class Answers {
-  private static final int MAX_LINES = 27;
+  private static final int MAX_LINES = 25;
   private static final int MAX_DETAILS = 7;
   private static final int MAX_NAMES = 6;
   private static final int WIDTH = 120;

@@ -63,6 +63,36 @@ class ModelStepsTest {
   }
 
   @Test
+  void a_relation_that_is_one_action_under_a_constant_quantifier_is_asked_for() throws IOException {
+    assertThat(asked(steps("\\E u \\in Users : u \\in on /\\ on' = on \\ {u} /\\ UNCHANGED holder")))
+        .containsExactly("Next(u = a)", "Next(u = b)");
+  }
+
+  @Test
+  void steps_without_a_name_are_reported() throws IOException {
+    assertThat(steps("A(1) \\/ (on' = {} /\\ UNCHANGED holder)").notChecked())
+        .contains("the refusals and choices of steps that are written in Next without a name");
+  }
+
+  @Test
+  void terminating_is_skipped_in_an_instance_too() throws IOException {
+    Files.writeString(directory.resolve("Inner.tla"), """
+        ---- MODULE Inner ----
+        VARIABLE x
+        vars == <<x>>
+        Init == x = 0
+        Step == x' = 1
+        Terminating == x = 1 /\\ UNCHANGED vars
+        Next == Step \\/ Terminating
+        ====
+        """);
+    Path outer =
+        Files.writeString(directory.resolve("Outer.tla"), "---- MODULE Outer ----\nVARIABLE x\nINSTANCE Inner\n====\n");
+    assertThat(ModelSteps.of(TlcRun.of(outer, Files.writeString(directory.resolve("Outer.cfg"), "INIT Init NEXT Next")))
+        .skipped()).containsExactly("Terminating");
+  }
+
+  @Test
   void the_values_that_are_tried_are_reported() throws IOException {
     assertThat(steps("\\E u \\in Users : A(u) \\/ B(u, 1)").notChecked())
         .containsExactly("A, B with x not in {a, b}", "B with y not in {1}");

@@ -56,7 +56,7 @@ class ChangeTest extends DoorVerification {
     Verdict verdict = verification(code, ModelSet.QUICK, failFast).accept();
     assertThat(verdict.verified()).isFalse();
     assertThat(files()).isEqualTo(before);
-    assertThat(verdict.answer().text().lines()).hasSizeLessThan(28);
+    assertThat(verdict.answer().text().lines()).hasSizeLessThan(26);
     return verdict.answer();
   }
 

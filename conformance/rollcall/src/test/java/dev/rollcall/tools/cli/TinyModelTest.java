@@ -78,10 +78,12 @@ class TinyModelTest {
   void when_a_verification_fails_then_it_prints_its_problems_and_tables_only_with_details() {
     CommandRun brief = run("verify", "--quick", "--no-fail-fast");
     assertThat(brief.exit()).as(brief.err()).isEqualTo(Rollcall.VIOLATION);
-    assertThat(brief.out()).contains("FAIL this set has no witness", "\nNOT VERIFIED (quick)", "FoundationDB not run")
+    assertThat(brief.out()).contains("FAIL The specification is wrong: this set has no witness",
+        "\nNOT VERIFIED (quick)", "FoundationDB not run")
         .doesNotContain("Model checking (TLC)");
+    assertThat((brief.err() + brief.out()).lines()).hasSizeLessThanOrEqualTo(40);
     assertThat(run("verify", "--quick", "--no-fail-fast", "--details").out()).contains("Model checking (TLC)",
-        "\nNOT VERIFIED (quick)");
+        "FAIL this set has no witness", "\nNOT VERIFIED (quick)");
   }
 
   @Test

@@ -81,10 +81,11 @@ public final class ActionTable {
     this.parts = actions.stream().map(splitter::of).toList();
     List<Whole> wholes = parts.stream().flatMap(part -> part.wholes().stream()).toList();
     ParameterSets sets = new ParameterSets(tool.getNextStateSpec(), new SourceText(tool.getResolver()));
+    // A relation that is one action gives it a name. TLC repeats it for each element of a constant set.
+    boolean isOneAction = wholes.stream().allMatch(whole -> whole.formula() == wholes.get(0).formula());
     for (Whole whole : wholes) {
       String name = nameOf(whole.name());
-      // A relation that is one action gives it a name.
-      boolean isNamed = splitter.isNamed(whole.name()) || wholes.size() == 1 && whole.name() != null;
+      boolean isNamed = splitter.isNamed(whole.name()) || (isOneAction && whole.name() != null);
       if (!isNamed) {
         unnamed.add(name);
       }

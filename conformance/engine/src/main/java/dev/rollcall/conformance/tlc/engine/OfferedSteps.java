@@ -222,6 +222,10 @@ final class OfferedSteps {
     private Lack guard(Scoped at, boolean expected) {
       String text =
           (expected ? "" : "not ") + texts.computeIfAbsent(at.formula().getLocation(), any -> text(at.formula()));
+      if (text.startsWith("TRUE (")) {
+        // PlusCal's skip.
+        return Lack.NOTHING;
+      }
       guards.put(text, false);
       Lack lack = evaluated(() -> !isEvaluated.test(text) || reader.isTrue(at.formula(), at.names(), state) == expected
           ? Lack.NOTHING : new Lack(false, List.of(text)));
