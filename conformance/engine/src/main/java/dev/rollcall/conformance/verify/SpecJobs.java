@@ -156,8 +156,8 @@ final class SpecJobs {
     return new SpecFindings.Comparison(
         UnpatchedTlc.difference(ModelCheck.runOf(options.specDir(), model, progress), patched).stream()
             .map(difference -> WEAK_SPEC.of(model.name(), "model " + model.name() + ": " + difference
-                + "\nif the model depends on a bug that docs/reference/tlc.md lists as corrected, avoid that construct; "
-                + "otherwise report this as a bug of the engine"))
+                + "\nif the model depends on a bug that docs/reference/tlc.md lists as corrected, avoid that "
+                + "construct; otherwise report this as a bug of the engine"))
             .toList());
   }
 

@@ -331,8 +331,8 @@ final class SpecStage {
   }
 
   /**
-   * Returns the edited quick models in the order of the manifest, each with TLC and then with production. After the first
-   * come one proof about an edited module, and the counterexamples of the edited definitions' mutants.
+   * Returns the edited quick models in the order of the manifest, each with TLC and then with production. After
+   * the first come one proof about an edited module, and the counterexamples of the edited definitions' mutants.
    */
   private List<Job> firstAfterEdit() {
     List<Job> first = new ArrayList<>();

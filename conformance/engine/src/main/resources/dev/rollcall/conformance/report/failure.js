@@ -99,7 +99,8 @@ function failures() {
   // A trace that is not the cause is only one of the other problems.
   const cause = first && (trace || !answer) ? failure(first) : answer ? element("pre", {}, answer) : list;
   const changed = trace && answer.match(/^Changed definitions: .*(\n  \S.*)*/m);
-  return (first || problems.length) && section("failures", "What failed", changed ? element("p", {}, changed[0]) : "", cause,
+  return (first || problems.length) && section("failures", "What failed",
+    changed ? element("p", {}, changed[0]) : "", cause,
     cause !== list && problems.length ? element("details", {open: !answer && problems.length > 1},
       element("summary", {}, `All problems (${problems.length})`), list) : "");
 }
