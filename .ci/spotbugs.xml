@@ -84,7 +84,7 @@
   <Match><Bug pattern="EQ_COMPARETO_USE_OBJECT_EQUALS"/><Class name="dev.rollcall.runtime.probe.TimerQueue$Due"/></Match>
   <!-- The comment there says what deletes the file else. -->
   <Match>
-    <Bug pattern="RV_RETURN_VALUE_IGNORED_BAD_PRACTICE"/><Class name="dev.rollcall.conformance.tlc.LocalWorkers"/>
+    <Bug pattern="RV_RETURN_VALUE_IGNORED_BAD_PRACTICE"/><Class name="~dev\.rollcall\.conformance\.tlc\.(LocalWorkers|UnpatchedTlc)"/>
   </Match>
   <!-- It measures what is left after a collection. -->
   <Match><Bug pattern="DM_GC"/><Class name="~dev\.rollcall\.tools\.bench\.(ActorLoad|Scale|Comparison).*"/></Match>

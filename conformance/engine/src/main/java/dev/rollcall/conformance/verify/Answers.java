@@ -25,7 +25,9 @@ import java.util.stream.Collectors;
 /** Reduces the problems of a run to their cause, in few enough lines to fit a screen. Immutable. */
 final class Answers {
   private static final int MAX_LINES = 25;
-  private static final int MAX_DETAILS = 7;
+  /** A failed proof leaves more room, as no stage has passed before it. */
+  private static final int MAX_LINES_OF_PROOF = 30;
+  private static final int MIN_STEPS = 7;
   private static final int MAX_NAMES = 6;
   private static final int WIDTH = 120;
 
@@ -71,12 +73,16 @@ final class Answers {
     if (trace.isPresent() && kind != Kind.UNPROVED) {
       head.addAll(wrapped(verdict + trace.get().header().notes().getOrDefault("divergence", text.get(0))));
       body = steps(trace.get());
-      tail.addAll(isCode ? divergence(trace.get()) : List.of());
+      head.addAll(changedDefinitions());
+      // Where a behaviour that violates liveness goes on.
+      text.stream().filter(line -> line.stripLeading().startsWith("then ")).forEach(tail::add);
+      int room = MAX_LINES - head.size() - Math.min(MIN_STEPS, body.size()) - 3;
+      tail.addAll(isCode ? divergence(trace.get(), Math.max(2, room)) : List.of());
       tail.add("Trace: " + cause.trace());
     } else {
       head.addAll(wrapped(verdict + text.get(0)));
+      tail.addAll(changedDefinitions());
     }
-    head.addAll(changedDefinitions());
     String subject = cause.subject();
     List<Problem> failures = problems.stream().filter(problem -> problem.kind() != Kind.OUTDATED).toList();
     List<String> others = failures.stream().map(Problem::subject)
@@ -85,7 +91,8 @@ final class Answers {
       tail.add(cut("--details lists " + (failures.size() - 1) + " more"
           + (others.isEmpty() ? "." : "; also failing: " + some(others))));
     }
-    head.addAll(abridged(body, Math.max(3, MAX_LINES - head.size() - tail.size())));
+    head.addAll(abridged(body,
+        Math.max(3, (kind == Kind.UNPROVED ? MAX_LINES_OF_PROOF : MAX_LINES) - head.size() - tail.size())));
     head.addAll(tail);
     return new Answer(kind == Kind.INCONSISTENT ? "inconsistent" : isCode ? "implementation" : "specification",
         String.join("\n", head), cause.trace());
@@ -108,7 +115,7 @@ final class Answers {
   }
 
   /** The guard that the implementation lacks, or else what it did; then where to look. */
-  private List<String> divergence(Trace trace) {
+  private List<String> divergence(Trace trace, int room) {
     Map<String, String> notes = trace.header().notes();
     String tried = notes.getOrDefault("tried", "");
     Optional<Manifest.Configured> entry = manifest.entry(trace.header().model());
@@ -121,7 +128,10 @@ final class Answers {
     if (lines.isEmpty()) {
       notes.getOrDefault("details", "").lines().filter(line -> !line.isBlank()).forEach(lines::add);
     }
-    List<String> shown = new ArrayList<>(abridged(lines, MAX_DETAILS));
+    List<String> shown = new ArrayList<>(lines.subList(0, lines.size() > room ? room - 1 : lines.size()));
+    if (shown.size() < lines.size()) {
+      shown.add("    ...");
+    }
     String action = tried.isEmpty() ? trace.states().get(trace.steps()).action() : tried.replaceFirst("(?s)\\(.*", "");
     entry.filter(Manifest.OfSystem.class::isInstance).map(Manifest.OfSystem.class::cast)
         .ifPresent(model -> shown.add("Java class: " + advice.code().apply(model.system(), action)));
@@ -134,6 +144,7 @@ final class Answers {
     List<String> lines = new ArrayList<>(changedDefinitions());
     Map<String, long[]> actions = new TreeMap<>();
     long[] states = new long[2];
+    long[] transitions = new long[2];
     List<String> models = new ArrayList<>();
     for (SpecFindings.Model model : found.models()) {
       if (names.contains(model.row().name())) {
@@ -141,6 +152,8 @@ final class Answers {
         models.add(model.row().name() + (both.get(0).distinct() == 0 ? " (new)" : ""));
         for (int side : new int[] {0, 1}) {
           states[side] += both.get(side).distinct();
+          transitions[side] += both.get(side).transitions()
+              - both.get(side).duplicates().values().stream().mapToLong(Long::longValue).sum();
           both.get(side).distinctTransitions()
               .forEach((action, count) -> actions.computeIfAbsent(action, any -> new long[2])[side] += count);
         }
@@ -149,14 +162,15 @@ final class Answers {
     if (!models.isEmpty()) {
       lines.addAll(wrapped("Models: " + some(models)));
       lines.add(counts("states", states));
+      lines.add(counts("transitions", transitions));
       // The actions that were edited change most; the others only follow the states.
       List<String> rows = actions.entrySet().stream().filter(each -> each.getValue()[0] != each.getValue()[1])
           .sorted(Comparator.comparingDouble(each -> -Math.abs(Math.log(
               (each.getValue()[1] + 1.0) / (each.getValue()[0] + 1.0)))))
-          .map(each -> counts(each.getKey() + " transitions", each.getValue())).toList();
+          .map(each -> counts("  " + each.getKey(), each.getValue())).toList();
       lines.addAll(rows.subList(0, Math.min(MAX_NAMES, rows.size())));
       if (rows.size() > MAX_NAMES) {
-        lines.add("    and " + (rows.size() - MAX_NAMES) + " more actions");
+        lines.add("      and " + (rows.size() - MAX_NAMES) + " more actions");
       }
     }
     List<String> witnesses = names.stream().filter(name -> manifest.model(name).isEmpty()).toList();

@@ -42,7 +42,9 @@ final class EffectFindings {
       }
     });
     mutants().stream().filter(mutant -> !mutant.killed())
-        .forEach(mutant -> problems.add("implementation mutant " + mutant.name() + " " + mutant.by() + remedy));
+        .forEach(mutant -> problems.add("implementation mutant " + mutant.name() + " " + mutant.by()
+            + ". If the mutant drops a write that the specification does not have, remove that write from the class; "
+            + "otherwise" + remedy.substring(1)));
     impossible.forEach((name, reason) -> {
       if (coverage.situations().getOrDefault(name, false) || !coverage.mutants().getOrDefault(name, "").isEmpty()) {
         problems.add(name + " is listed as impossible in " + system + " (" + reason + "), but a model shows it; "

@@ -132,10 +132,9 @@ final class SpecJobs {
         ? problem.withTrace(Counterexamples.file(entry, violated, options.counterexamplesDir())) : problem;
   }
 
-  /** Returns whether a mutant changes one of these definitions, or is new. Those of the full set can take minutes. */
+  /** Returns whether a mutant changes one of these definitions. */
   boolean concerns(Manifest.Mutant mutant, Set<String> definitions) {
-    return !definitions.isEmpty() && ModelSet.STANDARD.includes(mutant.set())
-        && (definitions.contains(mutants.definitionOf(mutant)) || counterexamples.of(mutant.name()).isEmpty());
+    return !definitions.isEmpty() && definitions.contains(mutants.definitionOf(mutant));
   }
 
   /** Checks whether the spec itself has the violation of a mutant. Often no model has the mutant's configuration. */

@@ -95,6 +95,7 @@ final class SpecStage {
   private final List<String> kept;
   private final List<Job> all;
   private final List<Change> changes;
+  private final boolean isEdited;
   private final GeneratedFiles generated;
   private final int workersOfProof;
   /** By the names of jobs, the hashes of what they depend on as the run began. */
@@ -110,6 +111,8 @@ final class SpecStage {
     Dependencies on = new Dependencies(options.specDir());
     this.jobs = new SpecJobs(options, systems, new ClosedModelCache(options, on, earlier));
     this.changes = Definitions.changed(options.specDir());
+    this.isEdited = !changes.isEmpty() || manifest.modelsOf(options.set()).stream()
+        .anyMatch(model -> !model.specHash().equals(Pins.STALE) && model.isEdited(options.specDir()));
     this.generated = new GeneratedFiles(options, manifest);
     this.all = jobs(on);
     this.version = version();
@@ -134,8 +137,7 @@ final class SpecStage {
 
   /** Returns whether the spec has changed since the pins of this set were written, as far as that is known. */
   boolean isEdited() {
-    return !changes.isEmpty() || manifest.modelsOf(options.set()).stream()
-        .anyMatch(model -> !model.specHash().equals(Pins.STALE) && model.isEdited(options.specDir()));
+    return isEdited;
   }
 
   /** Returns the turns in their order. Production precedes TLC only if all digests belong to the current spec. */
@@ -156,6 +158,8 @@ final class SpecStage {
     List<Job> all = new ArrayList<>();
     manifest.proofsOf(options.set()).forEach(proof -> all.add(new Job(proof.name(), proof, Turn.PROOFS,
         SpecFindings.Proof.class, () -> on.hash(proof, ProofJob.library(), ProofJob.effort(options.set())),
+        Optional.<Supplier<String>>of(() -> on.hash(proof, ProofJob.library(), ProofJob.effort(ModelSet.STANDARD)))
+            .filter(any -> options.set() == ModelSet.QUICK),
         progress -> new ProofJob(options).run(proof, workersOfProof))));
     List<Manifest.Model> models = manifest.modelsOf(options.set());
     models.stream().sorted(Comparator.comparingLong(Manifest.Model::transitions)).forEach(model -> all.add(new Job(
@@ -181,18 +185,16 @@ final class SpecStage {
         progress -> jobs.find(witness))));
     addMutantProofs(on, all);
     Set<String> changed = changes.stream().map(Change::name).collect(Collectors.toSet());
-    for (Manifest.Mutant mutant : manifest.mutants()) {
-      // The mutants of an edited definition also run in the quick set, or CI could fail for them later.
-      boolean isAffected = jobs.concerns(mutant, changed);
-      if (isAffected) {
+    // Any edit may let a mutant of the standard set survive, and CI would fail for it after a quick run has passed.
+    for (Manifest.Mutant mutant : manifest.mutantsOf(options.set() == ModelSet.QUICK && isEdited ? ModelSet.STANDARD
+        : options.set())) {
+      if (jobs.concerns(mutant, changed)) {
         all.add(new Job(mutant.name() + " unmutated", mutant, Turn.EDITED, SpecFindings.Suspicion.class,
             () -> on.hash(mutant, "unmutated"), progress -> jobs.suspect(mutant)));
       }
-      if (isAffected || options.set().includes(mutant.set())) {
-        all.add(new Job(mutant.name(), mutant, Turn.THE_REST, SpecFindings.Mutant.class,
-            () -> on.hash(mutant, mutant.file(options.specDir()), searches),
-            progress -> jobs.run(mutant, hasModelPassed(mutant))));
-      }
+      all.add(new Job(mutant.name(), mutant, Turn.THE_REST, SpecFindings.Mutant.class,
+          () -> on.hash(mutant, mutant.file(options.specDir()), searches),
+          progress -> jobs.run(mutant, hasModelPassed(mutant))));
     }
     return all;
   }
@@ -385,10 +387,11 @@ final class SpecStage {
 
   /** After an edit, an action or a variable that production lacks is a divergence, and not bad input. */
   void unfit(String subject, UnreplayableTraceException e) {
-    if (!isEdited()) {
+    if (!isEdited) {
       throw e;
     }
-    problems.add(List.of(Problem.Kind.DIVERGED.of(subject, String.valueOf(e.getMessage()))));
+    problems.add(List.of(Problem.Kind.DIVERGED.of(subject, e.getMessage()
+        + "\ndocs/guides/changing-the-specification.md lists the places that a new action or variable needs.")));
   }
 
   /** A job is left out only after a failure, when it could add nothing. */

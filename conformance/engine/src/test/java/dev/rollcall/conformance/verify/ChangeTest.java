@@ -1,8 +1,10 @@
 package dev.rollcall.conformance.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.explore.Door;
+import dev.rollcall.conformance.model.BadSpecException;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Pins;
@@ -111,7 +113,8 @@ class ChangeTest extends DoorVerification {
     addGuard();
     Verdict.Answer answer = verification(STRICT, ModelSet.QUICK, true).run().answer();
     assertThat(answer.kind()).isEqualTo("changed");
-    assertThat(answer.text()).containsPattern("Models: Small\n +states +21 -> 18\n").endsWith("To accept it: ACCEPT");
+    assertThat(answer.text()).containsPattern("Models: Small\n +states +21 -> 18\n +transitions +24 -> 20\n")
+        .endsWith("To accept it: ACCEPT");
 
     Verdict accepted = verification(STRICT, ModelSet.QUICK, true).accept();
     assertThat(accepted.verified()).isTrue();
@@ -182,6 +185,29 @@ class ChangeTest extends DoorVerification {
     assertThat(refused(blind, false).text()).contains("Acquire.nothing was not killed");
     door.replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");
     assertThat(refused(STRICT, false).text()).startsWith("The specification is wrong: spec mutant Acquire.free");
+  }
+
+  @Test
+  void after_an_edit_a_quick_run_tries_the_mutants_of_the_standard_set() throws Exception {
+    door.replacing("models.json", "\"mutants\": [", """
+        "mutants": [{"name": "Acquire.often", "drops": "uses[c] < MaxUses", "module": "Door", "cfg": "Small.cfg",
+          "violates": "UsesAreLimited"},""")
+        .replacing("Door.tla", "uses[c] <= MaxUses", "uses[c] >= 0").replacing("Door.tla", "@ + 1", "(@ + 1) % 4");
+    assertThat(refused(RIGHT, false).text()).startsWith("The specification is wrong: spec mutant Acquire.often");
+  }
+
+  @Test
+  void a_violation_of_liveness_says_how_the_behaviour_goes_on() throws Exception {
+    door.replacing("Door.tla", "UsesNeverFall == ", "Served == <>(holder # {})\nUsesNeverFall == ")
+        .replacing("Small.cfg", "  UsesNeverFall", "  UsesNeverFall Served");
+    assertThat(refused(RIGHT, true).text()).contains("Served is violated", "then it stutters forever");
+  }
+
+  @Test
+  void a_variable_that_an_action_omits_is_named() {
+    door.replacing("Door.tla", "  /\\ uses' = [uses EXCEPT ![c] = @ + 1]\n", "");
+    assertThatThrownBy(() -> verification(RIGHT, ModelSet.QUICK, true).run()).isInstanceOf(BadSpecException.class)
+        .hasMessageContaining("action Acquire gives no next value to [uses]");
   }
 
   @Test

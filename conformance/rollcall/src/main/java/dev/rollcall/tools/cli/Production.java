@@ -8,6 +8,7 @@ import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
+import dev.rollcall.runtime.ownership.Transition;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
@@ -66,11 +67,16 @@ final class Production {
         List.of(ActorActions.OF_ELECTIONS.action(TakeDueActor.class))).flatMap(List::stream);
   }
 
-  /** Returns the class that takes an action, or else the adapter that calls the code for it. */
+  /** Returns the class that takes an action, or else where to look for it. */
   static String code(String system, String action) {
-    return actions().filter(each -> each.name().equals(action)).findFirst().map(each -> each.getClass().getName())
-        .orElseGet(() -> "what the adapter in " + systems().of(system).factory().getClass().getPackageName()
-            + " calls for " + action);
+    return switch (system) {
+      case "ownership" -> Transition.class.getName() + ", at " + action;
+      case "timing" -> "one of those that the header of HeartbeatLease.tla lists";
+      default -> actions().filter(each -> each.name().equals(action)).findFirst()
+          .map(each -> each.getClass().getName())
+          .orElseGet(() -> "the adapter in " + systems().of(system).factory().getClass().getPackageName()
+              + ", which takes " + action);
+    };
   }
 
   /** Returns the guards of these actions for which the manifest has no mutant. */

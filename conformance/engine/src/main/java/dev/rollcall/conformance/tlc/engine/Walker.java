@@ -20,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tla2sany.semantic.OpDeclNode;
 import tlc2.output.EC;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
@@ -128,7 +130,10 @@ final class Walker {
     for (Successor next : actions.successors(state)) {
       if (!tool.isGoodState(next.state())) {
         throw new IllegalStateException(
-            "action " + next.action().label().action() + " leaves a variable without value");
+            "action " + next.action().label().action() + " gives no next value to "
+                + Stream.of(next.state().getVars()).map(OpDeclNode::getName)
+                    .filter(name -> next.state().lookup(name) == null).map(String::valueOf).sorted().toList()
+                + "; assign each variable, or list it under UNCHANGED");
       }
       if (tool.isInModel(next.state()) && tool.isInActions(state, next.state())) {
         TlcVersion.setPredecessor(next.state(), state);
