@@ -29,7 +29,7 @@ final class Answers {
   private static final int MAX_LINES_OF_PROOF = 30;
   private static final int MIN_STEPS = 7;
   private static final int MAX_NAMES = 6;
-  private static final int WIDTH = 120;
+  static final int WIDTH = 120;
 
   private final VerifyOptions options;
   private final Manifest manifest;

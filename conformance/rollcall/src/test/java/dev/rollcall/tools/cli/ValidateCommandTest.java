@@ -89,7 +89,7 @@ class ValidateCommandTest {
     CommandRun run = validate(journal().replaceAll("(?m)^.*\"NodeLeave\".*\n", ""));
     assertThat(run.exit()).isEqualTo(Rollcall.VIOLATION);
     assertThat(run.out()).contains("event 6, NodeLeaveComplete(p = <<n2, 1>>)", "registry[n] = \"Leaving\"",
-        "registry[n] = Active", "orders.jsonl, line 6: {\"versionstamp\"");
+        "registry[n2] = Active", "orders.jsonl, line 6: {\"versionstamp\"");
   }
 
   @Test
