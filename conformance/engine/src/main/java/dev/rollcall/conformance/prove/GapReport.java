@@ -30,7 +30,7 @@ public final class GapReport {
   /** Further counterexamples mostly have the same cause. */
   private static final int MOST_SHOWN = 3;
   private static final int MOST_LISTED = 10;
-  /** The advice for a property that the prover cannot show. */
+  /** The advice for a property that the prover cannot translate. */
   public static final String WAIVER = "; rewrite it, or add it to \"left\" in " + Manifest.FILE;
   private static final String PROVED_NOW = " is proved now; remove it from \"left\" in " + Manifest.FILE;
 
@@ -52,9 +52,15 @@ public final class GapReport {
         .filter(property -> entry.left().contains(property.name()) != (property.status() == Proof.Status.LEFT))
         .filter(property -> property.status() == Proof.Status.LEFT || !proof.optional().contains(property.name()))
         .map(property -> entry.name() + ": " + property.name() + (property.status() == Proof.Status.LEFT
-            ? " is not proved, because it " + property.reason() + WAIVER
+            ? " is not proved, because it " + property.reason() + advice(property, proof)
             : PROVED_NOW))
         .toList();
+  }
+
+  /** A property with a counterexample to induction may be false. */
+  private static String advice(Proof.Property property, Proof proof) {
+    return proof.leftGaps().isEmpty() || !proof.optional().contains(property.name()) ? WAIVER
+        : "; see the counterexample to induction";
   }
 
   /** Returns a line for each optional property that is listed as left to TLC but proved, which is not a failure. */

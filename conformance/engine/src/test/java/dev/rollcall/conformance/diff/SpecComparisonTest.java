@@ -66,6 +66,15 @@ class SpecComparisonTest {
   }
 
   @Test
+  void a_transition_that_two_disjuncts_allow_counts_once() throws IOException {
+    after.replacing("Door.tla", "  /\\ uses[c] < MaxUses",
+        "  /\\ uses[c] < MaxUses\n  /\\ uses[c] >= 0 \\/ uses[c] < 5");
+    SpecDiff diff = compare();
+    assertThat(diff.definitions()).isNotEmpty();
+    assertThat(diff.changesBehaviour()).isFalse();
+  }
+
+  @Test
   void anotherEffectIsAStepLessAndAStepMore() throws IOException {
     after.replacing("Door.tla", "[uses EXCEPT ![c] = @ + 1]", "[uses EXCEPT ![c] = @ + 2]");
     assertThat(compare().steps()).extracting(SpecDiff.StepChange::allowed, step -> step.changes().get(1))

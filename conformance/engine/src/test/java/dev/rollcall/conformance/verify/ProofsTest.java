@@ -141,6 +141,16 @@ class ProofsTest {
   }
 
   @Test
+  void a_counterexample_to_induction_omits_the_variables_that_do_not_matter() throws IOException {
+    write("Room.tla", ROOM.replace("  /\\ holder = None\n", "").replace("holder, inside", "holder, inside, light")
+        .replace("inside = {}", "inside = {} /\\ light = TRUE")
+        .replace("/\\ holder'", "/\\ light' = light /\\ holder'"));
+    Problem problem = proof().problems().get(0);
+    assertThat(problem.text()).contains("inside = ", "--infer").doesNotContain("light");
+    assertThat(Path.of(problem.trace())).content().contains("light");
+  }
+
+  @Test
   void when_a_property_that_is_left_to_tlc_is_false_then_the_proof_fails_with_a_trace() throws IOException {
     write("Room.tla", ROOM.replace("(inside) <= 1", "(inside) < 1"));
     SpecFindings.Proof proof = proof();
@@ -190,7 +200,8 @@ class ProofsTest {
     write("models.json", manifest.formatted(""));
     assertThat(proof().problems()).satisfiesExactly(
         problem -> assertThat(problem.text()).contains("after Enter(c = ", "TLC confirms this counterexample."),
-        problem -> assertThat(problem.text()).startsWith("Safety: Few is not proved, because it counts"));
+        problem -> assertThat(problem.text()).startsWith("Safety: Few is not proved, because it counts")
+            .doesNotContain("\"left\""));
     write("models.json", manifest.formatted("\"Few\""));
     assertThat(proof().problems()).isEmpty();
     write("Room.cfg", CONFIGURATION);
