@@ -84,7 +84,7 @@
   <Match><Bug pattern="EQ_COMPARETO_USE_OBJECT_EQUALS"/><Class name="dev.rollcall.runtime.probe.TimerQueue$Due"/></Match>
   <!-- The comment there says what deletes the file else. -->
   <Match>
-    <Bug pattern="RV_RETURN_VALUE_IGNORED_BAD_PRACTICE"/><Class name="~dev\.rollcall\.conformance\.tlc\.(LocalWorkers|UnpatchedTlc)"/>
+    <Bug pattern="RV_RETURN_VALUE_IGNORED_BAD_PRACTICE"/><Class name="dev.rollcall.conformance.tlc.LocalWorkers"/>
   </Match>
   <!-- It measures what is left after a collection. -->
   <Match><Bug pattern="DM_GC"/><Class name="~dev\.rollcall\.tools\.bench\.(ActorLoad|Scale|Comparison).*"/></Match>
@@ -99,7 +99,7 @@
     <Class name="~dev\.rollcall\.(runtime\.(MemberBuilder|observer\.RunningObserver)|store\.Retries|conformance\.(verify\.CoveringJob|prove\.Sample)|tools\.bench\.(LoadThreads|LoadMember|Growth))"/>
   </Match>
   <!-- It is this JVM's own command, and no shell reads it. -->
-  <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.tlc.LocalWorkers"/></Match>
+  <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.conformance\.tlc\.(LocalWorkers|UnpatchedTlc)"/></Match>
   <!-- The user names the servers' programs. A shell gets only a signal's name and a process id. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.comparison.server.Processes"/></Match>
   <!-- It connects only to servers that it has started on 127.0.0.1. -->
