@@ -1,14 +1,8 @@
 package dev.rollcall.tools;
 
-import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.model.Manifest;
-import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.report.Verdict.MutantRow;
 import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.TraceSource;
-import dev.rollcall.conformance.verify.Implementation;
-import dev.rollcall.conformance.verify.MutantStage;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -27,13 +21,6 @@ public final class CommittedTraces {
       throw new IllegalStateException("the manifest has no witness of " + system);
     }
     return files;
-  }
-
-  /** Replays them on a mutant. A new guard may have no witness; its mutant is then explored, as a verification does. */
-  public static MutantRow kill(String system, ExplorableSystem.Factory production, Implementation.Mutant mutant)
-      throws IOException, InterruptedException {
-    return MutantStage.run(Path.of("..", "..", "tla"), system, new Implementation(production, List.of(mutant)),
-        sourcesOf(system), 1, Progress.NONE).get(0);
   }
 
   public static List<TraceSource> sourcesOf(String system) {

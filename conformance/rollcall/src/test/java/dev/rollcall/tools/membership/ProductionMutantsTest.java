@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.replay.ReplaySuite;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.SystemUnderTest;
-import dev.rollcall.conformance.report.Verdict.MutantRow;
 import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.protocol.ProtocolAction;
@@ -17,28 +16,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Production passes the committed traces, and each mutant of its guards is killed. */
+/** The committed traces tell each production mutant from production itself. */
 class ProductionMutantsTest {
-  private static ReplaySuite.Summary replay(SystemUnderTest.Factory factory)
+  private static ReplaySuite.Summary replay(SystemUnderTest.Factory factory, boolean stopAtFirstFailure)
       throws IOException, InterruptedException {
-    return new ReplaySuite(new Replayer(factory), new ReplaySuite.Options(1, false))
+    return new ReplaySuite(new Replayer(factory), new ReplaySuite.Options(1, stopAtFirstFailure))
         .run(CommittedTraces.sourcesOf("membership"), (traces, steps, failures) -> {});
   }
 
-  static Stream<Named<Implementation.Mutant>> mutants() {
+  static Stream<Named<SystemUnderTest.Factory>> mutants() {
     return ProductionMutants.all().stream().filter(Implementation.Mutant::replayable)
-        .map(mutant -> Named.of(mutant.name(), mutant));
+        .map(mutant -> Named.of(mutant.name(), mutant.variant().factory()));
   }
 
   @ParameterizedTest
   @MethodSource("mutants")
-  void when_production_lacks_a_guard_then_its_mutant_is_killed(Implementation.Mutant mutant) throws Exception {
-    assertThat(CommittedTraces.kill("membership", new MembershipFactory(), mutant)).matches(MutantRow::killed);
+  void when_production_lacks_a_guard_then_a_trace_shows_it(SystemUnderTest.Factory mutant) throws Exception {
+    assertThat(replay(mutant, true).failures()).as("traces that diverge").isNotEmpty();
   }
 
   @Test
   void when_production_lacks_nothing_then_all_traces_replay() throws Exception {
-    ReplaySuite.Summary summary = replay(new MembershipFactory());
+    ReplaySuite.Summary summary = replay(new MembershipFactory(), false);
     assertThat(summary.failures()).isEmpty();
     assertThat(summary.traces()).isEqualTo(CommittedTraces.of("membership").size());
     assertThat(summary.steps()).isGreaterThan(summary.traces());

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.replay.ReplaySuite;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.SystemUnderTest;
-import dev.rollcall.conformance.report.Verdict.MutantRow;
-import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.Fault;
@@ -21,27 +19,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Production passes the committed traces, and each mutant of its guards is killed. */
+/** The committed traces tell each mutant of the actions on actors from production itself. */
 class MigrationMutantsTest {
-  private static ReplaySuite.Summary replay(SystemUnderTest.Factory factory)
+  private static ReplaySuite.Summary replay(SystemUnderTest.Factory factory, boolean stopAtFirstFailure)
       throws IOException, InterruptedException {
-    return new ReplaySuite(new Replayer(factory), new ReplaySuite.Options(1, false))
+    return new ReplaySuite(new Replayer(factory), new ReplaySuite.Options(1, stopAtFirstFailure))
         .run(CommittedTraces.sourcesOf("migration"), (traces, steps, failures) -> {});
   }
 
-  static Stream<Named<Implementation.Mutant>> mutants() {
-    return MigrationMutants.all().stream().map(mutant -> Named.of(mutant.name(), mutant));
+  static Stream<Named<SystemUnderTest.Factory>> mutants() {
+    return MigrationMutants.all().stream().map(mutant -> Named.of(mutant.name(), mutant.variant().factory()));
   }
 
   @ParameterizedTest
   @MethodSource("mutants")
-  void when_production_lacks_a_guard_then_its_mutant_is_killed(Implementation.Mutant mutant) throws Exception {
-    assertThat(CommittedTraces.kill("migration", new MigrationFactory(), mutant)).matches(MutantRow::killed);
+  void when_production_lacks_a_guard_then_a_trace_shows_it(SystemUnderTest.Factory mutant) throws Exception {
+    assertThat(replay(mutant, true).failures()).as("traces that diverge").isNotEmpty();
   }
 
   @Test
   void when_production_lacks_nothing_then_all_traces_replay() throws Exception {
-    ReplaySuite.Summary summary = replay(new MigrationFactory());
+    ReplaySuite.Summary summary = replay(new MigrationFactory(), false);
     assertThat(summary.failures()).isEmpty();
     assertThat(summary.traces()).isEqualTo(CommittedTraces.of("migration").size());
     assertThat(summary.refusals()).isPositive();
@@ -51,8 +49,8 @@ class MigrationMutantsTest {
 
   @Test
   void when_the_store_is_another_then_traces_replay_alike() throws Exception {
-    ReplaySuite.Summary embedded = replay(new MigrationFactory());
-    ReplaySuite.Summary other = replay(new MigrationFactory().on(MemoryStore::new));
+    ReplaySuite.Summary embedded = replay(new MigrationFactory(), false);
+    ReplaySuite.Summary other = replay(new MigrationFactory().on(MemoryStore::new), false);
     assertThat(other.failures()).isEmpty();
     assertThat(other.coverage().counts()).isEqualTo(embedded.coverage().counts());
     assertThat(other.coverage().refusals().counts()).isEqualTo(embedded.coverage().refusals().counts());
@@ -62,6 +60,6 @@ class MigrationMutantsTest {
   void when_a_store_does_not_say_whether_it_committed_then_traces_replay_alike() throws Exception {
     Supplier<Store> unsure = () -> new ScriptedStore(
         new MemoryStore(), begun -> begun % 3 == 0 ? Fault.UNKNOWN_COMMITTED : Fault.NONE);
-    assertThat(replay(new MigrationFactory().on(unsure)).failures()).isEmpty();
+    assertThat(replay(new MigrationFactory().on(unsure), false).failures()).isEmpty();
   }
 }
