@@ -111,6 +111,17 @@ public sealed interface Expression {
     }
 
     @Override
+    public boolean equals(Object other) {
+      return this == other;
+    }
+
+    /** The same in each run, because the order of symbols in a map decides how much work a formula takes Z3. */
+    @Override
+    public int hashCode() {
+      return name.hashCode();
+    }
+
+    @Override
     public String toString() {
       return name;
     }

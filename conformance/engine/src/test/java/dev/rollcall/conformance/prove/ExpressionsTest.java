@@ -184,7 +184,7 @@ class ExpressionsTest {
     /** @param sorts constant sets with a set that has elements in common with them */
     Translation(Spec spec, Map<String, String> sorts, Evaluated step) {
       this.step = step;
-      Context z3 = new Context();
+      Context z3 = Solvers.context();
       logic = new Logic(z3, sorts, UNIVERSE);
       Theory theory = new Theory(logic, spec);
       translator = theory.translator;

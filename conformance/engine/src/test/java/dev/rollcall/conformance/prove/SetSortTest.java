@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class SetSortTest {
   @Test
   void when_sets_have_their_true_sizes_then_each_law_holds_for_all_subsets_of_three_elements() {
-    try (Context z3 = new Context()) {
+    try (Context z3 = Solvers.context()) {
       Logic logic = new Logic(z3, Map.of(), Map.of("Nodes", List.of("n1", "n2", "n3")));
       List<Term> nodes = logic.elements(logic.atoms("Nodes")).orElseThrow();
       SetSort sort = new SetSort(logic, logic.atoms("Nodes"), "set");
