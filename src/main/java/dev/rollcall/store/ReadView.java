@@ -2,6 +2,7 @@ package dev.rollcall.store;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Read access to one consistent state of a store. A view is thread-safe only if the object that returned it is. */
@@ -30,6 +31,15 @@ public interface ReadView {
     keys.forEach(key -> values.add(get(key)));
     return values;
   }
+
+  /**
+   * Issues several reads in one round trip, so that the transaction can later read the same keys without one. This is
+   * only a hint: it adds no read conflict and changes no result. The default implementation does nothing.
+   *
+   * @param reads names the keys and ranges; a store without round trips does not call it
+   * @throws StoreUnavailableException if the store cannot be reached
+   */
+  default void prefetch(Consumer<ReadSet> reads) {}
 
   /**
    * Returns the first {@code limit} entries of {@code range} in key order. With {@code reverse}, returns the last

@@ -1,6 +1,7 @@
 package dev.rollcall.store;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,19 @@ public interface Store extends AutoCloseable {
    */
   default Transaction begin(Duration timeout) {
     return begin();
+  }
+
+  /**
+   * Begins a transaction that reads at the latest version this object has seen, and so saves the round trip for a read
+   * version. It sees every commit that this object has confirmed or read, but may miss later commits of other clients.
+   * Its reads are known to be current only if it writes and commits. In any other case, repeat the work in a
+   * transaction from {@link #begin(Duration)}. The default implementation returns empty.
+   *
+   * @param timeout as for {@link #begin(Duration)}
+   * @return empty if this object has seen no version within {@link StoreLimits#SPECULATION_AGE}
+   */
+  default Optional<Transaction> beginSpeculative(Duration timeout) {
+    return Optional.empty();
   }
 
   /**

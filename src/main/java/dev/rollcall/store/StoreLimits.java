@@ -22,6 +22,8 @@ public final class StoreLimits {
 
   /** The maximum age at which a transaction can still read or commit writes. */
   public static final Duration TRANSACTION_AGE = Duration.ofSeconds(5);
+  /** The maximum age of the version at which a {@linkplain Store#beginSpeculative speculative} transaction begins. */
+  public static final Duration SPECULATION_AGE = Duration.ofSeconds(4);
 
   private StoreLimits() {}
 

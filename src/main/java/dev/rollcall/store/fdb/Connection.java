@@ -79,6 +79,13 @@ final class Connection {
     return transaction;
   }
 
+  /** As the other method, for a transaction that reads at this version. */
+  Transaction begin(Duration timeout, long readVersion) {
+    Transaction transaction = begin(timeout);
+    transaction.setReadVersion(readVersion);
+    return transaction;
+  }
+
   /** Counts one more store. {@link FdbClient} guards the number. */
   void acquire() {
     users++;

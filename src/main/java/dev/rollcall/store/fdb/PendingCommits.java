@@ -5,6 +5,7 @@ import dev.rollcall.store.Bytes;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -34,13 +35,15 @@ final class PendingCommits {
 
   private final Connection connection;
   private final KeyPrefix prefix;
+  private final LatestVersion latest;
   private final UUID store = UUID.randomUUID();
   private final AtomicLong marks = new AtomicLong();
   private final Queue<byte[]> pending = new ConcurrentLinkedQueue<>();
 
-  PendingCommits(Connection connection, KeyPrefix prefix) {
+  PendingCommits(Connection connection, KeyPrefix prefix, LatestVersion latest) {
     this.connection = connection;
     this.prefix = prefix;
+    this.latest = latest;
   }
 
   /** Returns a key that no other transaction has. */
@@ -67,9 +70,13 @@ final class PendingCommits {
     }
     long began = System.nanoTime();
     List<byte[]> marksToSettle = List.copyOf(pending);
-    try (Transaction barrier = connection.begin(timeout)) {
+    // It reads nothing, so any version will do, and a cluster that throttles read versions does not delay it.
+    OptionalLong version = latest.get();
+    try (Transaction barrier =
+        version.isPresent() ? connection.begin(timeout, version.getAsLong()) : connection.begin(timeout)) {
       marksToSettle.forEach(barrier::addWriteConflictKey);
       connection.await(barrier.commit()).join();
+      latest.saw(barrier.getCommittedVersion());
     } catch (CompletionException e) {
       throw FdbErrors.exception(FdbErrors.Meaning.NOTHING, FdbErrors.cause(e),
           "settling " + marksToSettle.size() + " commits of unknown outcome");

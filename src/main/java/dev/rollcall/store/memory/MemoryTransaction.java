@@ -24,6 +24,7 @@ final class MemoryTransaction implements Transaction {
   private static final Bytes STAMP_END = new Versionstamp(Long.MAX_VALUE, 0xffff).toBytes();
 
   final MemoryStore.Version start;
+  final long begunNanos;
   final KeySet reads = new KeySet();
   final KeySet writes = new KeySet();
   List<KeyWatches.Watch> watches = List.of();
@@ -31,7 +32,6 @@ final class MemoryTransaction implements Transaction {
   private static final long MOST_NANOS = StoreLimits.TRANSACTION_AGE.toNanos();
 
   private final MemoryStore store;
-  private final long begunNanos;
   private final List<Mutation> mutations = new ArrayList<>(4);
 
   /**
@@ -58,11 +58,11 @@ final class MemoryTransaction implements Transaction {
     }
   }
 
-  MemoryTransaction(MemoryStore store, MemoryStore.Version start) {
+  MemoryTransaction(MemoryStore store, MemoryStore.Version start, long begunNanos) {
     this.store = store;
     this.start = start;
     this.view = start.entries;
-    this.begunNanos = store.nanoTime();
+    this.begunNanos = begunNanos;
   }
 
   @Override
@@ -123,7 +123,7 @@ final class MemoryTransaction implements Transaction {
     return entries;
   }
 
-  private static KeyRange covered(KeyRange range, List<KeyValue> entries, int limit, boolean reverse) {
+  static KeyRange covered(KeyRange range, List<KeyValue> entries, int limit, boolean reverse) {
     if (limit == UNLIMITED || entries.size() < limit) {
       return range;
     }

@@ -4,6 +4,7 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -149,6 +151,12 @@ public final class ScriptedStore implements Store {
       return call().getRange(range, limit, reverse);
     }
 
+    /** A hint, which does not count as a call. */
+    @Override
+    public void prefetch(Consumer<ReadSet> reads) {
+      transaction.prefetch(reads);
+    }
+
     /** Only reads through the view call the store, not the creation of the view. */
     @Override
     public ReadView snapshot() {
@@ -164,6 +172,11 @@ public final class ScriptedStore implements Store {
         public List<KeyValue> getRange(KeyRange range, int limit, boolean reverse) {
           call();
           return view.getRange(range, limit, reverse);
+        }
+
+        @Override
+        public void prefetch(Consumer<ReadSet> reads) {
+          view.prefetch(reads);
         }
       };
     }
