@@ -70,7 +70,7 @@ final class PendingCommits {
     }
     long began = System.nanoTime();
     List<byte[]> marksToSettle = List.copyOf(pending);
-    // It reads nothing, so any version will do, and a cluster that throttles read versions does not delay it.
+    // It reads nothing, so a recent version will do, and throttled read versions do not delay it.
     OptionalLong version = latest.get();
     try (Transaction barrier =
         version.isPresent() ? connection.begin(timeout, version.getAsLong()) : connection.begin(timeout)) {
@@ -78,6 +78,8 @@ final class PendingCommits {
       connection.await(barrier.commit()).join();
       latest.saw(barrier.getCommittedVersion());
     } catch (CompletionException e) {
+      // A recovery of the cluster makes all earlier versions too old.
+      latest.forget();
       throw FdbErrors.exception(FdbErrors.Meaning.NOTHING, FdbErrors.cause(e),
           "settling " + marksToSettle.size() + " commits of unknown outcome");
     }
