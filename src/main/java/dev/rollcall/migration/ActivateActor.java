@@ -7,6 +7,7 @@ import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.Guards;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
@@ -28,6 +29,12 @@ public final class ActivateActor extends ActorAction {
   /** Tries the action once. The process may run the actor only when it is known to be performed. */
   public ActorOutcome perform(NodeContext context, ProcessState process, ActorId actor) {
     return attempt(context, process, Map.of(actor, context.self()), 0);
+  }
+
+  @Override
+  public void declareReads(ActorAttempt attempt, ReadSet reads) {
+    super.declareReads(attempt, reads);
+    reads.key(attempt.context().keys().actors().arrival(attempt.host(), attempt.actor()));
   }
 
   @Override

@@ -6,6 +6,8 @@ import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.schema.ActorKeys;
+import dev.rollcall.store.ReadSet;
 import java.util.List;
 import java.util.Map;
 
@@ -20,14 +22,17 @@ public abstract class ActorAction extends GuardedAction<ActorAttempt> {
   /** Tries the action in one transaction, with the parameters of {@link ActorAttempt}. */
   final ActorOutcome attempt(
       NodeContext context, ProcessState process, Map<ActorId, NodeId> targets, long epoch) {
-    ActorAttempt attempt = new ActorAttempt(context, process, targets, epoch);
-    Result result = attempt(attempt, any -> false);
-    context.actorSteps().tried(this, result.refusal(), result.isKnown(), targets.size(), attempt.now().nanos());
-    if (result.refusal() != null) {
-      return new ActorOutcome.Refused(result.refusal());
-    }
-    return result.isKnown()
-        ? new ActorOutcome.Performed(attempt.placed()) : new ActorOutcome.OutcomeUnknown(attempt.placed());
+    StepGroup alone = new StepGroup(context, process, List.of(new StepGroup.Step(this, targets, epoch)));
+    return alone.outcomes(alone.commit()).get(0);
+  }
+
+  /** Declares the node's own record, the placements of the actors, and the floor under their epochs. */
+  @Override
+  public void declareReads(ActorAttempt attempt, ReadSet reads) {
+    super.declareReads(attempt, reads);
+    ActorKeys keys = attempt.context().keys().actors();
+    attempt.actors().forEach(actor -> reads.key(keys.placement(actor)));
+    reads.key(keys.epochFloor());
   }
 
   @Override

@@ -11,6 +11,8 @@ import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.WritablePlacements;
+import dev.rollcall.protocol.schema.WritableRegistry;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.Transaction;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +46,9 @@ public final class ActorAttempt extends Attempt {
     this.epoch = epoch;
   }
 
-  @Override
-  protected void read(Transaction transaction) {
-    super.read(transaction);
+  /** Uses this transaction for all reads and writes. */
+  void read(Transaction transaction, WritableRegistry registry) {
+    read(registry);
     placements = Placements.writable(transaction, context().keys());
   }
 
@@ -83,6 +85,14 @@ public final class ActorAttempt extends Attempt {
 
   public Map<ActorId, NodeId> targets() {
     return targets;
+  }
+
+  /** Declares the records of the targets, and the loads that {@link Limits} checks. */
+  void declareTargets(ReadSet reads) {
+    for (NodeId node : targets.values()) {
+      reads.key(context().keys().node(node));
+      reads.key(context().keys().actors().host(new ActorHost(node, process().view().incarnation(node))));
+    }
   }
 
   boolean areTargetsActive() {

@@ -10,7 +10,6 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.Takers;
-import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
@@ -58,12 +57,14 @@ public final class ActorDirectory {
 
   /** As {@link #locate(Collection, Consumer)}, without actors that were released, or moved and not yet activated. */
   public Map<ActorId, Placement> activated(Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
-    return read(placements -> {
+    try (Transaction transaction = store.begin(timeout)) {
+      Placements placements = new Placements(transaction.snapshot(), keys);
       Map<ActorId, Placement> found = locate(placements, actors, damage);
+      transaction.prefetch(reads -> found.forEach((actor, at) -> reads.key(keys.actors().arrival(at.host(), actor))));
       found.entrySet().removeIf(
           at -> at.getValue().host().isReleased() || placements.isArriving(at.getValue().host(), at.getKey()));
       return found;
-    });
+    }
   }
 
   private static Map<ActorId, Placement> locate(
@@ -104,6 +105,7 @@ public final class ActorDirectory {
   public SortedMap<NodeId, NodeLoad> loads(Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
       Registry registry = new Registry(transaction.snapshot(), keys, damage);
+      transaction.prefetch(reads -> DueActors.declareLoads(keys, reads));
       Takers takers = Takers.of(registry);
       return DueActors.loads(registry, new Placements(transaction.snapshot(), keys, damage).loads(), takers,
           registry.active().stream().filter(takers::takesForBalance).toList());
@@ -121,7 +123,7 @@ public final class ActorDirectory {
       Takers takers = Takers.of(registry, nodes);
       List<ActorHost> hosts = nodes.stream().filter(takers::takesForBalance)
           .map(node -> new ActorHost(node, registry.existingRecord(node).incarnation())).toList();
-      registry.readAhead(hosts.stream().map(keys.actors()::host).toArray(Bytes[]::new));
+      transaction.prefetch(reads -> hosts.forEach(host -> reads.key(keys.actors().host(host))));
       Placements placements = new Placements(transaction.snapshot(), keys, damage);
       SortedMap<NodeId, NodeLoad> loads = new TreeMap<>();
       hosts.forEach(host -> registry.readable(() -> {

@@ -8,7 +8,7 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
-import dev.rollcall.store.ReadView;
+import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Transaction;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -67,17 +67,17 @@ public final class Arrivals implements AutoCloseable {
     close();
     try (Transaction transaction = context.begin()) {
       Placements placements = new Placements(transaction.snapshot(), context.keys(), damage);
-      List<ActorId> actors = placements.arrivals(new ActorHost(context.self(), incarnation), after, limit);
-      watch = transaction.watch(context.keys().actors().arrived(context.self()));
+      ActorHost host = new ActorHost(context.self(), incarnation);
+      Bytes counter = context.keys().actors().arrived(context.self());
+      transaction.prefetch(reads -> {
+        placements.declareArrivals(host, after, limit, reads);
+        reads.key(counter);
+      });
+      List<ActorId> actors = placements.arrivals(host, after, limit);
+      watch = transaction.watch(counter);
       transaction.tryCommit();
       return new Seen(actors, ChangeWatch.firstOf(List.of(watch)));
     }
-  }
-
-  /** Returns whether there are no arrivals, as seen by this transaction. */
-  public boolean isEmpty(long incarnation, ReadView reads) {
-    return reads.getRange(context.keys().actors().arrivals(new ActorHost(context.self(), incarnation)), 1, false)
-        .isEmpty();
   }
 
   /**

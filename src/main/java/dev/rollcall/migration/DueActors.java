@@ -13,6 +13,7 @@ import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.Takers;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
@@ -59,6 +60,12 @@ public record DueActors(
     emptied = List.copyOf(emptied);
   }
 
+  /** Declares the loads of all hosts, and what decides which of them take actors. */
+  public static void declareLoads(Keys keys, ReadSet reads) {
+    reads.range(keys.actors().hosts());
+    Takers.declareReads(keys, reads);
+  }
+
   /** Returns the nodes that take actors that run nowhere, with the actors of the process that owns the record. */
   static SortedMap<NodeId, NodeLoad> loads(Registry registry, SortedMap<ActorHost, Long> perHost) {
     Takers takers = Takers.of(registry);
@@ -82,15 +89,19 @@ public record DueActors(
    * @param after read only actors after this one; null for all
    * @param batch the most actors to read
    * @param known the actors whose placements were damaged before
+   * @param expectsActors as for {@link MigrationQueue#read(boolean)}
    */
-  static DueActors read(@Nullable MigrationCandidate after, int batch, Damaged known) {
+  static DueActors read(@Nullable MigrationCandidate after, int batch, Damaged known, boolean expectsActors) {
     try (Transaction transaction = known.context.begin()) {
+      if (expectsActors) {
+        transaction.prefetch(reads -> declareLoads(known.context.keys(), reads));
+      }
       return read(transaction.snapshot(), after, batch, known);
     }
   }
 
   /** As the other method, in a transaction that has other work, too. */
-  static DueActors read(ReadView reads, @Nullable MigrationCandidate after, int batch, Damaged known) {
+  private static DueActors read(ReadView reads, @Nullable MigrationCandidate after, int batch, Damaged known) {
     Keys keys = known.context.keys();
     Registry registry = new Registry(reads, keys, known.damage);
     Placements placements = new Placements(reads, keys, known.damage);
@@ -98,10 +109,7 @@ public record DueActors(
     if (perHost.isEmpty()) {
       return NOTHING;
     }
-    registry.records();
-    SortedMap<ActorHost, Long> gone = new TreeMap<>(HOSTS);
-    gone.putAll(perHost);
-    gone.keySet().removeIf(host -> registry.readable(() -> registry.isActive(host), true));
+    SortedMap<ActorHost, Long> gone = gone(registry, perHost);
     List<ActorHost> emptied = new ArrayList<>();
     gone.forEach((host, count) -> {
       if (count == 0) {
@@ -109,6 +117,7 @@ public record DueActors(
       }
     });
     gone.values().removeIf(count -> count == 0);
+    reads.prefetch(wanted -> declareCandidates(placements, gone, after, batch + 1, wanted));
     // One more than the batch, to find out whether there are more.
     List<MigrationCandidate> found = candidates(placements, gone, after, batch + 1, emptied);
     List<MigrationCandidate> read = found.subList(0, Math.min(batch, found.size()));
@@ -120,6 +129,17 @@ public record DueActors(
     return new DueActors(
         candidates, damaged, read.size() == found.size(), Math.max(count, read.size()),
         read.isEmpty() ? new TreeMap<>() : loads(registry, perHost), emptied);
+  }
+
+  /** Returns the loads of the processes that are gone. */
+  static SortedMap<ActorHost, Long> gone(Registry registry, SortedMap<ActorHost, Long> perHost) {
+    SortedMap<ActorHost, Long> gone = new TreeMap<>(HOSTS);
+    if (!perHost.isEmpty()) {
+      registry.records();
+      gone.putAll(perHost);
+      gone.keySet().removeIf(host -> registry.readable(() -> registry.isActive(host), true));
+    }
+    return gone;
   }
 
   /** Returns the moves that are possible, of those that a strategy has chosen: only nodes with a load take actors. */
@@ -148,6 +168,19 @@ public record DueActors(
   MigrationCandidate last() {
     return Stream.of(candidates, damaged).filter(some -> !some.isEmpty()).map(some -> some.get(some.size() - 1))
         .max(ORDER).orElseThrow();
+  }
+
+  /** Declares what {@link #candidates} reads if the counters are right. */
+  private static void declareCandidates(Placements placements, SortedMap<ActorHost, Long> gone,
+      @Nullable MigrationCandidate after, int batch, ReadSet reads) {
+    long found = 0;
+    for (Map.Entry<ActorHost, Long> host : (after == null ? gone : gone.tailMap(after.from())).entrySet()) {
+      ActorId begin = after != null && after.from().equals(host.getKey()) ? after.actor() : null;
+      if (found < batch) {
+        placements.declarePlacedAt(host.getKey(), begin, batch, reads);
+      }
+      found += begin == null ? host.getValue() : 0;
+    }
   }
 
   /** @param emptied receives processes without actors whose counter is not 0 */
@@ -200,6 +233,7 @@ public record DueActors(
     boolean find(Collection<MigrationCandidate> candidates) {
       try (Transaction transaction = context.begin()) {
         Placements placements = new Placements(transaction.snapshot(), context.keys());
+        placements.read(candidates.stream().map(MigrationCandidate::actor).toList());
         candidates.forEach(candidate -> examine(candidate, placements));
       }
       return candidates.stream().anyMatch(problems::containsKey);

@@ -10,6 +10,7 @@ import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Removes the counters of processes that are gone and have no actors, so that the store does not keep one for each
@@ -32,8 +33,12 @@ public final class GoneHosts {
     try (Transaction transaction = context.begin()) {
       Registry registry = new Registry(transaction.snapshot(), context.keys(), damage);
       Placements placements = new Placements(transaction.snapshot(), context.keys(), damage);
-      placements.loads().keySet().stream().filter(host -> !registry.readable(() -> registry.isActive(host), true))
-          .forEach(host -> (placements.placedAt(host, null, 1).isEmpty() ? empty : others).add(host));
+      transaction
+          .prefetch(reads -> Stream.of(context.keys().actors().hosts(), context.keys().nodes()).forEach(reads::range));
+      List<ActorHost> gone = placements.loads().keySet().stream()
+          .filter(host -> !registry.readable(() -> registry.isActive(host), true)).toList();
+      transaction.prefetch(reads -> gone.forEach(host -> placements.declarePlacedAt(host, null, 1, reads)));
+      gone.forEach(host -> (placements.placedAt(host, null, 1).isEmpty() ? empty : others).add(host));
     }
     forget(context, empty.subList(0, Math.min(MigrationQueue.BATCH, empty.size())));
     return others;
@@ -50,6 +55,10 @@ public final class GoneHosts {
     try (Transaction transaction = context.begin()) {
       Registry registry = new Registry(transaction, context.keys());
       WritablePlacements placements = Placements.writable(transaction, context.keys());
+      transaction.prefetch(reads -> empty.forEach(host -> {
+        reads.key(context.keys().node(host.node()));
+        placements.declarePlacedAt(host, null, 1, reads);
+      }));
       empty.stream().filter(host -> !registry.isActive(host) && placements.placedAt(host, null, 1).isEmpty())
           .forEach(placements::forget);
       transaction.tryCommit();

@@ -6,6 +6,7 @@ import dev.rollcall.Refusal;
 import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
@@ -30,6 +31,12 @@ public final class HandOverActors extends ActorAction {
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, Map<ActorId, NodeId> moves) {
     return attempt(context, process, moves, 0);
+  }
+
+  @Override
+  public void declareReads(ActorAttempt attempt, ReadSet reads) {
+    super.declareReads(attempt, reads);
+    attempt.declareTargets(reads);
   }
 
   @Override

@@ -61,6 +61,7 @@ public record HandoverBatch(List<MigrationCandidate> candidates, SortedMap<NodeI
       if (candidates.isEmpty()) {
         return new HandoverBatch(candidates, Collections.emptySortedMap());
       }
+      transaction.prefetch(reads -> DueActors.declareLoads(context.keys(), reads));
       Registry registry = new Registry(transaction.snapshot(), context.keys(), damage);
       SortedMap<NodeId, NodeLoad> loads = DueActors.loads(registry, placements.loads());
       loads.remove(host.node());

@@ -9,7 +9,6 @@ import dev.rollcall.PlacementStrategy;
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.GuardedAction;
-import dev.rollcall.store.Bytes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -86,10 +85,6 @@ public record Limits(Map<NodeId, Long> most) {
     Map<ActorHost, Long> arriving = new TreeMap<>();
     attempt.targets().values().stream().filter(this::covers).forEach(node -> arriving
         .merge(new ActorHost(node, attempt.registry().existingRecord(node).incarnation()), 1L, Long::sum));
-    if (arriving.size() > 1) {
-      attempt.registry()
-          .readAhead(arriving.keySet().stream().map(attempt.context().keys().actors()::host).toArray(Bytes[]::new));
-    }
     return arriving.entrySet().stream().allMatch(to -> attempt.placements()
         .reserve(to.getKey(), to.getValue(), Objects.requireNonNull(most.get(to.getKey().node())), goesFirst));
   }

@@ -7,6 +7,8 @@ import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.Guards;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.Reads;
+import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
@@ -35,6 +37,14 @@ public final class MigrateActors extends ActorAction {
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, Map<ActorId, NodeId> moves) {
     return attempt(context, process, moves, 0);
+  }
+
+  @Override
+  public void declareReads(ActorAttempt attempt, ReadSet reads) {
+    super.declareReads(attempt, reads);
+    reads.key(attempt.context().keys().primary());
+    Reads.electorate(reads, attempt.context().keys(), attempt.process());
+    attempt.declareTargets(reads);
   }
 
   @Override

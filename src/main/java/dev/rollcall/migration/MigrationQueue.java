@@ -11,6 +11,7 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
@@ -40,6 +41,7 @@ public final class MigrationQueue {
   private final NodeContext context;
   private final MigrateActors action;
   private final int batch;
+  private final Consumer<DamagedValueException> damage;
   private final DueActors.Damaged damaged;
 
   /**
@@ -63,14 +65,20 @@ public final class MigrationQueue {
     this.context = context;
     this.action = action;
     this.batch = batch;
+    this.damage = damage;
     this.damaged = new DueActors.Damaged(context, damage);
   }
 
   public DueActors read() {
-    DueActors due = DueActors.read(after, batch, damaged);
+    return read(true);
+  }
+
+  /** @param expectsActors false to read all records only if some process has actors, which takes a round trip more */
+  public DueActors read(boolean expectsActors) {
+    DueActors due = DueActors.read(after, batch, damaged, expectsActors);
     if (due.read() == 0 && after != null) {
       after = null;
-      due = DueActors.read(null, batch, damaged);
+      due = DueActors.read(null, batch, damaged, true);
     }
     GoneHosts.forget(context, due.emptied().subList(0, Math.min(batch, due.emptied().size())));
     return due;
@@ -78,7 +86,9 @@ public final class MigrationQueue {
 
   /** Returns whether nothing is to do, as seen by this transaction. */
   public boolean isIdle(ReadView reads) {
-    return DueActors.read(reads, null, 1, damaged).isNone();
+    return DueActors
+        .gone(new Registry(reads, context.keys(), damage), new Placements(reads, context.keys(), damage).loads())
+        .isEmpty();
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.Guards;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
@@ -27,6 +28,12 @@ public final class PlaceActor extends ActorAction {
   /** @param target the node that shall host the actor */
   public ActorOutcome perform(NodeContext context, ProcessState process, ActorId actor, NodeId target) {
     return attempt(context, process, Map.of(actor, target), 0);
+  }
+
+  @Override
+  public void declareReads(ActorAttempt attempt, ReadSet reads) {
+    super.declareReads(attempt, reads);
+    attempt.declareTargets(reads);
   }
 
   @Override

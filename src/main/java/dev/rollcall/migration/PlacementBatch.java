@@ -7,9 +7,12 @@ import dev.rollcall.MigrationCandidate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.Reads;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.Transaction;
 import java.util.Collections;
 import java.util.List;
@@ -38,10 +41,18 @@ public record PlacementBatch(
 
   /** @param damage called for each key that is left out because it cannot be read */
   public static PlacementBatch read(
-      NodeContext context, SortedSet<ActorId> actors, Consumer<DamagedValueException> damage) {
+      NodeContext context, ProcessState process, SortedSet<ActorId> actors, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = context.begin()) {
       Placements placements = new Placements(transaction.snapshot(), context.keys(), damage);
       Registry registry = new Registry(transaction.snapshot(), context.keys(), damage);
+      Consumer<ReadSet> forChoice = reads -> {
+        DueActors.declareLoads(context.keys(), reads);
+        Reads.accusers(reads, context.keys(), process);
+      };
+      if (Reads.isSmallCluster(process)) {
+        transaction.prefetch(
+            forChoice.andThen(reads -> actors.forEach(actor -> reads.key(context.keys().actors().placement(actor)))));
+      }
       placements.read(actors);
       SortedMap<ActorId, PlacementRecord> found = new TreeMap<>();
       for (ActorId actor : actors) {
@@ -56,6 +67,7 @@ public record PlacementBatch(
           .map(entry -> new MigrationCandidate(entry.getKey(), nowhere)).toList();
       SortedMap<NodeId, NodeLoad> loads = new TreeMap<>();
       if (!candidates.isEmpty()) {
+        transaction.prefetch(forChoice);
         loads.putAll(DueActors.loads(registry, placements.loads()));
         // A node that another suspects may be dead.
         loads.keySet().removeIf(node -> !registry.voters(node).isEmpty());

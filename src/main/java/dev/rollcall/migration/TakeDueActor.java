@@ -8,7 +8,9 @@ import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.Guards;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.Reads;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
@@ -30,6 +32,12 @@ public final class TakeDueActor extends ActorAction {
   /** Tries the action once. The process leads only when it is known to be performed. */
   public ActorOutcome perform(NodeContext context, ProcessState process, ActorId election) {
     return attempt(context, process, Map.of(election, context.self()), 0);
+  }
+
+  @Override
+  public void declareReads(ActorAttempt attempt, ReadSet reads) {
+    super.declareReads(attempt, reads);
+    Reads.accusers(reads, attempt.context().keys(), attempt.process());
   }
 
   @Override

@@ -2,23 +2,19 @@ package dev.rollcall.protocol;
 
 import dev.rollcall.Electorate;
 import dev.rollcall.NodeId;
+import dev.rollcall.Refusal;
 import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.Heartbeat;
-import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Receipt;
-import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
-import dev.rollcall.store.ReadView;
-import dev.rollcall.store.Transaction;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One try of one action: the data that its guards may read and its effect may change. Not thread-safe; lives as long as
- * its transaction.
+ * its transaction, or as a speculative one and its repetition.
  */
 public class Attempt {
   private final NodeContext context;
@@ -26,9 +22,9 @@ public class Attempt {
   final @Nullable NodeId target;
   private final ClockReading now;
   private @Nullable WritableRegistry registry;
-  /** Reads more in the same transaction, without conflicts; null if nothing else is wanted. */
+  /** Why the action was refused; null if it was not. */
   @Nullable
-  BiConsumer<ClockReading, ReadView> along;
+  Refusal refusal;
   /** The state of the process if the transaction is committed. */
   ProcessState after;
   /** The receipt that the store then has; null if the action needs none. */
@@ -48,9 +44,9 @@ public class Attempt {
     this.now = context.reading();
   }
 
-  /** Uses this transaction for all reads and writes. */
-  protected void read(Transaction transaction) {
-    registry = Registry.writable(transaction, context.keys());
+  /** Uses the registry of this transaction for all reads and writes. */
+  protected final void read(WritableRegistry ofTransaction) {
+    registry = ofTransaction;
   }
 
   public final NodeContext context() {
@@ -92,8 +88,6 @@ public class Attempt {
    * process has sent a heartbeat since. TLA+: {@code Owns}.
    */
   final boolean ownsRecord() {
-    Keys keys = context.keys();
-    registry().readAhead(keys.node(self()), keys.heartbeat(self()), keys.primary());
     return hasIncarnation() && process.mayHaveSent(registry().heartbeat(self()));
   }
 

@@ -2,6 +2,7 @@ package dev.rollcall.protocol;
 
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.MembershipChange;
+import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.PrimaryRecord;
@@ -69,7 +70,11 @@ public final class ChangeWatch implements AutoCloseable {
     Keys keys = context.keys();
     try (Transaction transaction = context.begin()) {
       Registry registry = new Registry(transaction.snapshot(), keys, damage);
-      registry.readAhead(keys.viewNumber(), keys.primary(), keys.eviction(context.self()));
+      transaction.prefetch(reads -> {
+        ChangeLog.declareReads(keys, sinceView, reads);
+        reads.key(keys.primary());
+        reads.key(keys.eviction(context.self()));
+      });
       viewNumber = registry.readable(registry::viewNumber, viewNumber);
       List<MembershipChange> changes = sinceView >= viewNumber
           ? List.of() : registry.readable(() -> registry.changesSince(sinceView), List.of());

@@ -2,14 +2,12 @@ package dev.rollcall.protocol;
 
 import dev.rollcall.Refusal;
 import dev.rollcall.protocol.schema.JournalEvent;
-import dev.rollcall.store.CommitOutcome;
-import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.Transaction;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,17 +28,6 @@ public abstract class GuardedAction<A extends Attempt> implements Cloneable {
   protected GuardedAction(String name, List<? extends Guard<? super A>> guards) {
     this.name = name;
     this.guards = List.copyOf(guards);
-  }
-
-  /**
-   * The result of a transaction.
-   *
-   * @param refusal why nothing was written; null if the effect was written
-   * @param isKnown whether it is known that the effect was committed
-   */
-  protected record Result(@Nullable Refusal refusal, boolean isKnown) {
-    private static final Result COMMITTED = new Result(null, true);
-    private static final Result UNKNOWN = new Result(null, false);
   }
 
   /** Returns a copy of the action with other guards, to see what a missing one leads to. */
@@ -100,40 +87,33 @@ public abstract class GuardedAction<A extends Attempt> implements Cloneable {
   }
 
   /**
-   * Tries the action in one transaction.
-   *
-   * @param wasApplied whether the store shows that an earlier try was committed, so that nothing is left to do
-   * @return the result; {@link Refusal#STORE_UNAVAILABLE} if the store cannot be reached
+   * Declares what the guards and the effect will read, so that it takes one round trip. A read that is not declared
+   * still works, but takes a round trip of its own.
    */
-  protected final Result attempt(A attempt, Predicate<? super A> wasApplied) {
-    NodeContext context = attempt.context();
-    try (Transaction transaction = context.begin()) {
-      attempt.read(transaction);
-      if (wasApplied.test(attempt)) {
-        return Result.COMMITTED;
+  public void declareReads(A attempt, ReadSet reads) {
+    reads.key(attempt.context().keys().node(attempt.self()));
+    attempt.context().journal().declareReads(attempt.context().keys(), reads);
+  }
+
+  /**
+   * Checks the guards in the attempt's transaction. If they hold, writes the effect and its journal event.
+   *
+   * @return the refusal of the first guard that does not hold; null if all hold
+   */
+  public final @Nullable Refusal apply(A attempt, Transaction transaction) {
+    for (Guard<? super A> guard : guards) {
+      if (!guard.test().test(attempt)) {
+        return guard.refusal();
       }
-      for (Guard<? super A> guard : guards) {
-        if (!guard.test().test(attempt)) {
-          return new Result(guard.refusal(), true);
-        }
-      }
-      if (attempt.along != null) {
-        attempt.along.accept(attempt.now(), transaction.snapshot());
-      }
-      write(attempt);
-      if (attempt.hasWrites()) {
-        context.journal().append(transaction, context.keys(),
-            () -> new JournalEvent(context.wallClock().millis(), name, attempt.self(), attempt.process().incarnation(),
-                attempt.after.incarnation(), Optional.ofNullable(attempt.target), attempt.changes()));
-      }
-      CommitOutcome outcome = transaction.tryCommit();
-      if (outcome instanceof CommitOutcome.Conflict) {
-        return new Result(Refusal.CONFLICT, true);
-      }
-      return outcome instanceof CommitOutcome.Committed ? Result.COMMITTED : Result.UNKNOWN;
-    } catch (StoreUnavailableException e) {
-      return new Result(Refusal.STORE_UNAVAILABLE, true);
     }
+    write(attempt);
+    if (attempt.hasWrites()) {
+      NodeContext context = attempt.context();
+      context.journal().append(transaction, context.keys(),
+          () -> new JournalEvent(context.wallClock().millis(), name, attempt.self(), attempt.process().incarnation(),
+              attempt.after.incarnation(), Optional.ofNullable(attempt.target), attempt.changes()));
+    }
+    return null;
   }
 
   protected abstract void write(A attempt);

@@ -76,6 +76,11 @@ public record NodeContext(
         self, address, tags, hosting, keys, store, clock, wallClock, reachability, config, tokens, journal, actorSteps);
   }
 
+  public NodeContext withStore(Store other) {
+    return new NodeContext(
+        self, address, tags, hosting, keys, other, clock, wallClock, reachability, config, tokens, journal, actorSteps);
+  }
+
   public NodeContext withActorSteps(ActorStepListener listener) {
     return new NodeContext(
         self, address, tags, hosting, keys, store, clock, wallClock, reachability, config, tokens, journal, listener);

@@ -2,6 +2,7 @@ package dev.rollcall.protocol;
 
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.store.ReadSet;
 
 /**
  * A Joining node that has a quorum becomes a member. If no other node is living, it is its own quorum.
@@ -14,6 +15,12 @@ public final class NodeJoinComplete extends ProtocolAction {
         Guards.OWNS_RECORD,
         Guards.state("joining", NodeState.JOINING),
         Guards.QUORUM);
+  }
+
+  @Override
+  public void declareReads(Attempt attempt, ReadSet reads) {
+    super.declareReads(attempt, reads);
+    reads.key(attempt.context().keys().viewNumber());
   }
 
   @Override

@@ -2,10 +2,17 @@ package dev.rollcall.protocol;
 
 import dev.rollcall.NodeId;
 import dev.rollcall.Refusal;
+import dev.rollcall.protocol.StepTransaction.Work;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Receipt;
-import dev.rollcall.store.ReadView;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.ReadSet;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** An action of the membership protocol. */
@@ -34,17 +41,20 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
   }
 
   /**
-   * As the other method, and reads more in the same transaction.
+   * As the other method, in a transaction that the caller has begun.
    *
-   * @param along is given the clocks before the transaction began; called if the guards hold, before the commit
+   * @param open on a fresh version and without writes; this method closes it. Null to begin one
    */
-  public final StepOutcome perform(NodeContext context, ProcessState process, @Nullable NodeId target,
-      @Nullable BiConsumer<ClockReading, ReadView> along) {
+  public final StepOutcome perform(
+      NodeContext context, ProcessState process, @Nullable NodeId target, @Nullable Transaction open) {
     Attempt attempt = begin(context, process, target);
-    attempt.along = along;
-    Result result = attempt(attempt, any -> false);
-    return result.refusal() == Refusal.STORE_UNAVAILABLE
-        ? storeUnavailable(process, attempt.now()) : outcome(attempt, result);
+    Function<Transaction, Work> step = transaction -> take(attempt, transaction, null);
+    try {
+      return outcome(attempt, open == null && writes() ? StepTransaction.speculate(context, attempt.now().nanos(), step)
+          : StepTransaction.run(open != null ? open : context.begin(), step));
+    } catch (StoreUnavailableException e) {
+      return storeUnavailable(process, attempt.now());
+    }
   }
 
   /**
@@ -55,8 +65,50 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
       NodeContext context, @Nullable NodeId target, StepOutcome.OutcomeUnknown earlier, Settlement settlement) {
     Attempt attempt = begin(context, earlier.before(), target);
     attempt.after = earlier.ifApplied();
-    Result result = attempt(attempt, any -> settlement.wasApplied(any, earlier));
-    return result.refusal() == Refusal.STORE_UNAVAILABLE ? earlier : outcome(attempt, result);
+    try {
+      return outcome(attempt, StepTransaction.run(context.begin(),
+          transaction -> take(attempt, transaction, any -> settlement.wasApplied(any, earlier))));
+    } catch (StoreUnavailableException e) {
+      return earlier;
+    }
+  }
+
+  /** @param wasApplied whether the store shows that an earlier try was committed; null if there was none */
+  private Work take(Attempt attempt, Transaction transaction, @Nullable Predicate<Attempt> wasApplied) {
+    Keys keys = attempt.context().keys();
+    transaction.prefetch(reads -> {
+      declareReads(attempt, reads);
+      if (wasApplied != null) {
+        reads.key(keys.receipt(attempt.self()));
+      }
+    });
+    attempt.read(Registry.writable(transaction, keys));
+    if (wasApplied != null && wasApplied.test(attempt)) {
+      return Work.NONE;
+    }
+    attempt.refusal = apply(attempt, transaction);
+    return attempt.refusal != null ? Work.NONE : attempt.hasWrites() ? Work.WRITES : Work.READS;
+  }
+
+  /** Declares the node's own keys, those of the target, the primary, and for a quorum the electorate. */
+  @Override
+  public void declareReads(Attempt attempt, ReadSet reads) {
+    super.declareReads(attempt, reads);
+    Keys keys = attempt.context().keys();
+    reads.key(keys.heartbeat(attempt.self()));
+    reads.key(keys.primary());
+    if (hasTarget()) {
+      reads.key(keys.node(attempt.target()));
+      reads.key(keys.heartbeat(attempt.target()));
+    }
+    if (refusals().contains(Refusal.NO_QUORUM) || refusals().contains(Refusal.HAS_QUORUM)) {
+      Reads.electorate(reads, keys, attempt.process());
+    }
+  }
+
+  /** Returns whether the effect usually writes, so that a speculative transaction is worth a try. */
+  protected boolean writes() {
+    return true;
   }
 
   private Attempt begin(NodeContext context, ProcessState process, @Nullable NodeId target) {
@@ -69,12 +121,13 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     return new Attempt(context, process, target);
   }
 
-  private StepOutcome outcome(Attempt attempt, Result result) {
+  private StepOutcome outcome(Attempt attempt, CommitOutcome commit) {
     ProcessState before = attempt.process();
-    if (result.refusal() != null) {
-      return new StepOutcome.Refused(result.refusal(), before);
+    Refusal refusal = commit instanceof CommitOutcome.Conflict ? Refusal.CONFLICT : attempt.refusal;
+    if (refusal != null) {
+      return new StepOutcome.Refused(refusal, before);
     }
-    return result.isKnown()
+    return commit instanceof CommitOutcome.Committed
         ? new StepOutcome.Performed(answered(before, attempt.after, attempt.context().reading()))
         : new StepOutcome.OutcomeUnknown(underWay(before), before, attempt.after, attempt.receipt);
   }

@@ -1,6 +1,8 @@
 package dev.rollcall.protocol;
 
 import dev.rollcall.NodeState;
+import dev.rollcall.protocol.schema.ChangeLog;
+import dev.rollcall.store.ReadSet;
 
 /**
  * A member adopts the current view. It reads only what changed since the view that it has, unless a change is missing.
@@ -11,6 +13,17 @@ public final class SyncViews extends ProtocolAction {
   public SyncViews() {
     super("SyncViews",
         Guards.OWNS_RECORD, Guards.state("state", NodeState.ACTIVE, NodeState.LEAVING));
+  }
+
+  @Override
+  public void declareReads(Attempt attempt, ReadSet reads) {
+    super.declareReads(attempt, reads);
+    ChangeLog.declareReads(attempt.context().keys(), attempt.process().view().number(), reads);
+  }
+
+  @Override
+  protected boolean writes() {
+    return false;
   }
 
   @Override

@@ -1,6 +1,5 @@
 package dev.rollcall.store;
 
-
 /** Collects the reads that {@link ReadView#prefetch} issues together. */
 public interface ReadSet {
   /** Adds a read of this key. */

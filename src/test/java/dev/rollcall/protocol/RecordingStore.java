@@ -3,6 +3,7 @@ package dev.rollcall.protocol;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
@@ -13,6 +14,7 @@ import java.lang.reflect.Proxy;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Passes everything on, and keeps what was read, how, and what was written. Not thread-safe. */
 public final class RecordingStore implements Store {
@@ -28,6 +30,9 @@ public final class RecordingStore implements Store {
 
   /** Keys, values and the ends of conflict ranges, which is what FoundationDB counts. */
   public long bytesCommitted;
+
+  /** Keys and values that were declared. Those that are read afterwards also count as {@link #bytesRead}. */
+  public long bytesPrefetched;
 
   public int largestValue;
 
@@ -65,10 +70,30 @@ public final class RecordingStore implements Store {
       case "add" -> written(KeyRange.single((Bytes) args[0]), Bytes.littleEndian((long) args[1]));
       case "clear" -> written(KeyRange.single((Bytes) args[0]), Bytes.EMPTY);
       case "clearRange" -> written((KeyRange) args[0], Bytes.EMPTY);
+      case "prefetch" -> prefetched(args[0]);
       case "tryCommit", "close" -> {}
       default -> throw new AssertionError("the protocol calls " + method + ", of which this test knows nothing");
     }
     return result;
+  }
+
+  /** A remote store sends what is declared, also if it is never used. */
+  @SuppressWarnings("unchecked")
+  private void prefetched(Object declared) {
+    try (Transaction transaction = store.begin()) {
+      ((Consumer<ReadSet>) declared).accept(new ReadSet() {
+        @Override
+        public void key(Bytes key) {
+          range(KeyRange.single(key), 1);
+        }
+
+        @Override
+        public void range(KeyRange range, int limit) {
+          transaction.getRange(range, limit, false)
+              .forEach(entry -> bytesPrefetched += entry.key().length() + entry.value().length());
+        }
+      });
+    }
   }
 
   private void got(Set<KeyRange> reads, Bytes key, Bytes value) {

@@ -10,7 +10,6 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.Fault;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -203,14 +202,5 @@ class SendHeartbeatTest {
         transaction -> transaction.set(cluster.keys.heartbeat(n2.id), new Heartbeat(99, 7).encode()));
     n2.does(new SendHeartbeat());
     assertThat(cluster.registry().heartbeat(n2.id)).contains(new Heartbeat(n2.state.incarnation(), 1));
-  }
-
-  @Test
-  void what_is_read_along_is_read_before_the_heartbeat_is_written() {
-    Bytes key = cluster.keys.heartbeat(n2.id);
-    Bytes before = cluster.contents().get(key);
-    List<Bytes> read = new ArrayList<>();
-    new SendHeartbeat().perform(n2.context, n2.state, null, (began, snapshot) -> read.add(snapshot.get(key)));
-    assertThat(read).containsExactly(before);
   }
 }

@@ -16,7 +16,7 @@ class IdleMemberTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   @Test
-  void when_nothing_happens_then_a_member_has_a_transaction_for_each_heartbeat_and_no_more() {
+  void when_nothing_happens_then_a_member_polls_once_after_each_heartbeat_and_does_no_more() {
     WayToStore way = new WayToStore(new MemoryStore());
     ManualMember[] members = Stream.of("n1", "n2", "n3")
         .map(id -> new ManualMember(id, way, MemberSettings.of(ManualMember.CONFIG))).toArray(ManualMember[]::new);
@@ -40,6 +40,6 @@ class IdleMemberTest {
       assertThat(members[i].triedInVain()).isEmpty();
       assertThat(members[i].driver().health().isHealthy()).isTrue();
     }
-    assertThat(begun).hasValue(heartbeats);
+    assertThat(begun).hasValue(2 * heartbeats);
   }
 }

@@ -24,7 +24,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -68,21 +67,25 @@ class MemberDriverTest {
   }
 
   @Test
-  void when_a_member_is_always_late_itself_then_it_accuses_no_other_until_it_is_well() {
+  void when_a_member_is_always_late_itself_then_it_replaces_a_silent_primary_but_fails_it_only_after_twice_the_time() {
+    Duration timeout = ManualMember.CONFIG.failureTimeout();
     Duration pause = LEASE.multipliedBy(11).dividedBy(20);
-    for (int i = 0; i < 10; i++) {
+    long began = n2.context().clock().getAsLong();
+    List<Duration> primaryWhileActive = new ArrayList<>();
+    while (registry().record(N1).state() == NodeState.ACTIVE) {
+      Duration passed = Duration.ofNanos(n2.context().clock().getAsLong() - began);
+      assertThat(passed).isLessThan(timeout.multipliedBy(2).plus(pause.multipliedBy(2)));
+      if (n2.driver().process().believesPrimary()) {
+        primaryWhileActive.add(passed);
+      }
       n2.pauses(pause);
       n2.pass(Duration.ofMillis(1));
+      assertThat(n2.complainsOf(Complaint.Code.PAUSED)).isTrue();
     }
-    assertThat(n2.complainsOf(Complaint.Code.PAUSED)).isTrue();
-    assertThat(n2.driver().process().history().silent()).contains(N1);
-    assertThat(registry().suspicions()).isEmpty();
-    assertThat(registry().record(N1).state()).isEqualTo(NodeState.ACTIVE);
-    assertThat(n2.driver().health().complaints()).contains(new Complaint(Complaint.Code.NO_PRIMARY,
-        "the primary n1 is silent, and no other could be elected"));
-    n2.pass(LEASE.multipliedBy(3));
+    assertThat(primaryWhileActive).first().matches(first -> first.compareTo(LEASE.plus(pause.multipliedBy(2))) < 0);
+    assertThat(primaryWhileActive).last().matches(last -> last.compareTo(timeout.plus(pause)) > 0);
+    n2.pass(LEASE);
     assertThat(n2.driver().health().complaints()).isEmpty();
-    assertThat(registry().record(N1).state()).isEqualTo(NodeState.FAILED);
   }
 
   @Test

@@ -2,10 +2,11 @@ package dev.rollcall.protocol.journal;
 
 import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.protocol.schema.Keys;
-import dev.rollcall.store.Store;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.ReadSet;
+import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.List;
@@ -60,6 +61,13 @@ public final class Journal {
     try (Transaction transaction = store.begin()) {
       boolean kept = !transaction.snapshot().getRange(keys.journalRange(), 1, false).isEmpty();
       return kept ? keeping(LONGEST) : OFF;
+    }
+  }
+
+  /** Declares what {@link #append} reads, unless many events have expired. */
+  public void declareReads(Keys keys, ReadSet reads) {
+    if (this != OFF) {
+      reads.range(keys.journalRange(), CHECKED);
     }
   }
 

@@ -7,6 +7,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,6 +51,14 @@ public final class ChangeLog {
           ? new MembershipChange(viewNumber, node, kind, incarnation, reader.readText(), reader.readTags())
           : new MembershipChange(viewNumber, node, kind, incarnation);
     });
+  }
+
+  /** Declares the number of the current view, and the changes since the view with this number. */
+  public static void declareReads(Keys keys, long from, ReadSet reads) {
+    reads.key(keys.viewNumber());
+    if (from > 0 && from < Long.MAX_VALUE) {
+      reads.range(new KeyRange(keys.change(from + 1), keys.changes().end()), KEPT);
+    }
   }
 
   /**

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The suspicions in a {@link Registry}, and which of them count. Not thread-safe; lives as long as the registry. */
 final class Suspicions {
+  /** Enough records to find the voters for a few votes, see {@link Registry#accusers}. */
+  private static final int FIRST_RECORDS = 16;
+
   private final Registry registry;
   private final ReadView reads;
   private final ReadView snapshot;
@@ -88,9 +91,20 @@ final class Suspicions {
         () -> seen.equals(glimpse(target)) && registry.heartbeat(target).filter(seen::equals).isPresent(), false);
   }
 
+  /** Reads together what decides which suspicions count, and how many are needed. */
+  void prefetch() {
+    Map<NodeId, Map<NodeId, Suspicion>> found = all();
+    snapshot.prefetch(wanted -> found.forEach((target, votes) -> {
+      wanted.key(keys.heartbeat(target));
+      votes.keySet().forEach(voter -> wanted.key(keys.node(voter)));
+      wanted.range(keys.nodes(), FIRST_RECORDS);
+    }));
+  }
+
   /** Reads the heartbeats of all suspected nodes at once, because after an outage there may be thousands. */
   private @Nullable Heartbeat glimpse(NodeId target) {
     if (!glimpsed.isKnown(target)) {
+      prefetch();
       List<NodeId> targets = new ArrayList<>(all().keySet());
       targets.removeIf(glimpsed::isKnown);
       List<Bytes> wanted = targets.stream().map(keys::heartbeat).toList();

@@ -4,13 +4,12 @@ import dev.rollcall.ActorHost;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Availability.State;
-import dev.rollcall.store.Bytes;
+import dev.rollcall.store.ReadSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,14 +27,23 @@ public final class Takers {
 
   /** Reads what all nodes say. */
   public static Takers of(Registry registry) {
+    registry.prefetch(reads -> declareReads(registry.keys(), reads));
     return new Takers(registry, registry.availabilities());
+  }
+
+  /** Declares what {@link #of(Registry)} and {@link #all} read. */
+  public static void declareReads(Keys keys, ReadSet reads) {
+    reads.range(keys.nodes());
+    reads.range(keys.availabilities());
   }
 
   /** Reads only these nodes, for {@link #takesRunning} and {@link #isFailing}. */
   public static Takers of(Registry registry, Collection<NodeId> nodes) {
     Keys keys = registry.keys();
-    registry.readAhead(
-        nodes.stream().flatMap(node -> Stream.of(keys.node(node), keys.availability(node))).toArray(Bytes[]::new));
+    registry.prefetch(reads -> nodes.forEach(node -> {
+      reads.key(keys.node(node));
+      reads.key(keys.availability(node));
+    }));
     Map<NodeId, Availability> stated = new HashMap<>();
     nodes.forEach(node -> registry.readable(() -> registry.availability(node), Optional.<Availability>empty())
         .ifPresent(availability -> stated.put(node, availability)));

@@ -8,7 +8,6 @@ import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
-import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.HashMap;
@@ -135,7 +134,7 @@ final class HostChurn {
       try (Transaction transaction = member.node.begin()) {
         Keys keys = member.node.keys();
         Registry registry = new Registry(transaction.snapshot(), keys, member.damage::found);
-        registry.readAhead(nodes.stream().map(keys::node).toArray(Bytes[]::new));
+        transaction.prefetch(reads -> nodes.forEach(node -> reads.key(keys.node(node))));
         for (NodeId node : nodes) {
           registry.readable(() -> Optional.of(isHost(registry.record(node))), Optional.<Boolean>empty())
               .ifPresent(isHost -> read.put(node, isHost));

@@ -12,11 +12,10 @@ import dev.rollcall.migration.MigrateActors;
 import dev.rollcall.migration.MigrationProgress;
 import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.migration.MigrationResult;
-import dev.rollcall.protocol.ClockReading;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
-import dev.rollcall.store.ReadView;
 import dev.rollcall.store.StoreUnavailableException;
 import java.util.List;
 import java.util.Locale;
@@ -35,7 +34,7 @@ public final class MigrationTask extends MemberTask {
   /** How many batches are read in a poll interval if all their actors wait to be started again. */
   private static final int WAITING_BATCHES = 16;
 
-  /** The most members whose records a heartbeat reads along. */
+  /** The most members whose records the failure detector reads in its poll. */
   private static final int FEW_NODES = 100;
 
   private final ActorContext context;
@@ -80,16 +79,19 @@ public final class MigrationTask extends MemberTask {
   }
 
   @Override
-  protected Runnable readAlong(ClockReading began, ReadView snapshot) {
-    if (!isIdle || !isDueSoon() || members > FEW_NODES) {
-      return NOTHING_READ;
-    }
-    return queue.isIdle(snapshot) ? this::stillIdle : deadline::now;
-  }
-
-  private void stillIdle() {
-    restartDelay.passed();
-    deadline.in(settings.pollInterval());
+  protected Optional<SharedPoll> sharedPoll() {
+    Keys keys = member.node.keys();
+    return !isIdle || !isDueSoon() || members > FEW_NODES ? Optional.empty()
+        : Optional.of(new SharedPoll(reads -> Stream.of(keys.actors().hosts(), keys.nodes()).forEach(reads::range),
+            snapshot -> {
+              if (queue.isIdle(snapshot)) {
+                restartDelay.passed();
+                deadline.in(settings.pollInterval());
+              } else {
+                isIdle = false;
+                deadline.now();
+              }
+            }));
   }
 
   @Override
@@ -128,7 +130,7 @@ public final class MigrationTask extends MemberTask {
 
   private void plan() {
     try {
-      DueActors read = queue.read();
+      DueActors read = queue.read(!isIdle || members <= FEW_NODES);
       isIdle = read.isNone();
       noHost = read.candidates().isEmpty() || !read.loads().isEmpty() ? Optional.empty()
           : Optional.of(new Complaint(Code.NO_HOST, "actors wait (" + read.count() + "), and no node accepts actors"));

@@ -8,9 +8,9 @@ import dev.rollcall.NodeLoad;
 import dev.rollcall.Placement;
 import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorOutcome;
-import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.migration.PlaceActor;
 import dev.rollcall.migration.PlacementBatch;
+import dev.rollcall.migration.StepGroup;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.runtime.actors.ActorContext.Choice;
@@ -24,6 +24,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,6 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PlaceRequests {
   private static final int MOST_TRIES = 10;
+  private static final int BATCH = 500;
 
   private static final CompletableFuture<?> AT_ONCE = CompletableFuture.completedFuture(null);
 
@@ -147,12 +150,12 @@ final class PlaceRequests {
       if (!next.answer.isDone()) {
         batch.add(next);
       }
-      next = batch.size() < MigrationQueue.BATCH ? waiting.poll() : null;
+      next = batch.size() < BATCH ? waiting.poll() : null;
     }
     return batch;
   }
 
-  /** Chooses nodes for all of the batch, and then writes each placement on a worker. */
+  /** Chooses nodes for all of the batch, and then has workers write the placements. */
   private CompletableFuture<?>[] place(List<Request> batch) {
     if (!process.get().isRunning()) {
       batch.forEach(request -> request.refuse(Refusal.NOT_IN_THIS_STATE));
@@ -160,58 +163,79 @@ final class PlaceRequests {
     }
     TreeSet<ActorId> actors = new TreeSet<>();
     batch.forEach(request -> actors.add(request.actor));
-    PlacementBatch read = PlacementBatch.read(member.node, actors, member.damage::found);
+    PlacementBatch read = PlacementBatch.read(member.node, process.get(), actors, member.damage::found);
     Choice choice = read.loads().isEmpty() ? Choice.NOTHING : placement.choose(read.candidates(), read.loads());
     Map<ActorId, NodeId> targets = read.targets(choice.nodes());
     PlaceActor action = choice.limits().on(context.actions.action(PlaceActor.class));
-    // Placements at a node with a limit conflict with each other, so each waits for the one before it.
-    Map<NodeId, CompletableFuture<?>> latest = new HashMap<>();
-    List<CompletableFuture<?>> written = new ArrayList<>();
+    Map<Request, StepGroup.Step> steps = new LinkedHashMap<>();
     for (Request request : batch) {
       NodeId target = targets.get(request.actor);
-      NodeId limited = target != null && choice.limits().covers(target) ? target : null;
       if (request.contested != null && !request.contested.equals(read.loads())) {
         // Others have made progress. A request must not fail because it often loses the race for room.
         request.tries = 0;
       }
-      request.contested = limited == null ? null : read.loads();
-      CompletableFuture<?> write = latest.getOrDefault(limited, AT_ONCE).thenRunAsync(() -> {
-        try {
-          write(request, read.placements().get(request.actor), target, action);
-        } catch (Throwable e) {
-          request.fail(e);
-        }
-      }, context.dispatcher.workers::add);
-      if (limited != null) {
-        latest.put(limited, write);
+      request.contested = target != null && choice.limits().covers(target) ? read.loads() : null;
+      PlacementRecord found = read.placements().get(request.actor);
+      if (found == null || target == null || placement(found, request.ifApplied).isPresent()) {
+        onWorker(request, () -> answerWithoutStep(request, found));
+      } else {
+        request.ifApplied = null;
+        steps.put(request, new StepGroup.Step(action, Map.of(request.actor, target), 0));
       }
-      written.add(write);
     }
-    return written.toArray(CompletableFuture<?>[]::new);
+    return write(steps);
   }
 
-  /**
-   * @param found the actor's placement; null if it is damaged
-   * @param target null if no node can take the actor
-   */
-  private void write(Request request, @Nullable PlacementRecord found, @Nullable NodeId target, PlaceActor action) {
+  private CompletableFuture<?>[] write(Map<Request, StepGroup.Step> steps) {
+    List<Request> requests = List.copyOf(steps.keySet());
+    int capacity = StepGroup.capacity(member.node);
+    // Placements at a node with a limit conflict with each other, so each transaction waits for the one before it.
+    Map<Object, CompletableFuture<?>> latest = new HashMap<>();
+    for (int from = 0; from < requests.size(); from += capacity) {
+      List<Request> group = requests.subList(from, Math.min(requests.size(), from + capacity));
+      List<StepGroup.Step> ofGroup = group.stream().map(steps::get).toList();
+      Request first = group.get(0);
+      Object chain = first.contested == null ? first : List.copyOf(ofGroup.get(0).targets().values());
+      latest.put(chain, latest.getOrDefault(chain, AT_ONCE).thenRunAsync(() -> {
+        Iterator<StepGroup.Result> results = StepGroup.perform(member.node, process.get(), ofGroup).iterator();
+        for (Request request : group) {
+          StepGroup.Result result = results.next();
+          onWorker(request, () -> conclude(request, result));
+        }
+      }, context.dispatcher.workers::add));
+    }
+    return latest.values().toArray(CompletableFuture<?>[]::new);
+  }
+
+  /** The stages that depend on an answer may block, so each request has a task of its own. */
+  private void onWorker(Request request, Runnable answer) {
+    context.dispatcher.workers.add(() -> {
+      try {
+        answer.run();
+      } catch (Throwable e) {
+        request.fail(e);
+      }
+    });
+  }
+
+  /** @param found the actor's placement; null if it is damaged */
+  private void answerWithoutStep(Request request, @Nullable PlacementRecord found) {
     Optional<Placement> placed =
         found == null ? context.directory.locate(request.actor) : placement(found, request.ifApplied);
     request.ifApplied = null;
-    if (placed.isPresent()) {
-      request.answer.complete(placed.get());
-    } else if (target == null) {
-      request.refuse(Refusal.TARGET_NOT_ACTIVE);
+    placed.ifPresentOrElse(request.answer::complete, () -> request.refuse(Refusal.TARGET_NOT_ACTIVE));
+  }
+
+  private void conclude(Request request, StepGroup.Result result) {
+    if (result.thrown() != null) {
+      request.fail(result.thrown());
+    } else if (result.outcome() instanceof ActorOutcome.Performed performed) {
+      request.answer.complete(performed.placement(request.actor));
+    } else if (result.outcome() instanceof ActorOutcome.OutcomeUnknown unknown) {
+      request.ifApplied = unknown.ifApplied().get(request.actor);
+      again(request, Refusal.CONFLICT);
     } else {
-      ActorOutcome outcome = action.perform(member.node, process.get(), request.actor, target);
-      if (outcome instanceof ActorOutcome.Performed performed) {
-        request.answer.complete(performed.placement(request.actor));
-      } else if (outcome instanceof ActorOutcome.OutcomeUnknown unknown) {
-        request.ifApplied = unknown.ifApplied().get(request.actor);
-        again(request, Refusal.CONFLICT);
-      } else {
-        again(request, ((ActorOutcome.Refused) outcome).reason());
-      }
+      again(request, ((ActorOutcome.Refused) result.outcome()).reason());
     }
   }
 

@@ -7,7 +7,6 @@ import dev.rollcall.MemberMetrics;
 import dev.rollcall.NodeId;
 import dev.rollcall.Refusal;
 import dev.rollcall.UnsupportedFormatException;
-import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.Lease;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
@@ -16,11 +15,10 @@ import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.Backoff;
-import dev.rollcall.store.ReadView;
+import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -120,11 +118,11 @@ public final class Steps {
 
   /**
    * @param target the node that the step is about; null if it has none
-   * @param along reads more in the transaction of the step, see {@link ProtocolAction#perform}; null for nothing
+   * @param open the transaction of the step, see {@link ProtocolAction#perform}; null to begin one
    * @param then called with the outcome once it is known, now or later
    */
   void take(Class<? extends ProtocolAction> type, @Nullable NodeId target,
-      @Nullable BiConsumer<ClockReading, ReadView> along, Consumer<StepOutcome> then) {
+      @Nullable Transaction open, Consumer<StepOutcome> then) {
     ProtocolAction action = protocol.action(type);
     Pending unsettled = pending;
     if (unsettled != null) {
@@ -132,7 +130,7 @@ public final class Steps {
     }
     shown = action.underWay(process);
     long began = context.clock().getAsLong();
-    conclude(action, target, then, attempt(action, () -> action.perform(context, process, target, along)), began);
+    conclude(action, target, then, attempt(action, () -> action.perform(context, process, target, open)), began);
   }
 
   /**

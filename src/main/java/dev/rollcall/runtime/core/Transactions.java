@@ -15,6 +15,7 @@ import dev.rollcall.migration.DeactivateActor;
 import dev.rollcall.migration.HandOverActors;
 import dev.rollcall.migration.Limits;
 import dev.rollcall.migration.ReleaseActor;
+import dev.rollcall.migration.StepGroup;
 import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.GuardedAction;
@@ -23,17 +24,18 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.runtime.ownership.Table;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
-/** Performs the transactions that the ownership machine asks for. Thread-safe; its methods wait for the store. */
+/** Performs the transactions that the ownership machine asks for. Thread-safe; {@link #perform} waits for the store. */
 public final class Transactions {
   /** Before the guard of the lease, so that a member without one still learns that the name is not placed at it. */
   private static final Guard<ActorAttempt> PLACED_HERE =
       new Guard<>("here", Refusal.NOT_PLACED_HERE, attempt -> attempt.placement().isAt(attempt.host()));
+  private static final Table.Result OF_OTHER_INCARNATION =
+      new Table.Result(new ActorOutcome.Refused(Refusal.NOT_IN_THIS_STATE), null);
 
   private final MemberContext member;
   private final NodeContext node;
@@ -51,51 +53,49 @@ public final class Transactions {
     this.adopt = GuardedAction.withGuards(activate, guards);
   }
 
-  /** Performs any transaction but a move. Never throws. */
-  public Table.Result perform(Table.Try attempt) {
-    ActorId name = attempt.name();
+  /** Returns the step for any try but a move. */
+  public StepGroup.Step step(Table.Try attempt) {
+    Map<ActorId, NodeId> here = Map.of(attempt.name(), member.self);
     long epoch = attempt.entry().held();
-    return guarded(attempt, process -> switch (attempt.entry().txn()) {
-      case ACQUIRE -> acquire(process, name);
-      case ADOPT -> adopt.perform(node, process, name);
-      case VACATE -> actions.action(DeactivateActor.class).perform(node, process, name, epoch);
-      case ABANDON -> actions.action(ReleaseActor.class).perform(node, process, name, epoch);
-      case MOVE, NONE -> throw new IllegalArgumentException(attempt.entry().txn() + " is not performed alone");
-    });
+    return switch (attempt.entry().txn()) {
+      // Only an election is taken from a holder that is gone; the primary moves an actor.
+      case ACQUIRE -> new StepGroup.Step(
+          actions.action(ActivateActor.class), here, 0, areOfElections() ? actions.action(TakeDueActor.class) : null);
+      case ADOPT -> new StepGroup.Step(adopt, here, 0);
+      case VACATE -> new StepGroup.Step(actions.action(DeactivateActor.class), here, epoch);
+      case ABANDON -> new StepGroup.Step(actions.action(ReleaseActor.class), here, epoch);
+      case MOVE, NONE -> throw new IllegalArgumentException(attempt.entry().txn() + " has no step without a target");
+    };
   }
 
-  /** Moves the actors of several tries of one incarnation, all or none. Never throws. */
-  public Table.Result move(Table.Try first, Map<ActorId, NodeId> moves, Limits limits) {
-    return guarded(first, process -> limits.on(actions.action(HandOverActors.class)).perform(node, process, moves));
-  }
-
-  /** Only an election is taken from a holder that is gone; the primary moves an actor. */
-  private ActorOutcome acquire(ProcessState process, ActorId name) {
-    ActorOutcome outcome = actions.action(ActivateActor.class).perform(node, process, name);
-    return areOfElections() && outcome.equals(new ActorOutcome.Refused(Refusal.PLACED_ELSEWHERE))
-        ? actions.action(TakeDueActor.class).perform(node, process, name) : outcome;
+  /** Returns the step for a move. */
+  public StepGroup.Step move(Table.Try attempt, NodeId target, Limits limits) {
+    return new StepGroup.Step(limits.on(actions.action(HandOverActors.class)), Map.of(attempt.name(), target), 0);
   }
 
   private boolean areOfElections() {
     return node.keys().actors().areOfElections();
   }
 
-  private Table.Result guarded(Table.Try attempt, Function<ProcessState, ActorOutcome> transaction) {
+  /** Performs the steps of these tries as a group, and returns the result of each. Never throws. */
+  public Map<Table.Try, Table.Result> perform(Map<Table.Try, StepGroup.Step> steps) {
     ProcessState process = member.steps.shown();
-    if (process.incarnation() != attempt.incarnation()) {
-      return new Table.Result(new ActorOutcome.Refused(Refusal.NOT_IN_THIS_STATE), null);
+    Map<Table.Try, Table.Result> results = new LinkedHashMap<>();
+    steps.keySet().forEach(attempt -> results.put(attempt, OF_OTHER_INCARNATION));
+    List<Table.Try> current =
+        steps.keySet().stream().filter(attempt -> attempt.incarnation() == process.incarnation()).toList();
+    List<StepGroup.Result> performed = StepGroup.perform(node, process, current.stream().map(steps::get).toList());
+    for (int i = 0; i < current.size(); i++) {
+      Throwable thrown = performed.get(i).thrown();
+      if (thrown instanceof DamagedValueException damaged) {
+        member.damage.found(damaged);
+      } else if (thrown != null) {
+        String kind = areOfElections() ? "election" : "actor";
+        member.failures.error(kind + " failed", " " + kind + "=" + current.get(i).name() + "; will retry", thrown);
+      }
+      results.put(current.get(i), new Table.Result(performed.get(i).outcome(), thrown));
     }
-    try {
-      return new Table.Result(transaction.apply(process), null);
-    } catch (DamagedValueException e) {
-      member.damage.found(e);
-      // Thrown by a read, so nothing was written.
-      return new Table.Result(new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE), e);
-    } catch (Throwable e) {
-      String kind = areOfElections() ? "election" : "actor";
-      member.failures.error(kind + " failed", " " + kind + "=" + attempt.name() + "; will retry", e);
-      return new Table.Result(new ActorOutcome.OutcomeUnknown(Collections.emptySortedMap()), e);
-    }
+    return results;
   }
 
   /** Returns the fence of a name that runs here now. Reads nothing from the store. */

@@ -8,12 +8,16 @@ import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.Observer;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.Reads;
 import dev.rollcall.protocol.Targets;
 import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,7 +28,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -49,6 +53,7 @@ public final class HeartbeatWatch {
 
   private final MemberContext member;
   private final Observer observer;
+  private final PollReads reads;
   private final Deadline narrows;
   private final Deadline compares;
   private final Duration recent;
@@ -60,6 +65,7 @@ public final class HeartbeatWatch {
   private boolean anySilent;
   private Set<NodeId> onRing = Set.of();
   private long incarnation;
+  private long polledNanos;
   private boolean widened;
   /**
    * How many nodes after its own to watch when it watches many. Nodes that are doomed or that it suspects do not count.
@@ -71,6 +77,7 @@ public final class HeartbeatWatch {
   public HeartbeatWatch(MemberContext member) {
     this.member = member;
     this.observer = new Observer(this::read, member.damage::found);
+    this.reads = new PollReads(member);
     this.narrows = member.clock.deadline();
     this.compares = member.clock.deadline();
     this.recent = member.config.failureTimeout().plus(member.settings.pollInterval().multipliedBy(2));
@@ -81,10 +88,40 @@ public final class HeartbeatWatch {
     compares.now();
   }
 
-  /** Reads the watched heartbeats; returns the nodes that have been silent for their timeout. */
+  /**
+   * Reads the watched heartbeats; returns the nodes that have been silent for their timeout.
+   *
+   * @throws StoreUnavailableException if the process has joined, and the store cannot be reached
+   */
   public Set<NodeId> poll() {
-    forgetAccusations();
-    return polled(process -> observer.poll(member.node, process));
+    if (!member.process().isRunning()) {
+      forgetAccusations();
+      return polled(process -> observer.poll(member.node, process));
+    }
+    ClockReading began = member.node.reading();
+    try (Transaction transaction = member.node.begin()) {
+      return poll(began, transaction.snapshot(), any -> {});
+    }
+  }
+
+  /**
+   * The same in a transaction that others read in, too. If it fails, the watch is as it was before: a member need not
+   * poll to watch continuously, as long as it renews its lease in time.
+   *
+   * @param began the clocks before the transaction began
+   * @param more declares the reads of the others
+   */
+  Set<NodeId> poll(ClockReading began, ReadView snapshot, Consumer<ReadSet> more) {
+    polledNanos = began.nanos();
+    return polled(reads.poll(snapshot, more, view -> {
+      forgetAccusations();
+      return observer.read(member.node, member.process(), began, view);
+    }));
+  }
+
+  /** Returns the time since the latest poll of a member began. */
+  public Duration sincePoll() {
+    return member.clock.since(polledNanos);
   }
 
   private void forgetAccusations() {
@@ -92,19 +129,7 @@ public final class HeartbeatWatch {
     suspected = Set.of();
   }
 
-  /**
-   * Reads the same in the transaction of a heartbeat of this member, because a transaction costs more than what it
-   * reads.
-   *
-   * @return completes the poll once the heartbeat has succeeded, and returns the silent nodes
-   */
-  Supplier<Set<NodeId>> readAlong(ClockReading began, ReadView snapshot) {
-    forgetAccusations();
-    UnaryOperator<ProcessState> read = observer.read(member.node, member.process(), began, snapshot);
-    return () -> polled(read);
-  }
-
-  /** Returns whether it watches many nodes. Reading them could delay a heartbeat. */
+  /** Returns whether it watches many nodes. Such polls are expensive. */
   boolean isWide() {
     return narrows.isAhead();
   }
@@ -176,9 +201,8 @@ public final class HeartbeatWatch {
   }
 
   private SortedMap<NodeId, Heartbeat> read(NodeContext node, Registry registry) {
-    int members = member.process().view().size();
-    if (members > 0 && members <= 2 * member.config.successors()) {
-      // One read ahead instead of three.
+    if (Reads.isSmallCluster(member.process())) {
+      // One range read serves all that follow.
       registry.heartbeats();
     }
     if (registry.hasSuspicions()) {

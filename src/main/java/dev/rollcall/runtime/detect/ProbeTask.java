@@ -12,7 +12,9 @@ import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ProbeTask extends MemberTask {
   private final PeerProbes probes;
+  private final PollReads reads;
   private long incarnation;
   private boolean probesAll;
   private long viewOfActive = -1;
@@ -33,6 +36,7 @@ public final class ProbeTask extends MemberTask {
   public ProbeTask(MemberContext member, PeerProbes probes) {
     super(member);
     this.probes = probes;
+    this.reads = new PollReads(member);
   }
 
   @Override
@@ -57,7 +61,7 @@ public final class ProbeTask extends MemberTask {
     if (deadline.isDue()) {
       deadline.in(settings.pollInterval());
       try {
-        probes.probe(member.readLenient(all ? this::active : this::peers));
+        probes.probe(all ? member.readLenient(this::active) : peers());
       } catch (StoreUnavailableException e) {
         return deadline.left();
       }
@@ -70,9 +74,18 @@ public final class ProbeTask extends MemberTask {
     return probes.complaint().map(text -> new Complaint(Code.PROBES_FAILING, text)).stream();
   }
 
+  private Map<NodeId, String> peers() {
+    try (Transaction transaction = member.node.begin()) {
+      return reads.poll(transaction.snapshot(), any -> {},
+          view -> peers(new Registry(view, member.node.keys(), member.damage::found)));
+    }
+  }
+
   private Map<NodeId, String> peers(Registry registry) {
     Map<NodeId, String> peers = new TreeMap<>();
-    for (NodeId node : Targets.RING.read(member.node, registry).keySet()) {
+    Set<NodeId> watched = Targets.RING.read(member.node, registry).keySet();
+    registry.prefetch(wanted -> watched.forEach(node -> wanted.key(member.node.keys().node(node))));
+    for (NodeId node : watched) {
       NodeRecord record = registry.<@Nullable NodeRecord>readable(() -> registry.record(node), null);
       if (record != null) {
         peers.put(node, record.address());

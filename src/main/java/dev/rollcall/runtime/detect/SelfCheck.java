@@ -8,9 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides whether a member may judge other nodes. If its own heartbeats are late, it was paused, or its store is slow,
- * it could blame other nodes for its own problem. So it neither votes nor fails other nodes until several heartbeats in
- * a row were on time. Only the member's driver writes it; reading is thread-safe.
+ * Notices problems of the member itself: its heartbeats are late, it was paused, or its store is slow. Other nodes may
+ * be silent for the same reason, and would be evicted needlessly. So until several heartbeats in a row were on time, the
+ * member waits twice the failure timeout before it marks a node as failed. It still suspects nodes, so roles fail over
+ * as usual. Safety does not depend on this class. Only the member's driver writes it; reading is thread-safe.
  */
 public final class SelfCheck {
   /** How many heartbeats in a row must be on time after a problem. */
@@ -32,7 +33,7 @@ public final class SelfCheck {
     return complaints.isEmpty();
   }
 
-  /** Other problems of the member, such as a missing primary, are not among these: it may vote in spite of them. */
+  /** Other problems of the member, such as a missing primary, are not among these. */
   public List<Complaint> complaints() {
     return complaints;
   }

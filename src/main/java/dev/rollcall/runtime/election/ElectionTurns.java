@@ -75,7 +75,12 @@ final class ElectionTurns {
    * @param former the earlier leader, which takes no turn
    */
   void addInOrder(ActorId election, NodeId former) {
-    add(election, waitFor(election, order(election, former), former));
+    addInOrder(election, former, Duration.ZERO);
+  }
+
+  /** @param passed how long ago the turns began */
+  void addInOrder(ActorId election, NodeId former, Duration passed) {
+    add(election, waitFor(election, order(election, former), former).minus(passed));
   }
 
   /** @param first where on the ring the order begins */

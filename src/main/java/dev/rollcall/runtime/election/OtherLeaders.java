@@ -6,6 +6,7 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.Reads;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.detect.HeartbeatWatch;
@@ -35,6 +36,12 @@ final class OtherLeaders {
   private final NodeContext node;
   private final ElectionTurns turns;
   private final Consumer<Runnable> toDriver;
+  /** The leaders about which a worker is asking the store. */
+  private final Set<ActorHost> asked = new HashSet<>();
+  /** The nodes that this member suspects, and whose elections have got a turn since. */
+  private final Set<NodeId> challenged = new HashSet<>();
+  /** Their elections, until each has its turn. */
+  private final Set<ActorId> free = new HashSet<>();
   private final Map<ActorHost, Leader> leaders = new HashMap<>();
   private MembershipView view = MembershipView.NONE;
   /** The number of the latest view that lacked an earlier member. */
@@ -84,11 +91,13 @@ final class OtherLeaders {
   }
 
   void forget(ActorId election) {
+    free.remove(election);
     leaders.values().forEach(leader -> leader.elections.remove(election));
   }
 
   void clear() {
     leaders.clear();
+    free.clear();
     view = MembershipView.NONE;
     departure = 0;
     watchHeartbeats();
@@ -112,6 +121,7 @@ final class OtherLeaders {
    */
   long check() {
     noticeDepartures();
+    challengeSuspected();
     Set<NodeId> maybeDead = heartbeats.maybeDead();
     long next = Deadline.NEVER;
     for (Map.Entry<ActorHost, Leader> entry : leaders.entrySet()) {
@@ -125,15 +135,37 @@ final class OtherLeaders {
         leader.suspected.in(member.settings.pollInterval().multipliedBy(2));
         leader.check.now();
       }
+      if (asked.contains(entry.getKey())) {
+        continue;
+      }
       if (leader.check.isDue()) {
         // All whose votes are needed find it silent within a poll interval. Later it is not urgent any more.
         leader.check.in(leader.suspected.isDue()
             ? member.settings.pollInterval() : member.settings.electionSlot().dividedBy(CHECKS_IN_SLOT));
+        asked.add(entry.getKey());
         reads.add(() -> ask(entry.getKey()));
       }
       next = Math.min(next, leader.check.left());
     }
     return next;
+  }
+
+  /** If its own vote is enough, the member knows that the elections are free, and need not read them first. */
+  private void challengeSuspected() {
+    Set<NodeId> suspected = member.config.votes() == 1 ? heartbeats.suspected() : Set.of();
+    challenged.retainAll(suspected);
+    leaders.forEach((host, leader) -> {
+      if (suspected.contains(host.node()) && !leader.elections.isEmpty() && challenged.add(host.node())) {
+        free.addAll(leader.elections);
+        leader.elections.forEach(election -> turns.addInOrder(election, host.node(), heartbeats.sincePoll()));
+        leader.elections.clear();
+      }
+    });
+  }
+
+  /** Returns whether the election may be tried without reading it; true only once. */
+  boolean takeFree(ActorId election) {
+    return free.remove(election);
   }
 
   /**
@@ -157,12 +189,18 @@ final class OtherLeaders {
   private void ask(ActorHost host) {
     try (Transaction transaction = node.begin()) {
       Registry registry = new Registry(transaction.snapshot(), node.keys(), member.damage::found);
+      transaction.prefetch(wanted -> {
+        wanted.key(node.keys().node(host.node()));
+        Reads.accusers(wanted, node.keys(), member.steps.shown());
+      });
       if (TakeDueActor.isFree(node, registry, host)) {
         toDriver.accept(() -> Optional.ofNullable(leaders.remove(host))
             .ifPresent(gone -> gone.elections.forEach(election -> turns.addInOrder(election, host.node()))));
       }
     } catch (StoreUnavailableException e) {
       member.log.debug("store unavailable {}", member.logId(), e);
+    } finally {
+      toDriver.accept(() -> asked.remove(host));
     }
   }
 }

@@ -11,8 +11,6 @@ import dev.rollcall.runtime.detect.SelfCheck;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.view.ViewSync;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -22,19 +20,19 @@ import java.util.stream.Stream;
 public final class HeartbeatTask extends MemberTask {
   private final SelfCheck selfCheck;
   private final ViewSync viewSync;
-  /** The tasks that read along with a heartbeat. */
-  private final List<MemberTask> readers;
+  private final Runnable onRenewal;
   private boolean beaten;
   private boolean asking;
   private boolean failed;
   private boolean hadLease;
   private long lastNanos;
 
-  public HeartbeatTask(MemberContext member, ViewSync viewSync, List<MemberTask> readers, SelfCheck selfCheck) {
+  /** @param onRenewal called after each successful heartbeat */
+  public HeartbeatTask(MemberContext member, ViewSync viewSync, Runnable onRenewal, SelfCheck selfCheck) {
     super(member);
     this.selfCheck = selfCheck;
     this.viewSync = viewSync;
-    this.readers = readers;
+    this.onRenewal = onRenewal;
   }
 
   @Override
@@ -69,22 +67,18 @@ public final class HeartbeatTask extends MemberTask {
     if (deadline.isDue()) {
       long began = clock.now();
       boolean wasPrimary = member.process().believesPrimary();
-      List<Runnable> read = new ArrayList<>();
-      member.take(SendHeartbeat.class, null, (before, snapshot) -> {
-        readers.forEach(task -> read.add(task.readAlongGuarded(before, snapshot)));
-      }, outcome -> {
+      member.take(SendHeartbeat.class, outcome -> {
         if (wasPrimary && !member.process().believesPrimary()) {
           viewSync.lostOffice();
         }
         ended(began, outcome);
-        if (outcome instanceof StepOutcome.Performed) {
-          read.forEach(Runnable::run);
-        }
       });
-      // If the outcome is unknown, this is too old once it is settled.
-      read.clear();
     }
     return deadline.left();
+  }
+
+  public boolean isDue() {
+    return deadline.isDue();
   }
 
   @Override
@@ -103,6 +97,8 @@ public final class HeartbeatTask extends MemberTask {
       Duration interval = settings.heartbeatInterval();
       deadline.at(began, failed ? clock.upTo(interval) : interval);
       failed = false;
+      member.unthrottled.heartbeatSucceeded();
+      onRenewal.run();
     } else if (outcome.isRefused(Refusal.NOT_IN_THIS_STATE)) {
       member.changeLifecycle(Lifecycle::expelled);
     } else {

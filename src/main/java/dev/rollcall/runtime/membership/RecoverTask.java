@@ -7,12 +7,15 @@ import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.NodeRecover;
 import dev.rollcall.protocol.StepOutcome;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.core.Lifecycle;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.view.ViewSync;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,9 +57,7 @@ public final class RecoverTask extends MemberTask {
     if (deadline.isDue()) {
       deadline.in(backoff.next());
       long incarnation = member.process().incarnation();
-      Own own = member.readLenient(registry -> new Own(registry.record(member.self),
-          registry.readable(() -> !member.process().mayHaveSent(registry.heartbeat(member.self)), false),
-          registry.readable(() -> registry.evicted(member.self), 0L) == incarnation));
+      Own own = member.readLenient(registry -> read(registry, incarnation));
       NodeRecord record = own.record;
       boolean isAlive = record != null && record.incarnation() == incarnation && record.state().isAlive();
       if (record != null && isAlive && !own.cloned) {
@@ -73,6 +74,15 @@ public final class RecoverTask extends MemberTask {
       member.take(NodeRecover.class, outcome -> recovered(outcome, superseded, own.evicted, incarnation, view));
     }
     return deadline.left();
+  }
+
+  private Own read(Registry registry, long incarnation) {
+    Keys keys = member.node.keys();
+    registry.prefetch(reads -> Stream
+        .of(keys.node(member.self), keys.heartbeat(member.self), keys.eviction(member.self)).forEach(reads::key));
+    return new Own(registry.record(member.self),
+        registry.readable(() -> !member.process().mayHaveSent(registry.heartbeat(member.self)), false),
+        registry.readable(() -> registry.evicted(member.self), 0L) == incarnation);
   }
 
   private void recovered(

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,9 +77,8 @@ public final class RejoinDelay {
       return Optional.empty();
     }
     Optional<Failures> damping =
-        member.readLenient(registry -> read(registry).filter(failures -> failures.count() > FREE
-            && registry.readable(() -> registry.record(member.self) == null, false)
-            && primaryBeats(registry) && !isOneOfMany(registry)));
+        member
+            .readLenient(registry -> read(registry).filter(failures -> failures.count() > FREE && isDamped(registry)));
     if (damping.isPresent() && !over.isSet()) {
       Duration left = left(damping.get());
       over.in(left);
@@ -86,6 +86,16 @@ public final class RejoinDelay {
     }
     return damping.filter(failures -> !over.isDue()).map(failures -> "the end of its delay, at " + end + ": it failed "
         + failures.count() + " times, each within " + calm().toSeconds() + " s of the last");
+  }
+
+  private boolean isDamped(Registry registry) {
+    Keys keys = member.node.keys();
+    registry.prefetch(reads -> {
+      Stream.of(keys.nodes(), keys.heartbeats(), keys.failures()).forEach(reads::range);
+      reads.key(keys.primary());
+    });
+    return registry.readable(() -> registry.record(member.self) == null, false) && primaryBeats(registry)
+        && !isOneOfMany(registry);
   }
 
   private boolean primaryBeats(Registry registry) {

@@ -7,6 +7,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
 import dev.rollcall.protocol.schema.Failures;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Finds out what happened between two views when the store no longer has the changes. Lives as long as its registry.
@@ -28,8 +30,17 @@ public record ViewComparison(Registry registry, long recentMillis, boolean withD
   /** Returns the differences: first the processes that have ended, then those that joined. */
   public List<MembershipChange> changes(MembershipView before, MembershipView after) {
     SortedSet<NodeId> restarted = after.restartedSince(before);
-    List<MembershipChange> changes = ended(before, after, union(before.membersWithout(after), restarted));
-    changes.addAll(joined(after, union(after.membersWithout(before), restarted)));
+    SortedSet<NodeId> ended = union(before.membersWithout(after), restarted);
+    SortedSet<NodeId> joined = union(after.membersWithout(before), restarted);
+    Keys keys = registry.keys();
+    registry.prefetch(reads -> {
+      ended.forEach(node -> Stream.of(keys.node(node), keys.eviction(node), keys.failures(node)).forEach(reads::key));
+      if (withDetails && joined.size() <= FEW) {
+        joined.forEach(node -> reads.key(keys.node(node)));
+      }
+    });
+    List<MembershipChange> changes = ended(before, after, ended);
+    changes.addAll(joined(after, joined));
     return changes;
   }
 

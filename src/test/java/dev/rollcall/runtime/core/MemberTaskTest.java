@@ -1,22 +1,19 @@
 package dev.rollcall.runtime.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.Complaint.Code;
-import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.WayToStore;
 import dev.rollcall.runtime.loop.Deadline;
-import dev.rollcall.store.ReadView;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** A part of a member that fails is tried again, and says why. */
@@ -30,7 +27,6 @@ class MemberTaskTest {
   private final List<Throwable> reasons = new ArrayList<>();
   private RuntimeException failure;
   private int tries;
-  private Supplier<Runnable> reading = () -> MemberTask.NOTHING_READ;
   private final MemberTask task = new MemberTask(context) {
     @Override
     protected long run() {
@@ -42,8 +38,10 @@ class MemberTaskTest {
     }
 
     @Override
-    protected Runnable readAlong(ClockReading began, ReadView snapshot) {
-      return reading.get();
+    protected Optional<SharedPoll> sharedPoll() {
+      return Optional.of(new SharedPoll(reads -> {}, snapshot -> {
+        throw anyFailure;
+      }));
     }
 
     @Override
@@ -111,36 +109,16 @@ class MemberTaskTest {
     assertThat(context.steps.isStoreReachable()).isFalse();
   }
 
-  private Runnable readAlong() {
-    return task.readAlongGuarded(n1.context().reading(), new MemoryStore().snapshot());
-  }
-
   @Test
-  void when_reading_along_fails_then_the_heartbeat_goes_on_and_the_task_reports_the_failure_by_itself() {
-    Runnable fails = () -> {
-      throw anyFailure;
-    };
-    for (Supplier<Runnable> next : List.<Supplier<Runnable>>of(() -> fails, () -> {
-      fails.run();
-      return MemberTask.NOTHING_READ;
-    })) {
-      reading = next;
-      task.deadline.in(POLL);
-      readAlong().run();
-      assertThat(task.deadline.isDue()).isTrue();
-    }
+  void when_a_shared_poll_fails_then_the_others_go_on_and_the_task_reports_the_failure_by_itself() {
+    task.deadline.in(POLL);
+
+    task.sharedPollGuarded().orElseThrow().check().accept(new MemoryStore().snapshot());
+
+    assertThat(task.deadline.isDue()).isTrue();
     assertThat(reasons).isEmpty();
     fails();
     assertThat(reasons).containsExactly(anyFailure);
-  }
-
-  @Test
-  void when_the_store_is_lost_while_a_task_reads_along_then_the_heartbeat_fails() {
-    StoreUnavailableException lost = StoreUnavailableException.withoutStackTrace("a test's failure");
-    reading = () -> {
-      throw lost;
-    };
-    assertThatThrownBy(this::readAlong).isSameAs(lost);
   }
 
   @Test

@@ -1,0 +1,46 @@
+package dev.rollcall.runtime.core;
+
+import dev.rollcall.migration.StepGroup;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.runtime.dispatch.ReliableExecutor;
+import dev.rollcall.runtime.ownership.Owner;
+import dev.rollcall.runtime.ownership.Table;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The tries that wait for a thread of one executor. A thread takes all that have gathered, as far as they fit into one
+ * transaction. So a single try starts at once, and many share the cost of a commit. Guarded by the owner.
+ */
+public final class ReadyTries {
+  private final Owner owner;
+  private final ReliableExecutor executor;
+  private final Consumer<List<Table.Try>> perform;
+  private final int capacity;
+  private final Queue<Table.Try> ready = new ArrayDeque<>();
+
+  /** @param perform performs a group on a thread of the executor, not in a change */
+  public ReadyTries(NodeContext node, Owner owner, ReliableExecutor executor, Consumer<List<Table.Try>> perform) {
+    this.owner = owner;
+    this.executor = executor;
+    this.perform = perform;
+    this.capacity = StepGroup.capacity(node);
+  }
+
+  /** In a change. */
+  public void add(Table.Try attempt) {
+    // The executor has one task for each group that has begun to gather.
+    if (ready.size() % capacity == 0) {
+      owner.later(() -> executor.add(() -> perform.accept(owner.decide(this::takeGroup))));
+    }
+    ready.add(attempt);
+  }
+
+  private List<Table.Try> takeGroup() {
+    return Stream.generate(ready::poll).limit(capacity).takeWhile(Objects::nonNull).toList();
+  }
+}
