@@ -4,8 +4,6 @@ import dev.rollcall.Electorate;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.store.memory.MemorySnapshot;
-import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -14,7 +12,7 @@ import java.util.Set;
 
 /**
  * Checks the conditions of a decision: its node reaches most of its council, and a failed node had enough votes. It is
- * judged by links that are cut for long, and by the store as the transaction found it. Not thread-safe.
+ * judged by links that are cut for long, and by the store just before and after the commit. Not thread-safe.
  */
 final class DecisionChecks {
   private static final Set<String> DECISIONS = Set.of("ElectPrimary", "MarkNodeFailed", "NodeJoinComplete");
@@ -22,14 +20,12 @@ final class DecisionChecks {
   private static final Duration KNOWN = Duration.ofSeconds(10);
 
   private final Fleet fleet;
-  private final MemoryStore store;
   private final boolean probes;
   private final int votes;
   private final Map<String, Violation> violations = new LinkedHashMap<>();
 
-  DecisionChecks(Fleet fleet, MemoryStore store, boolean probes, int votes) {
+  DecisionChecks(Fleet fleet, boolean probes, int votes) {
     this.fleet = fleet;
-    this.store = store;
     this.probes = probes;
     this.votes = votes;
     fleet.afterEachStep(this::check);
@@ -41,12 +37,12 @@ final class DecisionChecks {
   }
 
   private void check(FleetMember member, String action) {
-    MemorySnapshot found = member.store().found();
-    if (!DECISIONS.contains(action) || found == null || member.storeFaults().any()) {
+    FaultyStore.Change change = member.store().committed();
+    if (!DECISIONS.contains(action) || change == null || member.storeFaults().any()) {
       return;
     }
-    Registry before = new Registry(found, fleet.keys());
-    Registry after = new Registry(store.snapshot(), fleet.keys());
+    Registry before = new Registry(change.before(), fleet.keys());
+    Registry after = new Registry(change.after(), fleet.keys());
     boolean decided = before.viewNumber() != after.viewNumber() || before.primary().term() != after.primary().term();
     if (!decided) {
       return;

@@ -11,9 +11,10 @@ import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.DelayedStore;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemorySnapshot;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -21,20 +22,22 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
 
 /**
- * One process's way to the shared store, with the faults of its node. It keeps the rules of {@link Store}. While a call
- * takes time, or the process is paused in the middle of it, all other processes go on. Not thread-safe.
+ * One process's way to the shared store, with its node's latency and faults. It keeps the rules of {@link Store}. While
+ * a call takes time, or the process is paused in the middle of it, all other processes go on. Not thread-safe.
  */
-final class FaultyStore implements Store {
+final class FaultyStore implements Store, DelayedStore.Timer {
   private static final Duration NO_TIMEOUT = Duration.ofDays(10_000);
   /** The longest delay of a late commit. */
   private static final long LATE_NANOS = Duration.ofSeconds(4).toNanos();
-  private static final Set<String> READS = Set.of("get", "getAll", "getRange");
+  private static final Set<String> READS = Set.of("get", "getAll", "getRange", "prefetch");
   private static final Set<String> WRITES =
       Set.of("set", "clear", "clearRange", "add", "setVersionstampedKey", "addWriteConflict");
 
@@ -46,8 +49,16 @@ final class FaultyStore implements Store {
   private final List<Semaphore> stopped = new ArrayList<>();
   /** Commits that the store has not received yet, though the process was told that their outcome is unknown. */
   private final List<Transaction> late = new ArrayList<>();
-  private MemorySnapshot found;
+  /** Null until the link first has latency. */
+  private DelayedStore delayed;
+  private MemorySnapshot atWakeUp;
+  private Change beforeSleep;
+  private Change committed;
+  private boolean committingLate;
   private boolean ended;
+
+  /** The store just before and just after a commit. */
+  record Change(MemorySnapshot before, MemorySnapshot after) {}
 
   FaultyStore(Fleet fleet, FleetMember member, SplittableRandom random) {
     this.fleet = fleet;
@@ -64,24 +75,62 @@ final class FaultyStore implements Store {
 
   @Override
   public Transaction begin(Duration timeout) {
-    long deadline = fleet.time().nowNanos() + timeout.toNanos();
+    if (delayed == null && !latency().equals(Latency.NONE)) {
+      delayed = new DelayedStore(fleet.way(), this::latency, this);
+    }
+    long deadline = nanos() + timeout.toNanos();
+    return begin(deadline,
+        () -> delayed == null ? fleet.way().begin() : delayed.begin(Duration.ofNanos(deadline - nanos())));
+  }
+
+  @Override
+  public Optional<Transaction> beginSpeculative(Duration timeout) {
+    return Optional.ofNullable(delayed).flatMap(client -> client.beginSpeculative(timeout))
+        .map(transaction -> begin(nanos() + timeout.toNanos(), () -> transaction));
+  }
+
+  private Transaction begin(long deadline, Supplier<Transaction> underneath) {
     if (!late.isEmpty()) {
       List.copyOf(late).forEach(this::commitLate);
     }
     call(deadline);
-    found = fleet.store().snapshot();
-    Transaction transaction = fleet.way().begin();
-    return faults.any() || fleet.keepsWatches() ? proxy(Transaction.class, new Calls(transaction, deadline))
-        : transaction;
+    Transaction transaction = travel(deadline, underneath);
+    return delayed != null || faults.any() || fleet.keepsWatches()
+        ? proxy(Transaction.class, new Calls(transaction, deadline)) : transaction;
+  }
+
+  /** A late commit has travelled already. */
+  private Latency latency() {
+    return committingLate ? Latency.NONE : faults.readVersion.isZero() ? member.latency()
+        : new Latency(member.latency().roundTrip(), member.latency().readVersion().plus(faults.readVersion));
+  }
+
+  @Override
+  public long nanos() {
+    return fleet.time().nowNanos();
+  }
+
+  /** A commit is applied between the sleeps for its request and its reply, while nothing else runs. */
+  @Override
+  public void sleep(long nanos) {
+    Change own = new Change(atWakeUp, fleet.store().snapshot());
+    fleet.time().sleep(nanos);
+    beforeSleep = own;
+    atWakeUp = fleet.store().snapshot();
+  }
+
+  @Override
+  public void after(long nanos, Runnable action) {
+    fleet.time().at(nanos() + nanos, action);
   }
 
   FaultyWatches watches() {
     return watches;
   }
 
-  /** Returns what the latest transaction found in the store; null if that is unknown. */
-  MemorySnapshot found() {
-    return found;
+  /** Returns the effect of the commit that returned last; null unless it is known to have written. */
+  Change committed() {
+    return committed;
   }
 
   /** The time of one call; fails if the store cannot be reached at its end. */
@@ -95,12 +144,27 @@ final class FaultyStore implements Store {
       fleet.struck(ScheduledAction.SLOW_STORE);
       fleet.time().sleep(delay);
     }
+    receive(deadline);
+  }
+
+  private void receive(long deadline) {
     awaitResumption();
     if (ended || member.isCut()) {
       throw StoreUnavailableException.withoutStackTrace(member.node() + " is cut off from the store");
     }
     if (fleet.time().nowNanos() > deadline) {
       throw StoreUnavailableException.withoutStackTrace("the store did not answer " + member.node() + " in time");
+    }
+  }
+
+  private <T> T travel(long deadline, Supplier<T> request) {
+    long sent = nanos();
+    try {
+      return request.get();
+    } finally {
+      if (nanos() > sent) {
+        receive(deadline);
+      }
     }
   }
 
@@ -122,11 +186,13 @@ final class FaultyStore implements Store {
   /** The process is dead: none of its calls has an effect any more, but for commits that are on their way. */
   void end() {
     ended = true;
+    Optional.ofNullable(delayed).ifPresent(DelayedStore::close);
     goOn();
   }
 
   private CommitOutcome commit(Transaction transaction, boolean writes, long deadline) {
     call(deadline);
+    committed = null;
     if (writes && strikes(CONFLICT_COMMITS)) {
       transaction.close();
       return CommitOutcome.Conflict.INSTANCE;
@@ -137,19 +203,23 @@ final class FaultyStore implements Store {
     }
     if (writes && strikes(UNKNOWN_COMMITTED_LATER)) {
       late.add(transaction);
-      fleet.time().at(fleet.time().nowNanos() + random.nextLong(LATE_NANOS), () -> commitLate(transaction));
+      after(random.nextLong(LATE_NANOS), () -> commitLate(transaction));
       return CommitOutcome.Unknown.INSTANCE;
     }
+    long sent = nanos();
+    MemorySnapshot before = fleet.store().snapshot();
     CommitOutcome outcome = transaction.tryCommit();
-    if (!writes || !(outcome instanceof CommitOutcome.Committed)) {
-      return outcome;
-    }
-    return strikes(UNKNOWN_COMMITTED) || !isAnswered(deadline) ? CommitOutcome.Unknown.INSTANCE : outcome;
+    Change change = nanos() > sent ? beforeSleep : new Change(before, fleet.store().snapshot());
+    boolean applied = writes && outcome instanceof CommitOutcome.Committed;
+    boolean answered = (nanos() == sent || succeeds(() -> receive(deadline)))
+        && (!applied || (!strikes(UNKNOWN_COMMITTED) && succeeds(() -> call(deadline))));
+    committed = applied && answered ? change : null;
+    return answered ? outcome : CommitOutcome.Unknown.INSTANCE;
   }
 
-  private boolean isAnswered(long deadline) {
+  private static boolean succeeds(Runnable call) {
     try {
-      call(deadline);
+      call.run();
       return true;
     } catch (StoreUnavailableException e) {
       return false;
@@ -158,7 +228,9 @@ final class FaultyStore implements Store {
 
   private void commitLate(Transaction transaction) {
     if (late.remove(transaction)) {
+      committingLate = true;
       transaction.tryCommit();
+      committingLate = false;
       transaction.close();
     }
   }
@@ -196,7 +268,7 @@ final class FaultyStore implements Store {
       } else if (name.equals("tryCommit")) {
         return FaultyStore.this.commit((Transaction) target, writes, deadline);
       } else if (name.equals("watch")) {
-        return watches.add(((Transaction) target).watch((Bytes) arguments[0]), faults.any());
+        return watches.add(travel(deadline, () -> ((Transaction) target).watch((Bytes) arguments[0])), faults.any());
       } else if (name.equals("snapshot")) {
         return proxy(ReadView.class, new Calls(((Transaction) target).snapshot(), deadline));
       } else if (name.equals("close") && late.contains(target)) {
@@ -205,10 +277,14 @@ final class FaultyStore implements Store {
         call(deadline);
       }
       writes |= WRITES.contains(name);
+      return travel(deadline, () -> forward(method, arguments));
+    }
+
+    private Object forward(Method method, Object[] arguments) {
       try {
         return method.invoke(target, arguments);
-      } catch (InvocationTargetException e) {
-        throw e.getCause();
+      } catch (ReflectiveOperationException e) {
+        throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
       }
     }
   }
@@ -220,16 +296,21 @@ final class FaultyStore implements Store {
   static final class Faults {
     private final Map<ScheduledAction, Double> rates = new EnumMap<>(ScheduledAction.class);
     private long latencyNanos;
+    private Duration readVersion = Duration.ZERO;
     private int callsUntilPause;
 
     /** Returns whether calls to the store must be looked at one by one. */
     boolean any() {
-      return latencyNanos > 0 || callsUntilPause > 0 || !rates.isEmpty();
+      return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty();
     }
 
     /** Has each call take this long at most; zero for no time. */
     void delay(Duration latency) {
       latencyNanos = latency.toNanos();
+    }
+
+    void delayReadVersions(Duration delay) {
+      readVersion = delay;
     }
 
     /** Pauses the process just before this call from now. */
@@ -246,6 +327,7 @@ final class FaultyStore implements Store {
     void heal() {
       rates.clear();
       latencyNanos = 0;
+      readVersion = Duration.ZERO;
       callsUntilPause = 0;
     }
   }

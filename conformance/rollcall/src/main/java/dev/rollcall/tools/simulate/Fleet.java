@@ -136,6 +136,7 @@ public final class Fleet {
    */
   FleetMember replace(FleetMember earlier) {
     FleetMember member = new FleetMember(this, earlier.node(), config, settings, random.split());
+    member.latency(earlier.latency());
     members.add(member);
     byNode.put(member.node(), member);
     return member;

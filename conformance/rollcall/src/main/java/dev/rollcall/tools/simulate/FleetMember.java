@@ -10,6 +10,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.PrimaryFence;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -24,6 +25,7 @@ public final class FleetMember {
   private final FaultyStore.Faults storeFaults = new FaultyStore.Faults();
   private MembershipConfig config;
   private MemberSettings settings;
+  private Latency latency = Latency.NONE;
   private SimulatedProcess process;
   private boolean paused;
   private boolean suspended;
@@ -169,6 +171,18 @@ public final class FleetMember {
     if (process != null) {
       process.wake();
     }
+  }
+
+  /** Sets the latency of the node's link to the store. It is no fault, so it lasts until it is set again. */
+  public void latency(Latency latency) {
+    this.latency = latency;
+    if (!latency.equals(Latency.NONE)) {
+      fleet.time().allowSleep();
+    }
+  }
+
+  Latency latency() {
+    return latency;
   }
 
   /** Takes the store away from the node, also from processes that start later. */

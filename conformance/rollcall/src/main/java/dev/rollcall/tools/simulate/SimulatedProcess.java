@@ -14,6 +14,7 @@ import dev.rollcall.Tags;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Host;
 import java.time.Duration;
@@ -90,15 +91,18 @@ final class SimulatedProcess {
       }
     }, fleet.applications().map(all -> all.ofLease(this, application)).orElse(MembershipListener.SILENT),
         application == null ? ActorListener.SILENT : application);
+    Executor inline = Runnable::run;
+    Executor threads = this::inBackground;
     if (application != null) {
-      Executor threads = this::inBackground;
       return new MemberEnvironment(recorder, recorder, metrics(), threads,
           isSerial ? Optional.empty() : Optional.of(threads), threads, threads, threads, threads, threads,
           tries -> tries < MOST_TRIES, fleet.probes(member), new LeastLoaded(), true,
           () -> CompletableFuture.completedFuture(null), random::nextDouble, this::wake, () -> runTimersIn(0));
     }
+    // Inline, the round trips of a request would hold up the driver, as they never do with real threads.
+    Executor workers = task -> (member.latency().equals(Latency.NONE) ? inline : threads).execute(task);
     return new MemberEnvironment(heard ? recorder : MembershipListener.SILENT, heard ? recorder : ActorListener.SILENT,
-        metrics(), Runnable::run, Runnable::run, Runnable::run, tries -> false,
+        metrics(), inline, workers, inline, tries -> false,
         fleet.probes(member), new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null),
         random::nextDouble, this::wake);
   }

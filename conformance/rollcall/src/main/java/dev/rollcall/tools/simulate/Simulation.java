@@ -86,7 +86,7 @@ public final class Simulation {
       fleet.probeNobody();
     }
     this.invariants = new FleetInvariants(fleet);
-    this.decisions = new DecisionChecks(fleet, store, schedule.probes(), schedule.votes());
+    this.decisions = new DecisionChecks(fleet, schedule.probes(), schedule.votes());
     fleet.afterEachRun(this::examine);
     this.clients = new FencedClients(fleet, schedule.seed());
     this.steps = new ScheduleSteps(fleet);

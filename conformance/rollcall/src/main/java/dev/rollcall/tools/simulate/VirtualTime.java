@@ -24,6 +24,7 @@ public final class VirtualTime {
   private final PriorityQueue<Appointment> appointments = new PriorityQueue<>();
   private final Semaphore finished = new Semaphore(0);
   private boolean sleepers;
+  private boolean maySleep;
   private Throwable failure;
   private long nowNanos;
   private long endNanos;
@@ -62,7 +63,7 @@ public final class VirtualTime {
     appointments.add(new Appointment(Math.max(atNanos, nowNanos), made++, action, null));
   }
 
-  /** Allows appointments to sleep. Each {@link #pass} then costs some microseconds more. */
+  /** Allows appointments to sleep from the next {@link #pass} on, which then costs some microseconds more. */
   public void allowSleep() {
     sleepers = true;
   }
@@ -76,10 +77,15 @@ public final class VirtualTime {
 
   /** Lets the others go on until one of them calls {@link #wake} for this sleeper. */
   void sleep(Semaphore self) {
-    if (!sleepers) {
-      throw new IllegalStateException("call allowSleep before an appointment sleeps");
+    if (!maySleep) {
+      throw new IllegalStateException("only an appointment may sleep, and only if allowSleep was called before pass");
     }
-    THREADS.execute(this::keepAppointments);
+    // A sleeper that is next, often this one, needs no other thread to wake it.
+    if (!appointments.isEmpty() && appointments.peek().sleeper != null && appointments.peek().atNanos <= endNanos) {
+      keepUntilEnd();
+    } else {
+      THREADS.execute(this::keepAppointments);
+    }
     self.acquireUninterruptibly();
   }
 
@@ -91,8 +97,10 @@ public final class VirtualTime {
   public void pass(Duration time) {
     endNanos = nowNanos + time.toNanos();
     if (sleepers) {
+      maySleep = true;
       THREADS.execute(this::keepAppointments);
       finished.acquireUninterruptibly();
+      maySleep = false;
       if (failure != null) {
         throw new IllegalStateException("an appointment failed at " + now(), failure);
       }

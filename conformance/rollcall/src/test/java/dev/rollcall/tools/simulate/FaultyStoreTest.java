@@ -1,0 +1,123 @@
+package dev.rollcall.tools.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A simulated link with a round trip of 100 ms. A write has its version at 100, its read at 200, its reply at 300. */
+@Timeout(60)
+class FaultyStoreTest {
+  private static final Bytes KEY = Bytes.utf8("key");
+  private static final Bytes OTHER = Bytes.utf8("other");
+  private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+  private final Fleet fleet = new Fleet(Fleet.newStore(), MembershipConfig.DEFAULT,
+      MemberSettings.of(MembershipConfig.DEFAULT), Fleet.Listener.SILENT, 1);
+  private final FleetMember member = fleet.add();
+  private final FaultyStore store = new FaultyStore(fleet, member, new SplittableRandom(1));
+  private final List<String> results = new ArrayList<>();
+
+  @BeforeEach
+  void setLatency() {
+    member.latency(new Latency(Duration.ofMillis(100), Duration.ZERO));
+  }
+
+  private void at(long millis, Runnable action) {
+    fleet.time().at(Duration.ofMillis(millis).toNanos(), action);
+  }
+
+  private void write(Supplier<Transaction> begin) {
+    String result;
+    try (Transaction transaction = begin.get()) {
+      transaction.snapshot().prefetch(reads -> List.of(KEY, OTHER).forEach(reads::key));
+      transaction.get(KEY);
+      transaction.get(OTHER);
+      transaction.set(KEY, KEY);
+      result = transaction.tryCommit().getClass().getSimpleName();
+    } catch (StoreUnavailableException e) {
+      result = "Unavailable";
+    }
+    results.add(result + " at " + fleet.time().now().toMillis());
+  }
+
+  private List<String> run() {
+    at(0, () -> write(() -> store.begin(TIMEOUT)));
+    fleet.time().pass(Duration.ofSeconds(10));
+    return results;
+  }
+
+  private Bytes stored() {
+    return fleet.store().snapshot().get(KEY);
+  }
+
+  @Test
+  void a_slow_read_version_delays_all_but_speculative_transactions() {
+    at(500, () -> member.storeFaults().delayReadVersions(Duration.ofSeconds(1)));
+    at(1000, () -> write(() -> store.beginSpeculative(TIMEOUT).orElseThrow()));
+    at(2000, () -> write(store::begin));
+    assertThat(run()).containsExactly("Committed at 300", "Committed at 1200", "Committed at 3300");
+  }
+
+  @Test
+  void a_process_that_is_killed_during_a_read_commits_nothing() {
+    at(150, store::end);
+    assertThat(run()).containsExactly("Unavailable at 200");
+    assertThat(stored()).isNull();
+    assertThat(store.beginSpeculative(TIMEOUT)).isEmpty();
+  }
+
+  @Test
+  void a_commit_that_was_sent_before_a_cut_arrives_without_a_reply() {
+    at(210, member::cut);
+    assertThat(run()).containsExactly("Unknown at 300");
+    assertThat(stored()).isEqualTo(KEY);
+    assertThat(store.committed()).isNull();
+  }
+
+  @Test
+  void a_paused_process_gets_its_reply_when_it_resumes() {
+    member.start();
+    at(210, member::pause);
+    at(1000, member::resume);
+    at(1000, store::goOn);
+    assertThat(run()).containsExactly("Committed at 1000");
+  }
+
+  @Test
+  void a_late_commit_is_applied_before_the_next_transaction_begins() {
+    member.storeFaults().set(ScheduledAction.UNKNOWN_COMMITTED_LATER, 1);
+    at(201, () -> results.add("stored " + stored()));
+    at(202, () -> store.beginSpeculative(TIMEOUT).orElseThrow().close());
+    at(202, () -> results.add("stored " + stored()));
+    assertThat(run()).containsExactly("Unknown at 200", "stored null", "stored key");
+  }
+
+  @Test
+  void the_change_of_a_commit_leaves_out_what_others_commit_during_its_round_trip() {
+    Bytes third = Bytes.utf8("third");
+    at(240, () -> fleet.store().run(transaction -> transaction.set(third, KEY)));
+    at(260, () -> fleet.store().run(transaction -> transaction.set(third, OTHER)));
+    run();
+    assertThat(store.committed().before().getAll(List.of(KEY, third))).containsExactly(null, KEY);
+    assertThat(store.committed().after().getAll(List.of(KEY, third))).containsExactly(KEY, KEY);
+  }
+
+  @Test
+  void a_round_trip_outside_an_appointment_is_refused() {
+    assertThatIllegalStateException().isThrownBy(store::begin).withMessageContaining("only an appointment may sleep");
+  }
+}
