@@ -59,4 +59,16 @@ class MemberSettingsTest {
   private static void refused(Runnable settings, String message) {
     assertThatIllegalArgumentException().isThrownBy(settings::run).withMessageStartingWith(message);
   }
+
+  @Test
+  void round_trips_lengthen_the_bounds_once_they_exceed_the_slots() {
+    Duration second = Duration.ofSeconds(1);
+    Duration slots = DEFAULTS.electionSlot().multipliedBy(4);
+    assertThat(DEFAULTS.failoverBound(CONFIG, Duration.ofMillis(2))).isEqualTo(DEFAULTS.failoverBound(CONFIG));
+    assertThat(DEFAULTS.recoveryBound(CONFIG, 1, Duration.ofMillis(2))).isEqualTo(DEFAULTS.recoveryBound(CONFIG, 1));
+    assertThat(DEFAULTS.failoverBound(CONFIG, second))
+        .isEqualTo(DEFAULTS.failoverBound(CONFIG).minus(slots).plusSeconds(24));
+    assertThat(DEFAULTS.recoveryBound(CONFIG, 1, second))
+        .isEqualTo(DEFAULTS.recoveryBound(CONFIG, 1).minus(slots).plusSeconds(80));
+  }
 }

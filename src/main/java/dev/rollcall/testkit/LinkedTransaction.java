@@ -1,125 +1,56 @@
 package dev.rollcall.testkit;
 
 import dev.rollcall.store.Bytes;
-import dev.rollcall.store.CommitOutcome;
-import dev.rollcall.store.KeyRange;
-import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import org.jspecify.annotations.Nullable;
 
-/** A transaction of a {@link StoreLink}. Reads and the commit cross the link; writes are buffered, as in any client. */
-final class LinkedTransaction implements Transaction {
-  private final Transaction transaction;
+/**
+ * The calls of a transaction of a {@link StoreLink}, or of its snapshot view. Reads and the commit cross the link;
+ * writes are buffered, as in any client.
+ */
+final class LinkedTransaction implements InvocationHandler {
+  private final ReadView target;
   private final StoreLink.Passage passage;
-  private final ReadView reads;
   private boolean writes;
 
-  LinkedTransaction(Transaction transaction, StoreLink.Passage passage) {
-    this.transaction = transaction;
+  private LinkedTransaction(ReadView target, StoreLink.Passage passage) {
+    this.target = target;
     this.passage = passage;
-    this.reads = new Reads(transaction, passage);
   }
 
-  private record Reads(ReadView view, StoreLink.Passage passage) implements ReadView {
-    @Override
-    public @Nullable Bytes get(Bytes key) {
-      passage.reach();
-      return view.get(key);
+  static <T extends ReadView> T of(Class<T> type, T target, StoreLink.Passage passage) {
+    return type.cast(
+        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new LinkedTransaction(target, passage)));
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+    switch (method.getName()) {
+      case "get", "getAll", "getRange", "prefetch", "watch" -> passage.reach();
+      case "set", "clear", "clearRange", "add", "setVersionstampedKey", "addWriteConflict" -> writes = true;
+      default -> {}
     }
-
-    @Override
-    public List<KeyValue> getRange(KeyRange range, int limit, boolean reverse) {
-      passage.reach();
-      return view.getRange(range, limit, reverse);
-    }
-  }
-
-  @Override
-  public @Nullable Bytes get(Bytes key) {
-    return reads.get(key);
-  }
-
-  @Override
-  public List<KeyValue> getRange(KeyRange range, int limit, boolean reverse) {
-    return reads.getRange(range, limit, reverse);
-  }
-
-  @Override
-  public ReadView snapshot() {
-    return new Reads(transaction.snapshot(), passage);
-  }
-
-  private Transaction write() {
-    writes = true;
-    return transaction;
-  }
-
-  @Override
-  public void set(Bytes key, Bytes value) {
-    write().set(key, value);
-  }
-
-  @Override
-  public void clear(Bytes key) {
-    write().clear(key);
-  }
-
-  @Override
-  public void clearRange(KeyRange range) {
-    write().clearRange(range);
-  }
-
-  @Override
-  public void add(Bytes key, long delta) {
-    write().add(key, delta);
-  }
-
-  @Override
-  public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
-    write().setVersionstampedKey(prefix, suffix, value);
-  }
-
-  @Override
-  public void addReadConflict(KeyRange range) {
-    transaction.addReadConflict(range);
-  }
-
-  @Override
-  public void addReadConflict(Bytes key) {
-    transaction.addReadConflict(key);
-  }
-
-  @Override
-  public void addWriteConflict(KeyRange range) {
-    write().addWriteConflict(range);
-  }
-
-  @Override
-  public void addWriteConflict(Bytes key) {
-    write().addWriteConflict(key);
-  }
-
-  @Override
-  public CompletableFuture<Void> watch(Bytes key) {
-    passage.reach();
-    return passage.relay(transaction.watch(key));
-  }
-
-  @Override
-  public CommitOutcome tryCommit() {
     try {
-      return passage.commit(transaction, writes);
+      return switch (method.getName()) {
+        case "equals" -> proxy == arguments[0];
+        case "snapshot" -> of(ReadView.class, ((Transaction) target).snapshot(), passage);
+        case "watch" -> passage.relay(((Transaction) target).watch((Bytes) arguments[0]));
+        case "commit" -> InvocationHandler.invokeDefault(proxy, method, arguments);
+        case "tryCommit" -> passage.commit((Transaction) target, writes);
+        default -> method.invoke(target, arguments);
+      };
+    } catch (InvocationTargetException e) {
+      throw e.getTargetException();
     } finally {
-      close();
+      if (method.getName().equals("tryCommit") || method.getName().equals("close")) {
+        ((Transaction) target).close();
+        passage.end();
+      }
     }
-  }
-
-  @Override
-  public void close() {
-    transaction.close();
-    passage.end();
   }
 }

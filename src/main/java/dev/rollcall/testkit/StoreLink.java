@@ -4,6 +4,8 @@ import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.DelayedStore;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,8 +32,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoreLink implements Store {
   private static final long UNLIMITED = Long.MAX_VALUE;
 
-  private final Store store;
+  private final DelayedStore store;
   private final Object lock = new Object();
+  volatile Latency latency = Latency.NONE;
 
   // Guarded by the lock.
   private Mode mode = Mode.HEALTHY;
@@ -48,7 +51,12 @@ public final class StoreLink implements Store {
 
   /** Creates a healthy link. Closing it does not close {@code store}. */
   public StoreLink(Store store) {
-    this.store = Objects.requireNonNull(store, "store");
+    this.store = new DelayedStore(Objects.requireNonNull(store, "store"), () -> latency, new RealTime());
+  }
+
+  /** Delays round trips as a {@link DelayedStore} does. Faults and healing leave the latency as it is. */
+  public void setLatency(Latency latency) {
+    this.latency = Objects.requireNonNull(latency, "latency");
   }
 
   /**
@@ -101,6 +109,7 @@ public final class StoreLink implements Store {
   @Override
   public void close() {
     change(Mode.CLOSED, Duration.ZERO);
+    store.close();
   }
 
   static Duration requirePositive(String what, Duration time) {
@@ -198,12 +207,37 @@ public final class StoreLink implements Store {
 
   @Override
   public Transaction begin() {
-    return new Passage(UNLIMITED).begin(store::begin);
+    return new Passage(UNLIMITED).begin(null, store::begin);
   }
 
   @Override
   public Transaction begin(Duration timeout) {
-    return new Passage(TimeUnit.NANOSECONDS.convert(timeout)).begin(() -> store.begin(timeout));
+    return new Passage(TimeUnit.NANOSECONDS.convert(timeout)).begin(null, () -> store.begin(timeout));
+  }
+
+  @Override
+  public Optional<Transaction> beginSpeculative(Duration timeout) {
+    Passage passage = new Passage(TimeUnit.NANOSECONDS.convert(timeout));
+    return store.beginSpeculative(timeout).map(begun -> passage.begin(begun, () -> begun));
+  }
+
+  private final class RealTime implements DelayedStore.Timer {
+    @Override
+    public long nanos() {
+      return System.nanoTime();
+    }
+
+    @Override
+    public void sleep(long nanos) {
+      synchronized (lock) {
+        waitWhile(() -> mode != Mode.CLOSED, nanos);
+      }
+    }
+
+    @Override
+    public void after(long nanos, Runnable action) {
+      new CompletableFuture<Boolean>().completeOnTimeout(true, nanos, TimeUnit.NANOSECONDS).thenRun(action);
+    }
   }
 
   /** Takes the calls of one transaction through the link. */
@@ -215,8 +249,8 @@ public final class StoreLink implements Store {
       this.timeoutNanos = timeoutNanos;
     }
 
-    private Transaction begin(Supplier<Transaction> underneath) {
-      Transaction transaction = null;
+    private Transaction begin(@Nullable Transaction begun, Supplier<Transaction> underneath) {
+      Transaction transaction = begun;
       try {
         synchronized (lock) {
           requireOpen();
@@ -224,7 +258,7 @@ public final class StoreLink implements Store {
         reach();
         transaction = underneath.get();
         delay();
-        return new LinkedTransaction(transaction, this);
+        return LinkedTransaction.of(Transaction.class, transaction, this);
       } catch (RuntimeException e) {
         if (transaction != null) {
           transaction.close();

@@ -8,6 +8,7 @@ import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.RunningMember;
 import dev.rollcall.store.Store;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ public final class TestCluster implements AutoCloseable {
   private final ClusterReport report = new ClusterReport(name, nodes, observers);
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile Duration timeout = DEFAULT_TIMEOUT;
+  private volatile Latency latency = Latency.NONE;
 
   /** What runs on a node. It is started again at each {@linkplain TestNode#restart restart}. */
   @FunctionalInterface
@@ -97,6 +99,12 @@ public final class TestCluster implements AutoCloseable {
    */
   public void setTimeout(Duration timeout) {
     this.timeout = StoreLink.requirePositive("the timeout", timeout);
+  }
+
+  /** Sets the latency of all nodes, including those that start later; see {@link StoreLink#setLatency}. */
+  public void setLatency(Latency latency) {
+    this.latency = Objects.requireNonNull(latency, "latency");
+    nodes.forEach(node -> node.setLatency(latency));
   }
 
   /** Returns the name of the cluster, which is generated. */
@@ -170,7 +178,7 @@ public final class TestCluster implements AutoCloseable {
     TestNode node;
     try {
       requireOpen();
-      node = new TestNode(this, id, Objects.requireNonNull(application, "application"));
+      node = new TestNode(this, id, Objects.requireNonNull(application, "application"), latency);
     } catch (RuntimeException | Error e) {
       ids.remove(id);
       throw e;

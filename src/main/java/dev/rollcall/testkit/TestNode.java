@@ -5,6 +5,7 @@ import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.RunningMember;
 import dev.rollcall.store.Store;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -30,15 +31,16 @@ public final class TestNode {
   private record Run(RunningMember member, StoreLink link, PausableClock clock, AtomicBoolean crashed) {}
 
   /** Starts the first process, which begins to join. */
-  TestNode(TestCluster cluster, NodeId id, TestCluster.Application application) {
+  TestNode(TestCluster cluster, NodeId id, TestCluster.Application application, Latency latency) {
     this.cluster = cluster;
     this.id = id;
     this.application = application;
-    this.run = new AtomicReference<>(launch());
+    this.run = new AtomicReference<>(launch(latency));
   }
 
-  private Run launch() {
+  private Run launch(Latency latency) {
     StoreLink link = new StoreLink(cluster.store());
+    link.setLatency(latency);
     PausableClock clock = new PausableClock();
     ClusterMember.Builder builder = ClusterMember.builder(cluster.name(), id, link).config(cluster.config())
         .clock(clock::nanos).wallClock(clock::instant).warmUp(false);
@@ -78,6 +80,11 @@ public final class TestNode {
   /** Returns the store as the node's latest process sees it, with the same faults as for its member. */
   public Store store() {
     return run().link();
+  }
+
+  /** Sets the latency of the node's link, also after a restart; see {@link StoreLink#setLatency}. */
+  public void setLatency(Latency latency) {
+    link().setLatency(latency);
   }
 
   /** Cuts the node off from the store; see {@link StoreLink#cutOff}. */
@@ -180,7 +187,7 @@ public final class TestNode {
   public void restart() {
     cluster.requireOpen();
     stop();
-    Run replaced = run.getAndSet(launch());
+    Run replaced = run.getAndSet(launch(link().latency));
     // Another thread may have restarted the node meanwhile.
     stop(Objects.requireNonNull(replaced));
   }

@@ -57,7 +57,7 @@ public record RecoveryOptions(
   }
 
   public Stream<Schedule> schedules() {
-    return IntStream.range(0, histories).mapToObj(this::schedule);
+    return IntStream.range(0, histories).mapToObj(this::schedule).map(ScheduleGenerator::withLatency);
   }
 
   private Schedule schedule(int index) {

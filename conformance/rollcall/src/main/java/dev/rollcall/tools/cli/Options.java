@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Store;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.simulate.MemberActions;
+import dev.rollcall.tools.simulate.Schedule;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +72,22 @@ final class Options {
         description = "The cluster's failureTimeout, longer than a lease (default: ${DEFAULT-VALUE}).")
     @Range(Range.FAILURE_TIMEOUT)
     Duration failureTimeout;
+  }
+
+  static final class Links {
+    @Option(names = "--round-trip", paramLabel = "TIME", description = "Round trip of all links (default: random).")
+    @Range("0s..1m")
+    private Duration roundTrip;
+
+    @Option(names = "--read-version", paramLabel = "TIME",
+        description = "Extra delay of read versions. If only this or --round-trip is given, the other is 0s.")
+    @Range("0s..1m")
+    private Duration readVersion;
+
+    Schedule apply(Schedule schedule) {
+      return roundTrip == null && readVersion == null ? schedule : schedule.withLinks(List.of(new Latency(
+          roundTrip == null ? Duration.ZERO : roundTrip, readVersion == null ? Duration.ZERO : readVersion)));
+    }
   }
 
   static final class Settings {

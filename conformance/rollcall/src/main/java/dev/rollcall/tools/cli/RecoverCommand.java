@@ -83,6 +83,9 @@ final class RecoverCommand implements Callable<Integer> {
   private boolean timeline;
 
   @Mixin
+  private Options.Links latency;
+
+  @Mixin
   private Options.Threads threads;
 
   @Mixin
@@ -134,7 +137,7 @@ final class RecoverCommand implements Callable<Integer> {
     List<RecoveryRow.Result> results = new ArrayList<>();
     SimulationRuns runs = new SimulationRuns(MemberActions.STANDARD, false);
     try (Progress progress = Workspace.progress("recover", histories)) {
-      runs.run(threads.threads(), options.schedules().iterator(), result -> {
+      runs.run(threads.threads(), options.schedules().map(latency::apply).iterator(), result -> {
         results.add(RecoveryRow.Result.of(result, limit(result)));
         if (!isFine(result)) {
           failed.add(result);
@@ -163,7 +166,7 @@ final class RecoverCommand implements Callable<Integer> {
     rows.forEach(row -> add(table, row));
     table.lines().forEach(System.out::println);
     if (timeline) {
-      options.schedules().forEach(schedule -> {
+      options.schedules().map(latency::apply).forEach(schedule -> {
         System.out.println("History of " + describe(schedule));
         FailedSchedules.print(new Simulation(schedule, MemberActions.STANDARD, true).run());
       });

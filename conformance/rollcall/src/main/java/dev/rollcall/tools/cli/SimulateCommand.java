@@ -109,6 +109,9 @@ final class SimulateCommand implements Callable<Integer> {
   private Options.Guard guard;
 
   @Mixin
+  private Options.Links latency;
+
+  @Mixin
   private Options.Threads threads;
 
   @Mixin
@@ -128,13 +131,13 @@ final class SimulateCommand implements Callable<Integer> {
       throw new BadInputException("--save writes the schedule of one seed: give --seed, too");
     }
     if (file != null) {
-      Schedule schedule = ScheduleFile.read(file.toString(), TextFile.read(file));
+      Schedule schedule = latency.apply(ScheduleFile.read(file.toString(), TextFile.read(file)));
       schedule.beyondAssumptions().forEach(beyond -> System.out.println(
           "This schedule goes beyond what the protocol assumes, so a violation need not be a bug: "
               + beyond));
       return one(schedule, actions);
     } else if (seed != null) {
-      Schedule schedule = generator.generate(seed);
+      Schedule schedule = latency.apply(generator.generate(seed));
       if (save != null) {
         Files.writeString(save, ScheduleFile.write(schedule));
         System.out.println("Schedule: " + save);
@@ -200,7 +203,7 @@ final class SimulateCommand implements Callable<Integer> {
       Consumer<SimulationResult> each) throws IOException {
     long began = System.nanoTime();
     try (Progress progress = Workspace.progress("simulate", count)) {
-      runs.run(threads.threads(), schedules.iterator(), result -> {
+      runs.run(threads.threads(), schedules.map(latency::apply).iterator(), result -> {
         each.accept(result);
         progress.at("schedules", runs.failures().size() + " failed");
         progress.done("");

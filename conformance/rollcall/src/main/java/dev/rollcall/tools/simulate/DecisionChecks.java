@@ -43,8 +43,7 @@ final class DecisionChecks {
     }
     Registry before = new Registry(change.before(), fleet.keys());
     Registry after = new Registry(change.after(), fleet.keys());
-    boolean decided = before.viewNumber() != after.viewNumber() || before.primary().term() != after.primary().term();
-    if (!decided) {
+    if (before.viewNumber() == after.viewNumber() && before.primary().term() == after.primary().term()) {
       return;
     }
     Electorate electorate = before.electorate(votes);

@@ -15,6 +15,7 @@ import dev.rollcall.store.memory.DelayedStore;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemorySnapshot;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -79,8 +80,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
       delayed = new DelayedStore(fleet.way(), this::latency, this);
     }
     long deadline = nanos() + timeout.toNanos();
-    return begin(deadline,
-        () -> delayed == null ? fleet.way().begin() : delayed.begin(Duration.ofNanos(deadline - nanos())));
+    return begin(deadline, delayed == null ? fleet.way()::begin : () -> delayed.begin(timeout));
   }
 
   @Override
@@ -90,19 +90,18 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   }
 
   private Transaction begin(long deadline, Supplier<Transaction> underneath) {
-    if (!late.isEmpty()) {
-      List.copyOf(late).forEach(this::commitLate);
-    }
+    List.copyOf(late).forEach(this::commitLate);
     call(deadline);
-    Transaction transaction = travel(deadline, underneath);
+    Transaction transaction = underneath.get();
+    receive(deadline);
     return delayed != null || faults.any() || fleet.keepsWatches()
         ? proxy(Transaction.class, new Calls(transaction, deadline)) : transaction;
   }
 
   /** A late commit has travelled already. */
   private Latency latency() {
-    return committingLate ? Latency.NONE : faults.readVersion.isZero() ? member.latency()
-        : new Latency(member.latency().roundTrip(), member.latency().readVersion().plus(faults.readVersion));
+    return committingLate ? Latency.NONE : faults.readVersion.isZero() ? member.latency
+        : new Latency(member.latency.roundTrip(), member.latency.readVersion().plus(faults.readVersion));
   }
 
   @Override
@@ -115,6 +114,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   public void sleep(long nanos) {
     Change own = new Change(atWakeUp, fleet.store().snapshot());
     fleet.time().sleep(nanos);
+    awaitResumption();
     beforeSleep = own;
     atWakeUp = fleet.store().snapshot();
   }
@@ -154,17 +154,6 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     }
     if (fleet.time().nowNanos() > deadline) {
       throw StoreUnavailableException.withoutStackTrace("the store did not answer " + member.node() + " in time");
-    }
-  }
-
-  private <T> T travel(long deadline, Supplier<T> request) {
-    long sent = nanos();
-    try {
-      return request.get();
-    } finally {
-      if (nanos() > sent) {
-        receive(deadline);
-      }
     }
   }
 
@@ -210,16 +199,16 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     MemorySnapshot before = fleet.store().snapshot();
     CommitOutcome outcome = transaction.tryCommit();
     Change change = nanos() > sent ? beforeSleep : new Change(before, fleet.store().snapshot());
-    boolean applied = writes && outcome instanceof CommitOutcome.Committed;
-    boolean answered = (nanos() == sent || succeeds(() -> receive(deadline)))
-        && (!applied || (!strikes(UNKNOWN_COMMITTED) && succeeds(() -> call(deadline))));
-    committed = applied && answered ? change : null;
-    return answered ? outcome : CommitOutcome.Unknown.INSTANCE;
+    if (!writes || !(outcome instanceof CommitOutcome.Committed)) {
+      return outcome;
+    }
+    committed = strikes(UNKNOWN_COMMITTED) || !isAnswered(deadline) ? null : change;
+    return committed == null ? CommitOutcome.Unknown.INSTANCE : outcome;
   }
 
-  private static boolean succeeds(Runnable call) {
+  private boolean isAnswered(long deadline) {
     try {
-      call.run();
+      call(deadline);
       return true;
     } catch (StoreUnavailableException e) {
       return false;
@@ -268,7 +257,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
       } else if (name.equals("tryCommit")) {
         return FaultyStore.this.commit((Transaction) target, writes, deadline);
       } else if (name.equals("watch")) {
-        return watches.add(travel(deadline, () -> ((Transaction) target).watch((Bytes) arguments[0])), faults.any());
+        return watches.add(((Transaction) target).watch((Bytes) arguments[0]), faults.any());
       } else if (name.equals("snapshot")) {
         return proxy(ReadView.class, new Calls(((Transaction) target).snapshot(), deadline));
       } else if (name.equals("close") && late.contains(target)) {
@@ -277,14 +266,14 @@ final class FaultyStore implements Store, DelayedStore.Timer {
         call(deadline);
       }
       writes |= WRITES.contains(name);
-      return travel(deadline, () -> forward(method, arguments));
-    }
-
-    private Object forward(Method method, Object[] arguments) {
       try {
-        return method.invoke(target, arguments);
-      } catch (ReflectiveOperationException e) {
-        throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+        Object result = method.invoke(target, arguments);
+        if (READS.contains(name)) {
+          receive(deadline);
+        }
+        return result;
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
       }
     }
   }
@@ -296,7 +285,7 @@ final class FaultyStore implements Store, DelayedStore.Timer {
   static final class Faults {
     private final Map<ScheduledAction, Double> rates = new EnumMap<>(ScheduledAction.class);
     private long latencyNanos;
-    private Duration readVersion = Duration.ZERO;
+    Duration readVersion = Duration.ZERO;
     private int callsUntilPause;
 
     /** Returns whether calls to the store must be looked at one by one. */
@@ -307,10 +296,6 @@ final class FaultyStore implements Store, DelayedStore.Timer {
     /** Has each call take this long at most; zero for no time. */
     void delay(Duration latency) {
       latencyNanos = latency.toNanos();
-    }
-
-    void delayReadVersions(Duration delay) {
-      readVersion = delay;
     }
 
     /** Pauses the process just before this call from now. */

@@ -34,6 +34,7 @@ public final class Fleet {
   /** The name of the cluster in the store. */
   public static final String CLUSTER = "fleet";
 
+  static final String ACTOR_STOPPED = "not every placed actor runs";
   private static final Duration STEP = Duration.ofMillis(10);
 
   private final VirtualTime time;
@@ -136,7 +137,7 @@ public final class Fleet {
    */
   FleetMember replace(FleetMember earlier) {
     FleetMember member = new FleetMember(this, earlier.node(), config, settings, random.split());
-    member.latency(earlier.latency());
+    member.latency(earlier.latency);
     members.add(member);
     byNode.put(member.node(), member);
     return member;
@@ -267,7 +268,7 @@ public final class Fleet {
     return staying.stream().filter(member -> !member.process().view().members().equals(stored)).findFirst()
         .map(member -> member.node() + " has " + member.process().view() + ", but the members are " + nodes)
         .or(() -> arePlacedActorsRunning() || staying.stream().noneMatch(member -> member.simulated().hostsActors())
-            ? Optional.empty() : Optional.of("not every placed actor runs"))
+            ? Optional.empty() : Optional.of(ACTOR_STOPPED))
         .or(elections::lacks);
   }
 

@@ -25,7 +25,7 @@ public final class FleetMember {
   private final FaultyStore.Faults storeFaults = new FaultyStore.Faults();
   private MembershipConfig config;
   private MemberSettings settings;
-  private Latency latency = Latency.NONE;
+  Latency latency = Latency.NONE;
   private SimulatedProcess process;
   private boolean paused;
   private boolean suspended;
@@ -176,13 +176,7 @@ public final class FleetMember {
   /** Sets the latency of the node's link to the store. It is no fault, so it lasts until it is set again. */
   public void latency(Latency latency) {
     this.latency = latency;
-    if (!latency.equals(Latency.NONE)) {
-      fleet.time().allowSleep();
-    }
-  }
-
-  Latency latency() {
-    return latency;
+    fleet.time().allowSleep();
   }
 
   /** Takes the store away from the node, also from processes that start later. */

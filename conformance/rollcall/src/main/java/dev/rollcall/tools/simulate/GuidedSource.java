@@ -47,7 +47,8 @@ public final class GuidedSource {
     for (int changes = random.nextInt(MOST_CHANGES); changes > 0; changes--) {
       change(entries, parent.lasts());
     }
-    return new Schedule(seed, parent.nodes(), parent.config(), parent.probes(), parent.lasts(), entries);
+    return ScheduleGenerator.withLatency(
+        new Schedule(seed, parent.nodes(), parent.config(), parent.probes(), parent.lasts(), entries));
   }
 
   /** Returns the best of three drawn at random. */

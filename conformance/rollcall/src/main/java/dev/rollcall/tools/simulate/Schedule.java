@@ -3,6 +3,7 @@ package dev.rollcall.tools.simulate;
 import dev.rollcall.ActorId;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,12 +23,19 @@ import java.util.stream.Stream;
  * @param probes whether members probe each other
  * @param lasts when all faults end
  * @param entries in the order of their times
+ * @param links the latencies of n1, n2 and so on, repeated for further nodes; they outlast the faults
  */
 public record Schedule(long seed, int nodes, MembershipConfig config, boolean probes, Duration lasts,
-    List<Entry> entries) {
+    List<Entry> entries, List<Latency> links) {
+  static final List<Latency> NO_LATENCY = List.of(Latency.NONE);
 
   public Schedule {
     entries = entries.stream().sorted(Comparator.comparing(Entry::at)).toList();
+    links = List.copyOf(links);
+  }
+
+  public Schedule(long seed, int nodes, MembershipConfig config, boolean probes, Duration lasts, List<Entry> entries) {
+    this(seed, nodes, config, probes, lasts, entries, NO_LATENCY);
   }
 
   /**
@@ -75,20 +83,29 @@ public record Schedule(long seed, int nodes, MembershipConfig config, boolean pr
 
   /** Returns the same entries for a cluster with other settings. */
   public Schedule with(MembershipConfig other, boolean probing) {
-    return new Schedule(seed, nodes, other, probing, lasts, entries);
+    return new Schedule(seed, nodes, other, probing, lasts, entries, links);
   }
 
   /** Returns the same cluster with other entries. */
   public Schedule with(List<Entry> others) {
-    return new Schedule(seed, nodes, config, probes, lasts, others);
+    return new Schedule(seed, nodes, config, probes, lasts, others, links);
   }
 
   Schedule withNodes(int count) {
-    return new Schedule(seed, count, config, probes, lasts, entries);
+    return new Schedule(seed, count, config, probes, lasts, entries, links);
   }
 
   Schedule withLasts(Duration time) {
-    return new Schedule(seed, nodes, config, probes, time, entries);
+    return new Schedule(seed, nodes, config, probes, time, entries, links);
+  }
+
+  public Schedule withLinks(List<Latency> others) {
+    return new Schedule(seed, nodes, config, probes, lasts, entries, others);
+  }
+
+  /** Returns the longest time that a link takes for a read version. */
+  Duration slowestTrip() {
+    return links.stream().map(one -> one.roundTrip().plus(one.readVersion())).max(Duration::compareTo).orElseThrow();
   }
 
   /** Returns what in this schedule the protocol does not withstand, in a few words each. */

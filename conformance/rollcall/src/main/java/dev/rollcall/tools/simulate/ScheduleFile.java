@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import dev.rollcall.tools.simulate.ScheduledAction.Argument;
 import java.time.DateTimeException;
@@ -42,6 +43,10 @@ public final class ScheduleFile {
     if (!schedule.config().equals(MembershipConfig.DEFAULT.withVotes(schedule.votes()))) {
       head.put("lease", schedule.config().leaseDuration().toString())
           .put("failureTimeout", schedule.config().failureTimeout().toString());
+    }
+    if (!schedule.links().equals(Schedule.NO_LATENCY)) {
+      schedule.links().forEach(link -> head.withArray("links").addObject()
+          .put("roundTrip", link.roundTrip().toString()).put("readVersion", link.readVersion().toString()));
     }
     head.put("lasts", schedule.lasts().toString());
     StringBuilder text = new StringBuilder(head.toString());
@@ -94,7 +99,7 @@ public final class ScheduleFile {
           + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()));
     }
     Fields head = new Fields(file, json);
-    head.onlyHas(Set.of("seed", "nodes", "votes", "probes", "lease", "failureTimeout", "lasts", "entries"));
+    head.onlyHas(Set.of("seed", "nodes", "votes", "probes", "lease", "failureTimeout", "links", "lasts", "entries"));
     int nodes = head.get("nodes", "a whole number from 1 to 100", n -> (int) Argument.number(n, 1, 100));
     List<Entry> entries = new ArrayList<>();
     for (JsonNode entry : head.get("entries", "a list", list -> Argument.checked(list, list.isArray()))) {
@@ -105,7 +110,16 @@ public final class ScheduleFile {
     boolean probes =
         head.get("probes", "true or false", flag -> Argument.checked(flag, flag.isBoolean()).booleanValue());
     return new Schedule(seed, nodes, config(file, head, nodes), probes,
-        head.get("lasts", "a duration from PT0S to " + LONGEST, ScheduleFile::time), entries);
+        head.get("lasts", "a duration from PT0S to " + LONGEST, ScheduleFile::time), entries,
+        !json.has("links") ? Schedule.NO_LATENCY
+            : head.get("links", "a list of objects with a roundTrip and a readVersion up to P1D", ScheduleFile::links));
+  }
+
+  private static List<Latency> links(JsonNode list) {
+    List<Latency> links = new ArrayList<>();
+    Argument.checked(list, list.isArray() && !list.isEmpty()).forEach(link -> links.add(
+        new Latency(time(Argument.checked(link, link.size() == 2).path("roundTrip")), time(link.path("readVersion")))));
+    return links;
   }
 
   private static MembershipConfig config(String file, Fields head, int nodes) {

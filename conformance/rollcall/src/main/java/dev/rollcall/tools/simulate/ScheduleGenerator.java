@@ -1,5 +1,6 @@
 package dev.rollcall.tools.simulate;
 
+import static dev.rollcall.MembershipConfig.DEFAULT;
 import static dev.rollcall.tools.simulate.ScheduledAction.CREATE_PARTITION;
 import static dev.rollcall.tools.simulate.ScheduledAction.DEACTIVATE_ACTOR;
 import static dev.rollcall.tools.simulate.ScheduledAction.DRIFT_CLOCK;
@@ -11,8 +12,8 @@ import static dev.rollcall.tools.simulate.ScheduledAction.NODE_RESUME;
 import static dev.rollcall.tools.simulate.ScheduledAction.NODE_START;
 
 import dev.rollcall.ActorId;
-import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -82,7 +83,20 @@ public final class ScheduleGenerator {
     for (int left = 1 + most / 4; left > 0 && !ofApplications.isEmpty(); left--) {
       draw.fault(draw.near(faults), ofApplications);
     }
-    return new Schedule(seed, nodes, MembershipConfig.DEFAULT.withVotes(votes), probes, lasts, draw.entries);
+    return withLatency(new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries));
+  }
+
+  /** Draws the links from the schedule's seed, so that leases can be renewed; see {@code docs/guides/simulation.md}. */
+  public static Schedule withLatency(Schedule schedule) {
+    SplittableRandom random = new SplittableRandom(~schedule.seed());
+    long lease = schedule.entries().stream().filter(entry -> entry.action() == NODE_START && entry.time() != null)
+        .mapToLong(entry -> entry.time().toNanos()).reduce(schedule.config().leaseDuration().toNanos(), Math::min);
+    int kind = random.nextInt(8);
+    Duration readVersion = Duration.ofNanos(kind == 2 ? random.nextLong(lease * 27 / 100) : 0);
+    double range = 5000.0 / (kind == 2 ? 200 : 12);
+    return schedule.withLinks(kind < 2 ? Schedule.NO_LATENCY : random.doubles(kind < 6 ? 1 : schedule.nodes())
+        .mapToObj(x -> Duration.ofNanos((long) (lease / 5000.0 * StrictMath.pow(range, x * x))))
+        .map(roundTrip -> new Latency(roundTrip, readVersion)).toList());
   }
 
   /** Adds one more fault to a schedule. */
@@ -164,6 +178,7 @@ public final class ScheduleGenerator {
         case CAMPAIGN -> campaign(at, of);
         case CALL_API -> add(at, action, of, 1 + random.nextInt(12));
         case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS -> callbackFault(at, action, of);
+        case SLOW_READ_VERSION -> storeFault(at, action, random.nextBoolean() ? List.of() : one());
         default -> storeFault(at, action, of);
       }
     }
@@ -298,6 +313,7 @@ public final class ScheduleGenerator {
 
     private void storeFault(Duration at, ScheduledAction action, List<NodeId> of) {
       Object argument = action.argument().isEmpty() ? null
+          : action == ScheduledAction.SLOW_READ_VERSION ? Duration.ofMillis(1 + random.nextInt(5000))
           : action == ScheduledAction.SLOW_STORE
               ? Duration.ofMillis(1 + random.nextInt(random.nextBoolean() ? 50 : 2000))
               : (Object) List.of(0.1, 0.5, 1.0).get(random.nextInt(3));

@@ -40,6 +40,7 @@ public final class ScheduleSteps {
       case CUT_STORE -> each(entry, member -> !member.isCut(), FleetMember::cut);
       case HEAL_STORE -> each(entry, member -> member.isCut() || member.storeFaults().any(), ScheduleSteps::healStore);
       case SLOW_STORE -> each(entry, member -> true, member -> member.storeFaults().delay(entry.time()));
+      case SLOW_READ_VERSION -> each(entry, member -> true, member -> member.storeFaults().readVersion = entry.time());
       case CONFLICT_COMMITS, UNKNOWN_COMMITTED, UNKNOWN_NOT_COMMITTED, UNKNOWN_COMMITTED_LATER ->
           each(entry, member -> true, member -> member.storeFaults().set(entry.action(), entry.number()));
       case LOSE_WATCHES, DELAY_WATCHES, FIRE_WATCHES, FAIL_WATCHES ->

@@ -26,6 +26,7 @@ public enum ScheduledAction {
   NODE_RESUME(0),
   CUT_STORE(3),
   SLOW_STORE(3, Argument.LATENCY),
+  SLOW_READ_VERSION(1, Argument.LATENCY),
   CONFLICT_COMMITS(1, Argument.RATE),
   UNKNOWN_COMMITTED(1, Argument.RATE),
   UNKNOWN_NOT_COMMITTED(0.5, Argument.RATE),
@@ -96,7 +97,7 @@ public enum ScheduledAction {
     LEASE("a duration from PT0.1S to PT1H", true, json -> duration(json, Duration.ofMillis(100), Duration.ofHours(1))),
     /** Before which call to the store the process pauses, counted from 1; optional. */
     CALL("a whole number from 1 to 1000", true, json -> (int) number(json, 1, 1000)),
-    /** The longest time of a call to the store. */
+    /** The longest time of a call to the store, or the delay of a read version. */
     LATENCY("a duration from PT0.001S to PT1M", false,
         json -> duration(json, Duration.ofMillis(1), Duration.ofMinutes(1))),
     /** How many calls the application makes. */

@@ -91,7 +91,6 @@ final class SimulatedProcess {
       }
     }, fleet.applications().map(all -> all.ofLease(this, application)).orElse(MembershipListener.SILENT),
         application == null ? ActorListener.SILENT : application);
-    Executor inline = Runnable::run;
     Executor threads = this::inBackground;
     if (application != null) {
       return new MemberEnvironment(recorder, recorder, metrics(), threads,
@@ -100,9 +99,9 @@ final class SimulatedProcess {
           () -> CompletableFuture.completedFuture(null), random::nextDouble, this::wake, () -> runTimersIn(0));
     }
     // Inline, the round trips of a request would hold up the driver, as they never do with real threads.
-    Executor workers = task -> (member.latency().equals(Latency.NONE) ? inline : threads).execute(task);
+    Executor workers = task -> (member.latency.equals(Latency.NONE) ? (Executor) Runnable::run : threads).execute(task);
     return new MemberEnvironment(heard ? recorder : MembershipListener.SILENT, heard ? recorder : ActorListener.SILENT,
-        metrics(), inline, workers, inline, tries -> false,
+        metrics(), Runnable::run, workers, Runnable::run, tries -> false,
         fleet.probes(member), new LeastLoaded(), true, () -> CompletableFuture.completedFuture(null),
         random::nextDouble, this::wake);
   }

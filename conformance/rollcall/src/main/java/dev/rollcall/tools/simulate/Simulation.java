@@ -39,6 +39,8 @@ public final class Simulation {
 
   /** Checks of the safety properties from one examination of the store to the next. */
   private static final int CHECKS_BETWEEN = 500;
+  /** The round trips for which actors may be stopped while members move them for balance. */
+  private static final int MOVE_TRIPS = 40;
 
   private final Schedule schedule;
   private final MembershipConfig config;
@@ -59,8 +61,8 @@ public final class Simulation {
   private int idle;
   private Duration healedAt;
   private Duration wholeSince;
-  /** When it was last found not to be whole, and since when it had been whole until that instant. */
-  private Duration lacksSince;
+  /** If it has recovered again by this time, it counts as recovered since {@code wholeBefore}. */
+  private long graceNanos = -1;
   private Duration wholeBefore;
   private boolean delayed;
   private String lacked = "";
@@ -139,6 +141,10 @@ public final class Simulation {
   public SimulationResult run() {
     for (int i = 1; i <= schedule.highestNode(); i++) {
       clients.start(fleet.add());
+      fleet.members().get(i - 1).latency(schedule.links().get((i - 1) % schedule.links().size()));
+    }
+    if (!schedule.slowestTrip().isZero()) {
+      timeline.add("* links " + schedule.links());
     }
     fleet.members().subList(0, schedule.nodes()).forEach(FleetMember::start);
     for (Entry entry : schedule.entries()) {
@@ -231,7 +237,8 @@ public final class Simulation {
 
   /** A cluster that has recovered may be in the middle of moving an actor for balance. */
   private Collection<Violation> awaitRest(FleetApplications applications) {
-    for (int polls = 0; polls < 4 && !applications.isAtRest(); polls++) {
+    long most = 4 + schedule.slowestTrip().multipliedBy(MOVE_TRIPS).dividedBy(settings.pollInterval());
+    for (long polls = 0; polls < most && !applications.isAtRest(); polls++) {
       time.pass(settings.pollInterval());
     }
     return applications.violations();
@@ -246,11 +253,9 @@ public final class Simulation {
   }
 
   private Duration bound() {
-    Duration longest = Duration.ZERO;
-    for (FleetMember member : fleet.members()) {
-      Duration bound = member.settings().recoveryBound(member.config(), fleet.countDead());
-      longest = bound.compareTo(longest) > 0 ? bound : longest;
-    }
+    Duration longest = fleet.members().stream()
+        .map(member -> member.settings().recoveryBound(member.config(), fleet.countDead(), schedule.slowestTrip()))
+        .max(Duration::compareTo).orElseThrow();
     // A watch that was lost before the end may hide a change until the next refresh.
     boolean lost = fleet.struck().containsKey(ScheduledAction.LOSE_WATCHES);
     return longest.plus(schedule.probes() ? SimulatedProbes.TIMEOUT : Duration.ZERO)
@@ -262,11 +267,12 @@ public final class Simulation {
     if (lacks.isPresent()) {
       lacked = lacks.get();
       delayed = delayed || isAnyDelayed();
-      wholeBefore = wholeSince != null ? wholeSince : time.now().equals(lacksSince) ? wholeBefore : null;
-      lacksSince = time.now();
+      long until = time.nowNanos() + (lacked.equals(Fleet.ACTOR_STOPPED) ? MOVE_TRIPS : 0)
+          * schedule.slowestTrip().toNanos();
+      graceNanos = wholeSince != null ? until : Math.min(graceNanos, until);
+      wholeBefore = wholeSince != null ? wholeSince : wholeBefore;
       wholeSince = null;
-    } else if (wholeSince == null && wholeBefore != null && time.now().equals(lacksSince)) {
-      // Members move actors to even out their numbers, which takes no time here.
+    } else if (wholeSince == null && time.nowNanos() <= graceNanos) {
       wholeSince = wholeBefore;
     } else if (wholeSince == null) {
       wholeSince = time.now();
@@ -278,10 +284,21 @@ public final class Simulation {
     if (tells) {
       timeline.heard(member, event, about);
     }
-    if (event.equals("superseded")) {
+    if (event.equals("leaseLost") && isHealthy(member)) {
+      defects.putIfAbsent(event, new Violation(time.now(), "HealthyKeepsLease", member.node() + " lost its lease"));
+    } else if (event.equals("superseded")) {
       // As an application does, once another process has its id.
       time.at(time.nowNanos(), member::crash);
     }
+  }
+
+  /** Returns whether only its application has acted on a node yet, or all faults ended more than two leases ago. */
+  private boolean isHealthy(FleetMember member) {
+    return !member.isAskedToLeave() && (schedule.entries().stream()
+        .filter(entry -> entry.nodes().isEmpty() || entry.nodes().contains(member.node()))
+        .filter(entry -> entry.action().compareTo(ScheduledAction.ACTIVATE_ACTOR) < 0)
+        .allMatch(entry -> entry.at().compareTo(time.now()) > 0)
+        || time.now().minus(schedule.lasts()).compareTo(member.config().leaseDuration().multipliedBy(2)) > 0);
   }
 
   /** The events of a fleet, for people: the faults, and those that members report of each other. Not thread-safe. */

@@ -66,7 +66,7 @@ class FaultyStoreTest {
 
   @Test
   void a_slow_read_version_delays_all_but_speculative_transactions() {
-    at(500, () -> member.storeFaults().delayReadVersions(Duration.ofSeconds(1)));
+    at(500, () -> member.storeFaults().readVersion = Duration.ofSeconds(1));
     at(1000, () -> write(() -> store.beginSpeculative(TIMEOUT).orElseThrow()));
     at(2000, () -> write(store::begin));
     assertThat(run()).containsExactly("Committed at 300", "Committed at 1200", "Committed at 3300");
@@ -91,7 +91,7 @@ class FaultyStoreTest {
   @Test
   void a_paused_process_gets_its_reply_when_it_resumes() {
     member.start();
-    at(210, member::pause);
+    at(260, member::pause);
     at(1000, member::resume);
     at(1000, store::goOn);
     assertThat(run()).containsExactly("Committed at 1000");

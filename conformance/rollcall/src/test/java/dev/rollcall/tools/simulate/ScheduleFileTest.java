@@ -11,6 +11,7 @@ import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Schedules in files. */
 class ScheduleFileTest {
@@ -38,6 +39,20 @@ class ScheduleFileTest {
     } catch (BadScheduleException e) {
       assertThat(e).hasMessageStartingWith("s.json");
     }
+  }
+
+  @Test
+  void a_schedule_without_links_has_no_latency() {
+    assertThat(ScheduleFile.read("s.json", HEAD + "\"entries\":[]}").slowestTrip()).isZero();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {
+      "[]", "7", "[{'roundTrip':'PT1S'}]", "[{'roundTrip':'P2D','readVersion':'PT0S'}]",
+      "[{'roundTrip':'PT1S','readVersion':'PT0S','jitter':1}]"})
+  void malformed_links_are_refused(String links) {
+    assertThatThrownBy(() -> ScheduleFile.read("s.json", HEAD + ("'entries':[],'links':" + links + "}")
+        .replace('\'', '"'))).isInstanceOf(BadScheduleException.class).hasMessageStartingWith("s.json: links is ");
   }
 
   @Test

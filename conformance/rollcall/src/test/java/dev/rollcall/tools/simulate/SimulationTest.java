@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.tools.simulate.Schedule.Entry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,6 +118,32 @@ class SimulationTest {
     for (long seed = 1; seed <= 500; seed++) {
       assertThat(GENERATOR.generate(seed).beyondAssumptions()).isEmpty();
     }
+  }
+
+  @Test
+  void random_schedules_have_equal_links_unequal_links_slow_read_versions_and_no_latency() {
+    List<Schedule> schedules = LongStream.rangeClosed(1, 200).mapToObj(GENERATOR::generate).toList();
+    assertThat(schedules).anyMatch(schedule -> schedule.slowestTrip().isZero())
+        .anyMatch(schedule -> schedule.links().size() == 1 && !schedule.slowestTrip().isZero())
+        .anyMatch(schedule -> Set.copyOf(schedule.links()).size() == 5)
+        .anyMatch(schedule -> schedule.links().get(0).readVersion().toSeconds() >= 2);
+    assertThat(schedules.stream().flatMap(schedule -> schedule.links().stream()).mapToLong(
+        link -> link.roundTrip().toMillis()).max().orElseThrow()).isBetween(600L, 833L);
+  }
+
+  @Test
+  void a_lease_that_expires_without_a_fault_is_a_violation() {
+    Simulation simulation = new Simulation(schedule(), MemberActions.STANDARD, false);
+    Fleet fleet = simulation.fleet();
+    fleet.time().at(Duration.ofSeconds(20).toNanos(), () -> fleet.member(N1).cut());
+    assertThat(simulation.run().broken()).containsExactly("HealthyKeepsLease");
+  }
+
+  @Test
+  void shrinking_keeps_the_latency() {
+    Schedule slow = schedule(at(60, ScheduledAction.NODE_CRASH, null, N1));
+    List<Latency> links = List.of(new Latency(Duration.ofMillis(1), Duration.ZERO));
+    assertThat(Shrinker.shrink(slow.withLinks(links), any -> true).links()).isEqualTo(links);
   }
 
   @Test

@@ -1,0 +1,68 @@
+package dev.rollcall.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Links with latency. A delay of a day shows which calls wait for it. */
+@Timeout(120)
+class LatencyTest {
+  private static final Bytes KEY = Bytes.utf8("key");
+  private static final Bytes OTHER = Bytes.utf8("other");
+  private static final Duration DAY = Duration.ofDays(1);
+  private static final Latency SMALL = new Latency(Duration.ofMillis(1), Duration.ZERO);
+
+  private static void assertBeginTimesOut(Store store) {
+    assertThatThrownBy(() -> store.begin(Duration.ofMillis(5))).isInstanceOf(StoreUnavailableException.class);
+  }
+
+  @Test
+  void speculation_needs_no_read_version_and_prefetched_keys_need_no_round_trip() {
+    try (Store shared = new MemoryStore(); StoreLink link = new StoreLink(shared)) {
+      link.setLatency(SMALL);
+      CompletableFuture<Void> watch = link.call(transaction -> transaction.watch(KEY));
+      shared.run(transaction -> transaction.set(KEY, KEY));
+      watch.join();
+      link.run(transaction -> transaction.set(OTHER, OTHER));
+      link.setLatency(new Latency(SMALL.roundTrip(), DAY));
+      assertBeginTimesOut(link);
+      try (Transaction transaction = link.beginSpeculative(Duration.ofSeconds(4)).orElseThrow()) {
+        transaction.snapshot().prefetch(reads -> List.of(KEY, OTHER).forEach(reads::key));
+        link.setLatency(new Latency(DAY, DAY));
+        assertThat(transaction.getAll(List.of(KEY, OTHER))).containsExactly(KEY, OTHER);
+        link.cutOff();
+        assertThatThrownBy(() -> transaction.prefetch(reads -> {})).isInstanceOf(StoreUnavailableException.class);
+      }
+      assertThatThrownBy(() -> link.beginSpeculative(DAY)).isInstanceOf(StoreUnavailableException.class);
+    }
+  }
+
+  @Test
+  void latency_applies_to_later_nodes_and_outlasts_healing_and_restarts() {
+    try (TestCluster cluster = new TestCluster()) {
+      cluster.start(1);
+      cluster.setLatency(SMALL);
+      TestNode later = cluster.start(1).get(0);
+      for (TestNode node : cluster.nodes()) {
+        node.store().begin().close();
+        node.store().beginSpeculative(DAY).orElseThrow().close();
+      }
+      later.setLatency(new Latency(DAY, Duration.ZERO));
+      later.heal();
+      assertBeginTimesOut(later.store());
+      later.restart();
+      assertBeginTimesOut(later.store());
+    }
+  }
+}
