@@ -314,9 +314,9 @@ public final class ScheduleGenerator {
     private void storeFault(Duration at, ScheduledAction action, List<NodeId> of) {
       Object argument = action.argument().isEmpty() ? null
           : action == ScheduledAction.SLOW_READ_VERSION ? Duration.ofMillis(1 + random.nextInt(5000))
-          : action == ScheduledAction.SLOW_STORE
-              ? Duration.ofMillis(1 + random.nextInt(random.nextBoolean() ? 50 : 2000))
-              : (Object) List.of(0.1, 0.5, 1.0).get(random.nextInt(3));
+              : action == ScheduledAction.SLOW_STORE
+                  ? Duration.ofMillis(1 + random.nextInt(random.nextBoolean() ? 50 : 2000))
+                  : (Object) List.of(0.1, 0.5, 1.0).get(random.nextInt(3));
       add(at, action, of, argument);
       add(later(at), HEAL_STORE, of, null);
     }

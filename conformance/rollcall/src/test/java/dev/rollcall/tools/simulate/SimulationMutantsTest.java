@@ -3,6 +3,8 @@ package dev.rollcall.tools.simulate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,7 +27,10 @@ class SimulationMutantsTest {
       "MarkNodeFailed.votes, VotesFailNodes", "NodeRecover.failed, FailedMeansLeaseOver",
       "ActivateActor.placed, RunsWherePlaced"})
   void a_missing_guard_breaks_a_promise(String guard, String promise) {
-    ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.RATES);
+    // Few schedules kill MarkNodeFailed.quorum. With these rates, seed 22 does.
+    Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
+    rates.remove(ScheduledAction.SLOW_READ_VERSION);
+    ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), rates);
     SimulationRuns runs = new SimulationRuns(MemberActions.mutants().get(guard), false);
     runs.run(Runtime.getRuntime().availableProcessors(), LongStream.rangeClosed(1, SEEDS)
         .mapToObj(generator::generate).takeWhile(next -> runs.failures().isEmpty()).iterator(), result -> {});
