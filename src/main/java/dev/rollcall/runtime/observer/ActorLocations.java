@@ -3,6 +3,7 @@ package dev.rollcall.runtime.observer;
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorLocation;
 import dev.rollcall.MemberInfo;
+import dev.rollcall.protocol.schema.ActorKeys;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.observer.ObserverDriver.Known;
@@ -57,13 +58,14 @@ final class ActorLocations {
   private record Found(Optional<ActorLocation> location, long viewNumber, Watch watch, long quietUntilNanos) {}
 
   /** @param background runs the reads that a caller may stop waiting for */
-  ActorLocations(Store store, Keys keys, LongSupplier clock, ObserverDriver driver, Executor background) {
+  ActorLocations(Store store, Keys keys, LongSupplier clock, ObserverDriver driver, Executor background,
+      PlacementWatches.Budget budget) {
     this.store = store;
     this.keys = keys;
     this.clock = clock;
     this.driver = driver;
     this.background = background;
-    this.watches = new PlacementWatches(keys.actors(), clock);
+    this.watches = new PlacementWatches(keys.actors(), clock, budget);
   }
 
   Optional<ActorLocation> locate(ActorId actor) {
@@ -203,6 +205,13 @@ final class ActorLocations {
     long began = clock.getAsLong();
     Watch shared = watches.shared(actor);
     try (Transaction transaction = store.begin(ObserverDriver.TIMEOUT)) {
+      transaction.prefetch(wanted -> {
+        wanted.key(keys.actors().placement(actor));
+        wanted.key(keys.viewNumber());
+        if (keys.actors().areOfElections() && shared == null) {
+          wanted.key(keys.actors().vacancies(ActorKeys.groupOf(actor)));
+        }
+      });
       Optional<ActorLocation> location = Locations.read(transaction.snapshot(), keys, actor);
       if (location.isEmpty()) {
         return new Found(location, 0, Watch.none(began), began);

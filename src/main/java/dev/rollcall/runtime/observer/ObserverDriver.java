@@ -45,7 +45,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -189,7 +188,7 @@ public final class ObserverDriver implements AutoCloseable {
           throw damage;
         }
       });
-      registry.prefetch(reads -> Stream.of(keys.format(), keys.viewNumber(), keys.primary()).forEach(reads::key));
+      transaction.prefetch(reads -> List.of(keys.format(), keys.viewNumber(), keys.primary()).forEach(reads::key));
       registry.format();
       PrimaryRecord primary = registry.readable(registry::primary, before.primary);
       after = follow(registry, before, primary, events);

@@ -3,26 +3,27 @@ package dev.rollcall.runtime.observer;
 import dev.rollcall.ActorId;
 import dev.rollcall.protocol.schema.ActorKeys;
 import dev.rollcall.store.Transaction;
+import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The watches that report when a cached location has changed. A watch of the placement itself reports every change, by
- * members of any release. But a client of the store has few watches, so only {@link #MOST} names get one. Further
- * elections share a watch of their group's vacancy counter, which reports resignations; further actors have none.
- * Thread-safe.
+ * members of any release. But a client of the store has few watches, so at most {@link #MOST} names get one. Further
+ * elections share a watch of their group's vacancy counter, which reports resignations; further actors have none. Both
+ * kinds of watches come from a {@link Budget}. Thread-safe.
  */
 final class PlacementWatches {
   static final int MOST = 256;
 
   private final ActorKeys keys;
   private final LongSupplier clock;
-  private final Semaphore permits = new Semaphore(MOST);
+  private final Budget budget;
   private final Set<Watch> open = ConcurrentHashMap.newKeySet();
   private final Map<ActorId, Watch> ofNames = new ConcurrentHashMap<>();
   private final Map<Integer, Watch> ofGroups = new ConcurrentHashMap<>();
@@ -41,7 +42,36 @@ final class PlacementWatches {
     }
   }
 
-  PlacementWatches(ActorKeys keys, LongSupplier clock) {
+  /** Divides watches equally among the users that hold any. A user above its share cannot renew them. Thread-safe. */
+  static final class Budget {
+    /** Half of what a FoundationDB client allows. The rest is for members and the application. */
+    static final Budget OF_PROCESS = new Budget(5_000);
+
+    private final int size;
+    private final IdentityHashMap<Object, Integer> held = new IdentityHashMap<>();
+
+    Budget(int size) {
+      this.size = size;
+    }
+
+    /** Always grants a user's first watch, so that a newcomer makes the other shares shrink. */
+    synchronized boolean tryTake(Object user) {
+      int own = held.getOrDefault(user, 0);
+      int total = held.values().stream().mapToInt(Integer::intValue).sum();
+      if (own > 0 && (own >= Math.min(MOST, size / held.size()) || total >= size)) {
+        return false;
+      }
+      held.put(user, own + 1);
+      return true;
+    }
+
+    synchronized void release(Object user) {
+      held.computeIfPresent(user, (any, own) -> own > 1 ? own - 1 : null);
+    }
+  }
+
+  PlacementWatches(ActorKeys keys, LongSupplier clock, Budget budget) {
+    this.budget = budget;
     this.keys = keys;
     this.clock = clock;
   }
@@ -60,48 +90,45 @@ final class PlacementWatches {
    * Watches a name from the commit of this transaction on, in place of its earlier watch.
    *
    * @param shared the result of {@link #shared}
-   * @return a watch that never fires if the name gets none
+   * @return if the name gets none: for an actor one that never fires; for an election one that has fired, so that it
+   *     is polled
    */
   Watch add(Transaction transaction, ActorId name, long beganNanos, @Nullable Watch shared) {
     Watch earlier = ofNames.get(name);
     if (earlier != null) {
       earlier.future.cancel(true);
     }
-    if (permits.tryAcquire()) {
-      return addOwn(transaction, name, beganNanos);
+    if (budget.tryTake(ofNames)) {
+      return open(ofNames, name, () -> transaction.watch(keys.placement(name)), beganNanos);
     } else if (!keys.areOfElections()) {
       return Watch.none(beganNanos);
     } else if (shared != null) {
       return shared;
     }
+    cancelExpired();
     int group = ActorKeys.groupOf(name);
-    Watch watch = open(transaction.watch(keys.vacancies(group)), beganNanos);
-    ofGroups.put(group, watch);
-    return watch;
+    return budget.tryTake(ofGroups) ? open(ofGroups, group, () -> transaction.watch(keys.vacancies(group)), beganNanos)
+        : new Watch(CompletableFuture.completedFuture(null), beganNanos);
   }
 
-  private Watch addOwn(Transaction transaction, ActorId name, long beganNanos) {
+  /** Opens a watch that {@code kind} has taken from the budget, and releases it when it ends. */
+  private <K> Watch open(Map<K, Watch> kind, K key, Supplier<CompletableFuture<Void>> watching, long beganNanos) {
     Watch watch;
     try {
-      watch = open(transaction.watch(keys.placement(name)), beganNanos);
+      watch = new Watch(watching.get(), beganNanos);
     } catch (RuntimeException e) {
-      permits.release();
+      budget.release(kind);
       throw e;
     }
-    ofNames.put(name, watch);
-    watch.future.whenComplete((fired, failure) -> {
-      ofNames.remove(name, watch);
-      permits.release();
-    });
-    return watch;
-  }
-
-  private Watch open(CompletableFuture<Void> future, long beganNanos) {
-    Watch watch = new Watch(future, beganNanos);
+    kind.put(key, watch);
     open.add(watch);
-    future.whenComplete((fired, failure) -> open.remove(watch));
+    watch.future.whenComplete((fired, failure) -> {
+      kind.remove(key, watch);
+      open.remove(watch);
+      budget.release(kind);
+    });
     if (closed) {
-      future.cancel(true);
+      watch.future.cancel(true);
     }
     return watch;
   }

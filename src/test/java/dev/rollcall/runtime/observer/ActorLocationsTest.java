@@ -37,7 +37,8 @@ class ActorLocationsTest {
   private long nowNanos;
   private final ObserverDriver observer = new ObserverDriver(
       store, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {});
-  private final ActorLocations actors = new ActorLocations(way, KEYS, () -> nowNanos, observer, Runnable::run);
+  private final ActorLocations actors =
+      new ActorLocations(way, KEYS, () -> nowNanos, observer, Runnable::run, new PlacementWatches.Budget(1_000));
 
   @BeforeEach
   void n2_runs_the_actor() {

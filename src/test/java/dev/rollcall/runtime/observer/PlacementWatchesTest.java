@@ -10,6 +10,9 @@ import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.ActorKeys;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.store.memory.DelayedStore;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.store.memory.DelayedStore.Timer;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +31,7 @@ class PlacementWatchesTest {
   private final ManualMember n2 = new ManualMember("n2", store);
   private final ManualMember n3 = new ManualMember("n3", store);
   private final Router router = new Router(store);
+  private long halfTrips;
 
   @BeforeEach
   void n3_leads() {
@@ -126,6 +130,50 @@ class PlacementWatchesTest {
       router.actors.locateAfter(ActorId.of("other-999"), 1);
     }
     assertThat(router.openWatches() - ofDriver).as("a name gets a free watch, and only one").isOne();
+  }
+
+  /** Returns an observer whose round trips advance {@link #halfTrips}. */
+  private Router delayedRouter() {
+    return new Router(new DelayedStore(store, () -> new Latency(Duration.ofNanos(2), Duration.ZERO), new Timer() {
+      @Override
+      public long nanos() {
+        return halfTrips;
+      }
+
+      @Override
+      public void sleep(long nanos) {
+        halfTrips += nanos;
+      }
+
+      @Override
+      public void after(long nanos, Runnable action) {
+        action.run();
+      }
+    }));
+  }
+
+  private long roundTripsOf(Runnable calls) {
+    long before = halfTrips;
+    calls.run();
+    return (halfTrips - before) / 2;
+  }
+
+  @Test
+  void a_lookup_takes_three_round_trips_whichever_watch_it_sets() {
+    Router far = delayedRouter();
+    Router.place(store, KEYS, REPORTS, n1);
+    assertThat(roundTripsOf(() -> far.actors.locate(REPORTS))).isEqualTo(3);
+    locateMany(far.leaders, KEYS.elections(), PlacementWatches.MOST);
+    assertThat(roundTripsOf(() -> far.leaders.locate(REPORTS))).isEqualTo(3);
+  }
+
+  @Test
+  void reading_the_cluster_takes_three_round_trips_and_two_if_the_view_is_unchanged() {
+    Router far = delayedRouter();
+    assertThat(roundTripsOf(far.driver::read)).isEqualTo(3);
+    assertThat(roundTripsOf(far.driver::read)).isEqualTo(2);
+    ManualMember.join(new ManualMember("n4", store));
+    assertThat(roundTripsOf(far.driver::read)).isEqualTo(3);
   }
 
   @Test

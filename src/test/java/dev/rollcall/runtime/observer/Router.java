@@ -35,11 +35,16 @@ final class Router {
   volatile long nowNanos;
 
   Router(Store store) {
+    this(store, new PlacementWatches.Budget(Integer.MAX_VALUE));
+  }
+
+  Router(Store store, PlacementWatches.Budget budget) {
     way = new WayToStore(store);
     driver = new ObserverDriver(
         way, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {});
-    actors = new ActorLocations(way, KEYS, () -> nowNanos, driver, read -> background.execute(read));
-    leaders = new ActorLocations(way, KEYS.elections(), () -> nowNanos, driver, read -> background.execute(read));
+    actors = new ActorLocations(way, KEYS, () -> nowNanos, driver, read -> background.execute(read), budget);
+    leaders =
+        new ActorLocations(way, KEYS.elections(), () -> nowNanos, driver, read -> background.execute(read), budget);
     onCall(call -> {});
     way.watches(watch -> {
       watches.add(watch);

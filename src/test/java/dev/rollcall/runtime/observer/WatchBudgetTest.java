@@ -1,0 +1,117 @@
+package dev.rollcall.runtime.observer;
+
+import static dev.rollcall.runtime.observer.Router.KEYS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ClusterObserver;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.Election;
+import dev.rollcall.runtime.ManualMember;
+import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.observer.PlacementWatches.Budget;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.memory.MemoryStore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The observers of a process share the watches of its client with each other and with members. */
+class WatchBudgetTest {
+  private static final int CLIENT_LIMIT = 10_000;
+  private static final List<ActorId> NAMES = IntStream.range(0, 400).mapToObj(i -> ActorId.of("name-" + i)).toList();
+
+  private final MemoryStore store = new MemoryStore();
+  private final ManualMember n1 = new ManualMember("n1", store);
+
+  @BeforeEach
+  void n1_hosts_and_leads_all_names() {
+    ManualMember.join(n1);
+    for (ActorId name : NAMES) {
+      Router.place(store, KEYS, name, n1);
+      Router.place(store, KEYS.elections(), name, n1);
+    }
+  }
+
+  /** Returns a client that refuses watches as FoundationDB's does. */
+  private WayToStore limitedClient(AtomicInteger open) {
+    WayToStore client = new WayToStore(store);
+    client.watches(watch -> {
+      if (open.get() >= CLIENT_LIMIT) {
+        watch.cancel(true);
+        return CompletableFuture.failedFuture(new StoreUnavailableException("too many watches"));
+      }
+      open.incrementAndGet();
+      watch.whenComplete((fired, failure) -> open.decrementAndGet());
+      return watch;
+    });
+    return client;
+  }
+
+  @Test
+  void when_many_observers_are_busy_then_a_member_of_the_same_client_still_gets_its_watches() {
+    AtomicInteger open = new AtomicInteger();
+    WayToStore client = limitedClient(open);
+    List<ClusterObserver> observers = new ArrayList<>();
+    try {
+      for (int i = 0; i < 20; i++) {
+        ClusterObserver observer = ClusterObserver.open(client, KEYS.cluster());
+        observers.add(observer);
+        assertThat(NAMES)
+            .allMatch(name -> observer.locate(name).isPresent() && observer.leader(name.value()).isPresent());
+      }
+      ManualMember n2 = new ManualMember("n2", client);
+      n2.awaits(n2.driver().join());
+      assertThat(n2.complainsOf(Code.WATCH_FAILED)).as("a watch of the member failed").isFalse();
+      assertThat(open.get()).isLessThan(CLIENT_LIMIT * 55 / 100);
+    } finally {
+      observers.forEach(ClusterObserver::close);
+    }
+  }
+
+  private static void locateAll(Router... routers) {
+    for (Router router : routers) {
+      assertThat(NAMES).allMatch(name -> router.actors.locate(name).isPresent());
+    }
+  }
+
+  @Test
+  void when_an_observer_comes_late_then_it_gets_an_equal_share_and_the_rest_when_the_other_closes() {
+    Budget budget = new Budget(100);
+    Router early = new Router(store, budget);
+    Router late = new Router(store, budget);
+    locateAll(early, late);
+    assertThat(List.of(early.openWatches(), late.openWatches())).containsExactly(100L, 1L);
+
+    early.pass(ObserverDriver.REFRESH.plusNanos(1));
+    late.pass(ObserverDriver.REFRESH.plusNanos(1));
+    locateAll(early, late);
+    assertThat(List.of(early.openWatches(), late.openWatches())).containsExactly(50L, 50L);
+
+    early.actors.close();
+    late.pass(ObserverDriver.REFRESH.plusNanos(1));
+    locateAll(early, late);
+    assertThat(List.of(early.openWatches(), late.openWatches())).containsExactly(0L, 100L);
+  }
+
+  @Test
+  void when_an_election_gets_no_watch_then_it_is_polled_and_a_resignation_is_seen() {
+    Election reports = n1.driver().election("reports");
+    n1.awaits(reports.campaign());
+    Router router = new Router(store, new Budget(2));
+    Supplier<String> leader = () -> Router.node(router.leaders.locate(ActorId.of("reports")));
+    assertThat(NAMES.subList(0, 10)).allMatch(name -> router.leaders.locate(name).isPresent());
+    assertThat(List.of(leader.get(), leader.get())).containsOnly("n1");
+    assertThat(router.transactionsOf(leader::get)).isZero();
+    assertThat(router.openWatches()).as("the budget, and the first watch of a group").isEqualTo(3);
+
+    n1.awaits(reports.resign());
+    router.pass(ActorLocations.QUIET);
+    assertThat(leader.get()).isEqualTo("none");
+  }
+}
