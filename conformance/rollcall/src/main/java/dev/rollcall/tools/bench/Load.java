@@ -1,5 +1,6 @@
 package dev.rollcall.tools.bench;
 
+import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.Keys;
@@ -16,7 +17,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -24,9 +27,9 @@ import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
 /**
- * A calm cluster on a store: its nodes join, one after the other, each reads the view, and then they send heartbeats
- * and look at those of others. No node dies, so nothing is written but heartbeats. At last all nodes count in one key,
- * to show what heartbeats would be without keys of their own.
+ * An idle cluster on a store: its nodes join, one after the other, each reads the view, and then they do all that idle
+ * members do. No node dies, so nothing is written but heartbeats. At last all nodes count in one key, to show what
+ * heartbeats would be without keys of their own.
  */
 public final class Load {
   private static final int TELL_EVERY = 100;
@@ -43,12 +46,11 @@ public final class Load {
    * @param threads that take steps side by side, each for members of its own
    * @param time how long each thing is measured
    * @param paced whether each member waits for its next heartbeat, or sends the next at once
-   * @param seed says when in an interval each member's turn is
+   * @param seed of the members' random times, and of when in an interval each member's turn is
    */
   public record Options(MembershipConfig config, int threads, Duration time, boolean paced, long seed) {
-    /** Returns a third of a lease: one heartbeat may be lost and one late. */
     public Duration interval() {
-      return config.leaseDuration().dividedBy(3);
+      return MemberSettings.of(config).heartbeatInterval();
     }
   }
 
@@ -57,9 +59,9 @@ public final class Load {
    *
    * @param name of the kind
    * @param seconds that it was measured for
-   * @param steps taken; each is one transaction, or more after a conflict
+   * @param steps taken; each is one try, with all transactions that were due together
    * @param failed steps that came to nothing, because the store could not be reached in time
-   * @param medianMillis how long half of the steps took at most, tries after a conflict included
+   * @param medianMillis how long half of the steps took at most
    * @param p99Millis how long 99 % of them took at most
    */
   public record Row(
@@ -107,17 +109,13 @@ public final class Load {
 
   /** Counts one kind of step. Thread-safe. */
   static final class Meter {
-    private final StoreTraffic traffic = new StoreTraffic();
+    private final AtomicReference<StoreTraffic.Counts> counts = new AtomicReference<>(StoreTraffic.Counts.NONE);
     /** Times are reported at most 1 % too long. */
     private final Histogram latencies = new ConcurrentHistogram(2);
     private final LongAdder failed = new LongAdder();
 
-    /** Returns the store, counted here. */
-    Store on(Store store) {
-      return traffic.on(store);
-    }
-
-    void took(long nanos) {
+    void took(long nanos, StoreTraffic.Counts traffic) {
+      counts.accumulateAndGet(traffic, StoreTraffic.Counts::plus);
       latencies.recordValue(nanos);
     }
 
@@ -126,7 +124,7 @@ public final class Load {
     }
 
     Row row(String name, double seconds) {
-      return new Row(name, seconds, latencies.getTotalCount(), failed.sum(), traffic.counts(),
+      return new Row(name, seconds, latencies.getTotalCount(), failed.sum(), counts.get(),
           latencies.getValueAtPercentile(50) / 1e6, latencies.getValueAtPercentile(99) / 1e6);
     }
   }
@@ -138,10 +136,12 @@ public final class Load {
    * @param leasesLapsed heartbeats that came when the lease was over, because the store or this machine was too slow
    * @param joins one after the other
    * @param viewReads every node at once, as after a change
+   * @param polls all that the members did besides heartbeats
+   * @param membersServed how many idle members in real time make as many transactions; if unpaced, the capacity
    */
   public record Result(
       int nodes, double heartbeatsDuePerSecond, long leasesLapsed, Row joins, Row viewReads,
-      Row heartbeats, Row polls, Row sharedKey) {
+      Row heartbeats, Row polls, Row sharedKey, double membersServed) {
 
     public List<Row> rows() {
       return List.of(joins, viewReads, heartbeats, polls, sharedKey);
@@ -170,20 +170,47 @@ public final class Load {
    */
   public Result run(int nodes) {
     Keys keys = new Keys("load");
-    List<LoadMember> members = IntStream.range(0, nodes)
-        .mapToObj(i -> new LoadMember(NodeId.of(String.format(Locale.ROOT, "node-%05d", i)), keys, store, options))
+    SplittableRandom seeds = new SplittableRandom(options.seed());
+    List<LoadMember> members = IntStream.range(0, nodes).mapToObj(i -> new LoadMember(
+        NodeId.of(String.format(Locale.ROOT, "node-%05d", i)), keys, store, options, seeds.nextLong()))
         .toList();
+    try {
+      return measure(members);
+    } finally {
+      members.forEach(LoadMember::close);
+    }
+  }
+
+  private Result measure(List<LoadMember> members) {
     Row joins = join(members);
-    LoadThreads loadThreads = new LoadThreads(members, options.threads(), options.seed());
+    LoadThreads threads = new LoadThreads(members, options.threads(), options.seed());
     progress.accept("reading the view");
     Meter views = new Meter();
-    Row viewReads = views.row("view read", loadThreads.once(member -> member.readView(views)));
-    loadThreads.once(LoadMember::keepLease);
+    Row viewReads = views.row("view read", threads.once(member -> member.readView(views)));
+    progress.accept("warm-up");
+    // A member that has just joined monitors more nodes for a while.
+    Duration interval = options.interval();
+    Meter ignored = new Meter();
+    for (long left = options.config().failureTimeout().multipliedBy(2).dividedBy(interval); left > 0; left--) {
+      threads.once(member -> member.pass(interval, ignored, ignored));
+    }
+    progress.accept("heartbeats and polls");
+    Meter heartbeats = new Meter();
+    Meter polls = new Meter();
     LongAdder lapsed = new LongAdder();
-    List<Row> calm = options.paced() ? paced(loadThreads, lapsed) : unpaced(loadThreads, lapsed);
-    Row shared = shared(loadThreads);
-    double due = options.paced() ? nodes / (options.interval().toNanos() / 1e9) : 0;
-    return new Result(nodes, due, lapsed.sum(), joins, viewReads, calm.get(0), calm.get(1), shared);
+    Duration pace = options.paced() ? interval : Duration.ZERO;
+    double seconds = threads.every(pace, options.time(), member -> {
+      lapsed.add(member.isLate() ? 1 : 0);
+      member.pass(interval, heartbeats, polls);
+    });
+    progress.accept("one key for all");
+    Meter shared = new Meter();
+    double sharing = threads.every(pace, options.time(), member -> incrementShared(store, shared, interval));
+    Row beats = heartbeats.row("heartbeat", seconds);
+    double intervalSeconds = interval.toNanos() / 1e9;
+    return new Result(members.size(), options.paced() ? members.size() / intervalSeconds : 0, lapsed.sum(), joins,
+        viewReads, beats, polls.row("poll", seconds), shared.row("one key for all", sharing),
+        beats.perSecond(beats.counts().commits()) * intervalSeconds);
   }
 
   /** Joins change the view, so those at the same time would only be in each other's way. */
@@ -199,63 +226,18 @@ public final class Load {
     return meter.row("join", (System.nanoTime() - began) / 1e9);
   }
 
-  private List<Row> paced(LoadThreads loadThreads, LongAdder lapsed) {
-    progress.accept("heartbeats and polls");
-    Meter heartbeats = new Meter();
-    Meter polls = new Meter();
-    double seconds = loadThreads.every(options.interval(), options.time(), member -> {
-      heartbeat(member, heartbeats, lapsed);
-      member.poll(polls);
-    });
-    return rows(heartbeats, seconds, polls, seconds);
-  }
-
-  private List<Row> unpaced(LoadThreads loadThreads, LongAdder lapsed) {
-    progress.accept("heartbeats");
-    Meter heartbeats = new Meter();
-    double beating = loadThreads.again(options.time(), member -> heartbeat(member, heartbeats, lapsed));
-    progress.accept("polls");
-    Meter polls = new Meter();
-    double polling = loadThreads.again(options.time(), member -> {
-      member.keepLease();
-      member.poll(polls);
-    });
-    return rows(heartbeats, beating, polls, polling);
-  }
-
-  private static void heartbeat(LoadMember member, Meter meter, LongAdder lapsed) {
-    if (!member.hasLiveLease()) {
-      lapsed.increment();
-    }
-    member.heartbeat(meter);
-  }
-
-  private static List<Row> rows(Meter heartbeats, double beating, Meter polls, double polling) {
-    return List.of(heartbeats.row("heartbeat", beating), polls.row("poll", polling));
-  }
-
-  private Row shared(LoadThreads loadThreads) {
-    progress.accept("one key for all");
-    Meter meter = new Meter();
-    Store counted = meter.on(store);
-    Consumer<LoadMember> act = member -> incrementShared(counted, meter, options.interval());
-    double seconds = options.paced()
-        ? loadThreads.every(options.interval(), options.time(), act)
-        : loadThreads.again(options.time(), act);
-    return meter.row("one key for all", seconds);
-  }
-
   /**
    * Reads one key of all nodes and writes it back, as heartbeats would if they were in one record, or had to read what
    * others' heartbeats write.
    *
    * @param patience how long a conflict is met with another try
    */
-  static void incrementShared(Store counted, Meter meter, Duration patience) {
+  static void incrementShared(Store store, Meter meter, Duration patience) {
+    StoreTraffic traffic = new StoreTraffic();
     long began = System.nanoTime();
     boolean done = false;
     while (!done && System.nanoTime() - began < patience.toNanos()) {
-      try (Transaction transaction = counted.begin()) {
+      try (Transaction transaction = traffic.on(store).begin()) {
         Bytes before = transaction.get(SHARED);
         transaction.set(SHARED, Bytes.littleEndian(before == null ? 1 : before.littleEndianLong() + 1));
         done = !(transaction.tryCommit() instanceof CommitOutcome.Conflict);
@@ -263,7 +245,7 @@ public final class Load {
         // Tries again while there is time.
       }
     }
-    meter.took(System.nanoTime() - began);
+    meter.took(System.nanoTime() - began, traffic.counts());
     if (!done) {
       meter.failed();
     }

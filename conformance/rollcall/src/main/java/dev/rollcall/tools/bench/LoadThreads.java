@@ -11,7 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
-/** Threads that let members act. A member always acts on the same thread of a run. */
+/** Threads that let members act. A member acts on one thread at a time. */
 final class LoadThreads {
   private final List<List<Turn>> shifts = new ArrayList<>();
   private volatile boolean failed;
@@ -32,35 +32,30 @@ final class LoadThreads {
 
   /** Lets each member act once; returns the seconds it took. */
   double once(Consumer<LoadMember> act) {
-    return run(shift -> shift.forEach(turn -> act.accept(turn.member)));
+    return every(Duration.ZERO, Duration.ZERO, act);
   }
 
-  /** Lets members act without a pause until the time is over, each at least once; returns the seconds it took. */
-  double again(Duration time, Consumer<LoadMember> act) {
-    double first = once(act);
-    Duration left = time.minusNanos((long) (first * 1e9));
-    return first + (left.isNegative() ? 0 : every(Duration.ZERO, left, act));
-  }
-
-  /** Lets each member act once an interval until the time is over; returns the seconds it took. */
+  /**
+   * Lets each member act once an interval until the time is over, and at least once; returns the seconds it took. A
+   * round begins when the last has ended, because a member whose clock is ahead would suspect the others.
+   */
   double every(Duration interval, Duration time, Consumer<LoadMember> act) {
     long start = System.nanoTime();
-    return run(shift -> {
-      for (long round = 0;; round++) {
-        for (Turn turn : shift) {
-          long due = (long) ((round + turn.at) * interval.toNanos());
-          if (Math.max(due, System.nanoTime() - start) >= time.toNanos() || failed) {
-            return;
-          }
+    long end = time.toNanos();
+    for (long next = 0; next == 0 || Math.max(next * interval.toNanos(), System.nanoTime() - start) < end; next++) {
+      long round = next;
+      run(shift -> shift.forEach(turn -> {
+        long due = (long) ((round + turn.at) * interval.toNanos());
+        if (!failed && (round == 0 || Math.max(due, System.nanoTime() - start) < end)) {
           IdleMembers.sleep(Duration.ofNanos(start + due - System.nanoTime()));
           act.accept(turn.member);
         }
-      }
-    });
+      }));
+    }
+    return (System.nanoTime() - start) / 1e9;
   }
 
-  private double run(Consumer<List<Turn>> work) {
-    long start = System.nanoTime();
+  private void run(Consumer<List<Turn>> work) {
     ExecutorService threads = Executors.newFixedThreadPool(shifts.size());
     try {
       // Waits for all, also after a failure: none may act on a store that is emptied and closed next.
@@ -68,7 +63,6 @@ final class LoadThreads {
           shifts.stream().map(shift -> Executors.callable(() -> takeTurns(work, shift))).toList())) {
         shift.get();
       }
-      return (System.nanoTime() - start) / 1e9;
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e.getCause());
     } catch (InterruptedException e) {

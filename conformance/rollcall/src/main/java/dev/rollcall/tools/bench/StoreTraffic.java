@@ -4,14 +4,20 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.Versionstamp;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /** Counts what goes through stores. Bytes are those of keys and values. Thread-safe. */
 public final class StoreTraffic {
@@ -36,6 +42,12 @@ public final class StoreTraffic {
   public record Counts(
       long transactions, long commits, long conflicts, long unknown, long keysRead, long bytesRead, long keysWritten,
       long bytesWritten) {
+    static final Counts NONE = new Counts(0, 0, 0, 0, 0, 0, 0, 0);
+
+    Counts plus(Counts more) {
+      return minus(NONE.minus(more));
+    }
+
     Counts minus(Counts before) {
       return new Counts(transactions - before.transactions, commits - before.commits, conflicts - before.conflicts,
           unknown - before.unknown, keysRead - before.keysRead, bytesRead - before.bytesRead,
@@ -69,47 +81,85 @@ public final class StoreTraffic {
       }
 
       @Override
+      public Optional<Transaction> beginSpeculative(Duration timeout) {
+        return store.beginSpeculative(timeout).map(CountedTransaction::new);
+      }
+
+      @Override
       public void close() {}
     };
   }
 
-  /** Reads that are counted; a key that has no value was read, too. */
-  private class CountedReads implements ReadView {
+  /** Reads that are counted; a key that has no value was read, too. A prefetched key counts once, used or not. */
+  private class CountedReads implements ReadView, ReadSet {
     private final ReadView reads;
+    final Transaction transaction;
+    final Set<Bytes> prefetched;
 
-    CountedReads(ReadView reads) {
+    CountedReads(ReadView reads, Transaction transaction, Set<Bytes> prefetched) {
       this.reads = reads;
+      this.transaction = transaction;
+      this.prefetched = prefetched;
     }
 
-    private void read(long keys, long bytes) {
-      keysRead.add(keys);
-      bytesRead.add(bytes);
+    private void count(Bytes key, Bytes value, boolean isPrefetch) {
+      if (isPrefetch ? prefetched.add(key) : prefetched.isEmpty() || !prefetched.contains(key)) {
+        keysRead.increment();
+        bytesRead.add(key.length() + (value == null ? 0 : value.length()));
+      }
     }
 
     @Override
     public final Bytes get(Bytes key) {
       Bytes value = reads.get(key);
-      read(1, key.length() + (value == null ? 0 : value.length()));
+      count(key, value, false);
       return value;
+    }
+
+    @Override
+    public final List<Bytes> getAll(List<Bytes> keys) {
+      List<Bytes> values = reads.getAll(keys);
+      for (int i = 0; i < keys.size(); i++) {
+        count(keys.get(i), values.get(i), false);
+      }
+      return values;
     }
 
     @Override
     public final List<KeyValue> getRange(KeyRange range, int limit, boolean reverse) {
       List<KeyValue> entries = reads.getRange(range, limit, reverse);
-      read(entries.size(), entries.stream().mapToLong(entry -> entry.key().length() + entry.value().length()).sum());
+      entries.forEach(entry -> count(entry.key(), entry.value(), false));
       return entries;
+    }
+
+    /** If the store issues the reads, they are repeated on its client's cache to count them. */
+    @Override
+    public final void prefetch(Consumer<ReadSet> wanted) {
+      AtomicBoolean issued = new AtomicBoolean();
+      reads.prefetch(wanted.andThen(set -> issued.set(true)));
+      if (issued.get()) {
+        wanted.accept(this);
+      }
+    }
+
+    @Override
+    public final void key(Bytes key) {
+      count(key, transaction.snapshot().get(key), true);
+    }
+
+    @Override
+    public final void range(KeyRange range, int limit) {
+      transaction.snapshot().getRange(range, limit, false).forEach(entry -> count(entry.key(), entry.value(), true));
     }
   }
 
   /** Counts writes once they are committed. */
   private final class CountedTransaction extends CountedReads implements Transaction {
-    private final Transaction transaction;
     private long keys;
     private long bytes;
 
     CountedTransaction(Transaction transaction) {
-      super(transaction);
-      this.transaction = transaction;
+      super(transaction, transaction, new HashSet<>());
       transactions.increment();
     }
 
@@ -120,7 +170,7 @@ public final class StoreTraffic {
 
     @Override
     public ReadView snapshot() {
-      return new CountedReads(transaction.snapshot());
+      return new CountedReads(transaction.snapshot(), transaction, prefetched);
     }
 
     @Override

@@ -27,8 +27,8 @@ import picocli.CommandLine.Option;
         "Measures the load that a cluster puts on the store.",
         "",
         "Runs clusters on a store and counts their reads and writes, for capacity planning. The nodes join, read "
-            + "the view, and then send and poll heartbeats three times per lease. With --unpaced they do so without "
-            + "pauses, to find the capacity of the store.",
+            + "the view, and then run as idle members; the row 'poll' has all but their heartbeats. With --unpaced "
+            + "they do so without pauses, to find how many members the store can serve.",
         "",
         "Heartbeats of different nodes must not conflict. For comparison, all nodes then do the same with one "
             + "shared key."},
@@ -58,7 +58,7 @@ final class LoadCommand implements Callable<Integer> {
   private int seconds;
 
   @Option(names = "--unpaced",
-      description = "Send heartbeats without pauses, and measure polls separately. Requires --store fdb.")
+      description = "Run the members without pauses, to find the capacity. Requires --store fdb.")
   private boolean unpaced;
 
   @Mixin
@@ -133,6 +133,8 @@ final class LoadCommand implements Callable<Integer> {
       System.out.printf(Locale.ROOT,
           "     %,.1f heartbeats due per second, %,.1f sent; %,d sent after the lease had expired%n",
           result.heartbeatsDuePerSecond(), heartbeats.perSecond(heartbeats.steps()), result.leasesLapsed());
+    } else {
+      System.out.printf(Locale.ROOT, "     capacity: %,.0f idle members%n", result.membersServed());
     }
     result.rows().stream().filter(row -> row.failed() > 0).forEach(row -> System.out.printf(Locale.ROOT,
         "     %,d of %,d steps '%s' failed%n", row.failed(), row.steps(), row.name()));

@@ -7,6 +7,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * A store that a job uses for a while, and that keeps nothing when it is closed.
@@ -39,6 +40,11 @@ public record EmptiedStore(Store store, String left) implements Store {
   @Override
   public Transaction begin(Duration timeout) {
     return store.begin(timeout);
+  }
+
+  @Override
+  public Optional<Transaction> beginSpeculative(Duration timeout) {
+    return store.beginSpeculative(timeout);
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.rollcall.tools.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.store.KeyRange;
@@ -11,9 +12,12 @@ import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.tools.simulate.Fleet;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -22,9 +26,8 @@ import org.junit.jupiter.api.Test;
 class LoadTest {
   private static final int NODES = 5;
   private static final int SUCCESSORS = 2;
-  private static final int TRANSACTIONS_OF_JOINS = 2 * NODES - 1;
 
-  /** An interval of 1 s, so that in 1.5 s each node has a turn, and no lease ends on a slow machine. */
+  /** An interval of 0.75 s, so that in 1.5 s each node has two turns. */
   private static final MembershipConfig CONFIG =
       new MembershipConfig(Duration.ofSeconds(3), Duration.ofSeconds(5), 0.01, Duration.ofSeconds(3), 1, SUCCESSORS);
 
@@ -46,12 +49,11 @@ class LoadTest {
     assertThat(result.rows()).extracting(Load.Row::name)
         .containsExactly("join", "view read", "heartbeat", "poll", "one key for all");
     // The first node is a member at once, the others in two steps.
-    assertThat(result.joins().steps()).isEqualTo(TRANSACTIONS_OF_JOINS);
+    assertThat(result.joins().counts().commits()).isGreaterThanOrEqualTo(2 * NODES - 1);
     assertThat(result.viewReads().steps()).isEqualTo(NODES);
     assertThat(result.heartbeats().steps()).isBetween((long) NODES, 2L * NODES);
-    assertThat(result.polls().steps()).isEqualTo(result.heartbeats().steps());
     assertThat(result.rows()).allSatisfy(row -> assertThat(row.failed()).as(row.name()).isZero());
-    assertThat(result.heartbeatsDuePerSecond()).isEqualTo(5.0);
+    assertThat(result.heartbeatsDuePerSecond()).isEqualTo(NODES / 0.75);
     assertThat(TOLD).contains("joining, 0 of 5", "heartbeats and polls", "one key for all");
   }
 
@@ -60,48 +62,45 @@ class LoadTest {
     StoreTraffic.Counts counts = result.heartbeats().counts();
     assertThat(counts.commits()).isEqualTo(counts.transactions()).isEqualTo(counts.keysWritten())
         .isEqualTo(result.heartbeats().steps());
-    // Its record, its heartbeat and the primary's record; the embedded store counts them again when they are used.
-    assertThat(counts.keysRead()).isBetween(5 * counts.transactions(), 6 * counts.transactions());
     assertThat(result.heartbeatsConflicted()).isFalse();
     assertThat(result.heartbeats().conflictsPerCommit()).isZero();
   }
 
   @Test
-  void view_reads_read_every_node_and_polls_only_some_and_neither_writes() {
+  void view_reads_read_every_node_and_neither_they_nor_polls_write() {
     for (Load.Row row : List.of(result.polls(), result.viewReads())) {
       StoreTraffic.Counts counts = row.counts();
-      assertThat(counts.bytesRead()).isGreaterThan(counts.keysRead());
       assertThat(counts.commits() + counts.keysWritten() + counts.bytesWritten()).isZero();
     }
     StoreTraffic.Counts views = result.viewReads().counts();
     assertThat(views.keysRead()).isGreaterThanOrEqualTo(NODES * views.transactions());
-    readOnlySome(result.polls());
-  }
-
-  /**
-   * Its own record, the successors, who is primary, and that one's heartbeat if it is not among them; the first poll also
-   * the records of those.
-   */
-  private static void readOnlySome(Load.Row polls) {
-    assertThat(polls.counts().keysRead())
-        .isBetween((SUCCESSORS + 2) * polls.steps(), (SUCCESSORS + 3) * polls.steps() + NODES * (SUCCESSORS + 1));
   }
 
   @Test
-  void without_a_pace_heartbeats_are_not_due_and_polls_still_read_only_some() {
-    Load.Result unpaced = load(new MemoryStore(), false, what -> {});
+  void without_a_pace_the_capacity_counts_members_that_cost_as_much_as_simulated_idle_ones() {
+    int nodes = 30;
+    Load.Options options = new Load.Options(Scale.CONFIG, 1, Duration.ofMillis(300), false, 7);
+    Load.Result unpaced = new Load(Fleet.newStore(), options, what -> {}).run(nodes);
+    Scale.Result idle = new Scale(Duration.ofMinutes(1), 7, nodes, what -> {}).run();
+
     assertThat(unpaced.heartbeatsDuePerSecond()).isZero();
-    assertThat(unpaced.heartbeats().steps()).isPositive();
-    readOnlySome(unpaced.polls());
+    StoreTraffic.Counts all = unpaced.heartbeats().counts().plus(unpaced.polls().counts());
+    double memberSeconds = unpaced.membersServed() * unpaced.heartbeats().seconds();
+    assertThat(all.transactions() / memberSeconds)
+        .isCloseTo(idle.perMember(StoreTraffic.Counts::transactions), withinPercentage(10));
+    assertThat(all.keysRead() / memberSeconds)
+        .isCloseTo(idle.perMember(StoreTraffic.Counts::keysRead), withinPercentage(15));
   }
 
   @Test
   void a_conflict_of_a_heartbeat_is_found() {
-    // After the joins, the view reads and the heartbeats before counting begins; each node takes another turn on top.
-    int before = TRANSACTIONS_OF_JOINS + NODES;
-    Store store = new ScriptedStore(new MemoryStore(), n -> n == before ? Fault.CONFLICT : Fault.NONE);
-    Load.Result troubled = load(store, true, what -> {});
-    assertThat(troubled.heartbeats().counts().conflicts()).isEqualTo(1);
+    // A transaction that only reads cannot conflict, so the fault is repeated until one does.
+    AtomicReference<ScriptedStore> store = new AtomicReference<>();
+    AtomicBoolean measuring = new AtomicBoolean();
+    store.set(new ScriptedStore(new MemoryStore(),
+        n -> measuring.get() && store.get().struck() == 0 ? Fault.CONFLICT : Fault.NONE));
+    Load.Result troubled = load(store.get(), false, what -> measuring.set(what.equals("heartbeats and polls")));
+    assertThat(troubled.heartbeats().counts().conflicts()).isPositive().isEqualTo(store.get().struck());
     assertThat(troubled.heartbeatsConflicted()).isTrue();
     assertThat(troubled.heartbeats().failed()).as("it was tried again").isZero();
   }

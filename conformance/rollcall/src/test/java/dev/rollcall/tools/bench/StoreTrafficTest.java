@@ -5,18 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.DelayedStore;
+import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.scratch.EmptiedStore;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each call counts once, for what it read or wrote. */
 class StoreTrafficTest {
   private static final Bytes KEY = Bytes.utf8("key");
 
   private final StoreTraffic traffic = new StoreTraffic();
-  private final Store store = traffic.on(new MemoryStore());
+  private final MemoryStore embedded = new MemoryStore();
+  private final Store store = traffic.on(embedded);
+  private long halfTrips;
 
   private void commit(Bytes value) {
     try (Transaction transaction = store.begin(Duration.ofSeconds(1))) {
@@ -35,6 +44,78 @@ class StoreTrafficTest {
       transaction.tryCommit();
     }
     assertThat(traffic.counts()).isEqualTo(new StoreTraffic.Counts(2, 1, 0, 0, 3, 8 + 8 + 6, 1, 8));
+  }
+
+  /** Returns a counted client whose round trips advance {@link #halfTrips}, behind both wrappers. */
+  private Store distant() {
+    embedded.run(transaction -> transaction.set(KEY, Bytes.utf8("value")));
+    Latency latency = new Latency(Duration.ofNanos(2), Duration.ZERO);
+    return traffic.on(new EmptiedStore(new DelayedStore(embedded, () -> latency, new DelayedStore.Timer() {
+      @Override
+      public long nanos() {
+        return halfTrips;
+      }
+
+      @Override
+      public void sleep(long nanos) {
+        halfTrips += nanos;
+      }
+
+      @Override
+      public void after(long nanos, Runnable action) {
+        action.run();
+      }
+    }), "they are gone with it"));
+  }
+
+  private static void wantThreeKeys(ReadSet reads) {
+    reads.range(KeyRange.prefix(Bytes.utf8("k")));
+    reads.key(Bytes.utf8("absent"));
+    reads.key(Bytes.utf8("unused"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void prefetched_keys_take_one_round_trip_and_count_once_whether_used_or_not(boolean onSnapshot) {
+    try (Transaction transaction = distant().begin()) {
+      halfTrips = 0;
+      (onSnapshot ? transaction.snapshot() : transaction).prefetch(StoreTrafficTest::wantThreeKeys);
+      transaction.get(KEY);
+      transaction.snapshot().getRange(KeyRange.prefix(Bytes.utf8("k")));
+      transaction.getAll(List.of(Bytes.utf8("absent")));
+    }
+    assertThat(halfTrips).isEqualTo(2);
+    assertThat(traffic.counts()).isEqualTo(new StoreTraffic.Counts(1, 0, 0, 0, 3, 8 + 6 + 6, 0, 0));
+  }
+
+  @Test
+  void a_prefetch_that_the_store_ignores_reads_nothing() {
+    try (Transaction transaction = store.begin()) {
+      transaction.prefetch(StoreTrafficTest::wantThreeKeys);
+    }
+    assertThat(traffic.counts().keysRead()).isZero();
+  }
+
+  @Test
+  void several_keys_are_read_in_one_round_trip() {
+    try (Transaction transaction = distant().begin()) {
+      halfTrips = 0;
+      assertThat(transaction.getAll(List.of(KEY, Bytes.utf8("absent")))).containsExactly(Bytes.utf8("value"), null);
+    }
+    assertThat(halfTrips).isEqualTo(2);
+    assertThat(traffic.counts()).isEqualTo(new StoreTraffic.Counts(1, 0, 0, 0, 2, 8 + 6, 0, 0));
+  }
+
+  @Test
+  void a_speculative_transaction_counts_if_the_store_offers_one() {
+    Store distant = distant();
+    assertThat(distant.beginSpeculative(Duration.ofSeconds(1))).isEmpty();
+    distant.begin().close();
+    try (Transaction transaction = distant.beginSpeculative(Duration.ofSeconds(1)).orElseThrow()) {
+      transaction.set(KEY, KEY);
+      transaction.commit();
+    }
+    assertThat(traffic.counts()).isEqualTo(new StoreTraffic.Counts(2, 1, 0, 0, 0, 0, 1, 6));
   }
 
   @Test
@@ -59,9 +140,8 @@ class StoreTrafficTest {
   @Test
   void a_shared_counter_counts_every_increment() {
     Load.Meter meter = new Load.Meter();
-    Store counted = meter.on(store);
-    Load.incrementShared(counted, meter, Duration.ofSeconds(10));
-    Load.incrementShared(counted, meter, Duration.ofSeconds(10));
+    Load.incrementShared(store, meter, Duration.ofSeconds(10));
+    Load.incrementShared(store, meter, Duration.ofSeconds(10));
     Load.Row row = meter.row("x", 2);
     assertThat(row.steps()).isEqualTo(2);
     assertThat(row.counts().commits()).isEqualTo(2);

@@ -20,7 +20,7 @@ class LoadCommandTest {
   void a_cluster_has_a_table_and_the_file_has_the_counts() throws IOException {
     CommandRun done = CommandRun.into(temp, "load --nodes 3 --seconds 4 --seed 5");
     assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
-    assertThat(done.out()).contains("the embedded store", "a heartbeat each 3333 ms, seed 5", "3 nodes", "view read",
+    assertThat(done.out()).contains("the embedded store", "a heartbeat each 2500 ms, seed 5", "3 nodes", "view read",
         "heartbeats due per second", "ok   conflicts for each commit: heartbeats 0.000, one key for all");
     JsonNode report = new ObjectMapper().readTree(temp.resolve("load.json").toFile());
     assertThat(report.get("seed").asInt()).isEqualTo(5);
