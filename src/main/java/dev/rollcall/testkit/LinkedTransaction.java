@@ -1,56 +1,149 @@
 package dev.rollcall.testkit;
 
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The calls of a transaction of a {@link StoreLink}, or of its snapshot view. Reads and the commit cross the link;
- * writes are buffered, as in any client.
- */
-final class LinkedTransaction implements InvocationHandler {
-  private final ReadView target;
+/** A transaction of a {@link StoreLink}. Reads and the commit cross the link; writes are buffered, as in any client. */
+final class LinkedTransaction implements Transaction {
+  private final Transaction transaction;
   private final StoreLink.Passage passage;
+  private final ReadView reads;
   private boolean writes;
 
-  private LinkedTransaction(ReadView target, StoreLink.Passage passage) {
-    this.target = target;
+  LinkedTransaction(Transaction transaction, StoreLink.Passage passage) {
+    this.transaction = transaction;
     this.passage = passage;
+    this.reads = new Reads(transaction, passage);
   }
 
-  static <T extends ReadView> T of(Class<T> type, T target, StoreLink.Passage passage) {
-    return type.cast(
-        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, new LinkedTransaction(target, passage)));
+  private record Reads(ReadView view, StoreLink.Passage passage) implements ReadView {
+    @Override
+    public @Nullable Bytes get(Bytes key) {
+      passage.reach();
+      return view.get(key);
+    }
+
+    @Override
+    public List<@Nullable Bytes> getAll(List<Bytes> keys) {
+      passage.reach();
+      return view.getAll(keys);
+    }
+
+    @Override
+    public void prefetch(Consumer<ReadSet> wanted) {
+      passage.reach();
+      view.prefetch(wanted);
+    }
+
+    @Override
+    public List<KeyValue> getRange(KeyRange range, int limit, boolean reverse) {
+      passage.reach();
+      return view.getRange(range, limit, reverse);
+    }
   }
 
   @Override
-  public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
-    switch (method.getName()) {
-      case "get", "getAll", "getRange", "prefetch", "watch" -> passage.reach();
-      case "set", "clear", "clearRange", "add", "setVersionstampedKey", "addWriteConflict" -> writes = true;
-      default -> {}
-    }
+  public @Nullable Bytes get(Bytes key) {
+    return reads.get(key);
+  }
+
+  @Override
+  public List<KeyValue> getRange(KeyRange range, int limit, boolean reverse) {
+    return reads.getRange(range, limit, reverse);
+  }
+
+  @Override
+  public List<@Nullable Bytes> getAll(List<Bytes> keys) {
+    return reads.getAll(keys);
+  }
+
+  @Override
+  public void prefetch(Consumer<ReadSet> wanted) {
+    reads.prefetch(wanted);
+  }
+
+  @Override
+  public ReadView snapshot() {
+    return new Reads(transaction.snapshot(), passage);
+  }
+
+  private Transaction write() {
+    writes = true;
+    return transaction;
+  }
+
+  @Override
+  public void set(Bytes key, Bytes value) {
+    write().set(key, value);
+  }
+
+  @Override
+  public void clear(Bytes key) {
+    write().clear(key);
+  }
+
+  @Override
+  public void clearRange(KeyRange range) {
+    write().clearRange(range);
+  }
+
+  @Override
+  public void add(Bytes key, long delta) {
+    write().add(key, delta);
+  }
+
+  @Override
+  public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
+    write().setVersionstampedKey(prefix, suffix, value);
+  }
+
+  @Override
+  public void addReadConflict(KeyRange range) {
+    transaction.addReadConflict(range);
+  }
+
+  @Override
+  public void addReadConflict(Bytes key) {
+    transaction.addReadConflict(key);
+  }
+
+  @Override
+  public void addWriteConflict(KeyRange range) {
+    write().addWriteConflict(range);
+  }
+
+  @Override
+  public void addWriteConflict(Bytes key) {
+    write().addWriteConflict(key);
+  }
+
+  @Override
+  public CompletableFuture<Void> watch(Bytes key) {
+    passage.reach();
+    return passage.relay(transaction.watch(key));
+  }
+
+  @Override
+  public CommitOutcome tryCommit() {
     try {
-      return switch (method.getName()) {
-        case "equals" -> proxy == arguments[0];
-        case "snapshot" -> of(ReadView.class, ((Transaction) target).snapshot(), passage);
-        case "watch" -> passage.relay(((Transaction) target).watch((Bytes) arguments[0]));
-        case "commit" -> InvocationHandler.invokeDefault(proxy, method, arguments);
-        case "tryCommit" -> passage.commit((Transaction) target, writes);
-        default -> method.invoke(target, arguments);
-      };
-    } catch (InvocationTargetException e) {
-      throw e.getTargetException();
+      return passage.commit(transaction, writes);
     } finally {
-      if (method.getName().equals("tryCommit") || method.getName().equals("close")) {
-        ((Transaction) target).close();
-        passage.end();
-      }
+      close();
     }
+  }
+
+  @Override
+  public void close() {
+    transaction.close();
+    passage.end();
   }
 }

@@ -258,7 +258,7 @@ public final class StoreLink implements Store {
         reach();
         transaction = underneath.get();
         delay();
-        return LinkedTransaction.of(Transaction.class, transaction, this);
+        return new LinkedTransaction(transaction, this);
       } catch (RuntimeException e) {
         if (transaction != null) {
           transaction.close();
