@@ -57,11 +57,6 @@ public final class ModelCheck {
       return pin.digest().isEmpty() ? Optional.empty() : Optional.of(GraphDigest.parse(pin.digest()));
     }
 
-    /** Transitions by action; none of a model of liveness, which cannot tell their names. */
-    public SortedMap<String, Long> taken() {
-      return ModelCheck.taken(model, result);
-    }
-
     /** Returns whether the problem is the spec's text rather than what it says. */
     public boolean isSpecError() {
       return result.outcome() instanceof Outcome.SpecError;
@@ -154,6 +149,7 @@ public final class ModelCheck {
     return new Result(model, result.spec().properties(), result, pin, List.copyOf(problems));
   }
 
+  /** Transitions by action; none of a model of liveness, which cannot tell their names. */
   private static SortedMap<String, Long> taken(Manifest.Model model, CheckResult result) {
     SortedMap<String, Long> taken = new TreeMap<>();
     if (!model.liveness()) {

@@ -7,9 +7,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /** Values as logs show them: of a function, maybe only the part that is known. */
 final class PartialValue {
+  private static final Pattern NUMERAL = Pattern.compile("0|-?[1-9]\\d*");
+
   private PartialValue() {}
 
   /**
@@ -53,7 +56,7 @@ final class PartialValue {
 
   /** Accepts one spelling of each integer, so that two keys never become one. */
   private static boolean areNumerals(Value of) {
-    return of instanceof Value.Rec rec && rec.fields().keySet().stream().allMatch(key -> key.matches("0|-?[1-9]\\d*"));
+    return of instanceof Value.Rec rec && rec.fields().keySet().stream().allMatch(NUMERAL.asMatchPredicate());
   }
 
   /** Returns the whole, with the known part put in its place. The part may add arguments, but removes none. */

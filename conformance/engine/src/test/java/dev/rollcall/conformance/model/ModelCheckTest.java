@@ -54,7 +54,7 @@ class ModelCheckTest {
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.passed()).isTrue();
     assertThat(verdict.properties()).containsExactly("MutualExclusion", "UsesAreLimited", "UsesNeverFall");
-    assertThat(verdict.taken()).isEqualTo(Map.of("Acquire", 12L, "Release", 12L));
+    assertThat(verdict.pin().actions()).isEqualTo(Map.of("Acquire", 12L, "Release", 12L));
   }
 
   @Test
@@ -110,8 +110,8 @@ class ModelCheckTest {
 
   @Test
   void when_a_model_is_one_of_liveness_then_it_does_not_count_in_the_coverage() {
-    assertThat(verdict(false, row("Acquire", 3)).taken()).isEqualTo(Map.of("Acquire", 3L));
-    assertThat(verdict(true, row("Acquire", 5), row("FairNext", 0)).taken()).isEmpty();
+    assertThat(verdict(false, row("Acquire", 3)).pin().actions()).isEqualTo(Map.of("Acquire", 3L));
+    assertThat(verdict(true, row("Acquire", 5), row("FairNext", 0)).pin().actions()).isEmpty();
   }
 
   @Test
