@@ -55,7 +55,8 @@ final class MutantsCommand implements Callable<Integer> {
   private World world;
 
   @Option(names = "--replay", paramLabel = "DIR",
-      description = "Traces that may also kill mutants of the implementation, such as an exported covering suite.")
+      description = "Traces that may also kill mutants of the implementation, such as an exported covering suite. "
+          + "Those of --traces are replayed too, if it is given.")
   private List<Path> more = List.of();
 
   @Option(names = "--prove",
@@ -103,8 +104,10 @@ final class MutantsCommand implements Callable<Integer> {
       return Rollcall.exitCode(prove(spec, new ProofMutants(workspace.specDir(), manifest.proofs(), workDir)));
     }
     boolean killed = spec(manifest, spec, new SpecMutants(workspace.specDir(), workDir));
-    Map<String, List<TraceSource>> traces = production.isEmpty() || more.isEmpty() ? Map.of()
-        : workspace.bySystem(systems, Workspace.traces(more).stream().map(TraceSource::file).toList());
+    List<Path> given = workspace.tracesOption().isEmpty() ? more
+        : Stream.concat(Stream.of(workspace.tracesDir()), more.stream()).toList();
+    Map<String, List<TraceSource>> traces = production.isEmpty() || given.isEmpty() ? Map.of()
+        : workspace.bySystem(systems, Workspace.traces(given).stream().map(TraceSource::file).toList());
     for (String system : production) {
       killed &= production(system, withWanted(systems.of(system)), traces.getOrDefault(system, List.of()));
     }
@@ -146,7 +149,7 @@ final class MutantsCommand implements Callable<Integer> {
     return results.stream().allMatch(ProofMutants.Result::passed);
   }
 
-  /** The committed traces are not replayed: they kill mutants that survive a verification, and may be stale. */
+  /** The committed traces are replayed only on request: they may be stale, or kill what survives a verification. */
   private boolean production(String system, Implementation implementation, List<TraceSource> traces)
       throws IOException, InterruptedException {
     if (!traces.isEmpty() && !passesUnmutated(system, implementation, traces)) {

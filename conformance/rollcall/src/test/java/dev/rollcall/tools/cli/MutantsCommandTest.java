@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MutantsCommandTest {
   private static Path staleTrace(Path temp) throws IOException {
@@ -15,24 +17,25 @@ class MutantsCommandTest {
         Files.readString(Path.of("../traces/SecondNodeJoins.itf.json")).replace("\"Active\"", "\"Leaving\""));
   }
 
-  private static CommandRun mutant(Path temp, String option, Path traces) {
-    return CommandRun.of("mutants", "ElectPrimary.vacant", "--in", "production", "--spec", "../../tla",
-        option, traces.toString(), "--out", temp.resolve("out").toString());
+  private static CommandRun mutant(Path temp, String option) {
+    return CommandRun.of("mutants", "ElectPrimary.vacant", "--in", "production", "--spec", "../../tla", option,
+        "--out", temp.resolve("out").toString());
   }
 
   @Test
-  void a_stale_witness_does_not_change_the_answer(@TempDir Path temp) throws IOException {
-    CommandRun run = mutant(temp, "--traces", staleTrace(temp).getParent());
+  void the_committed_traces_are_not_replayed_by_default(@TempDir Path temp) {
+    CommandRun run = mutant(temp, "--threads=2");
     assertThat(run.out()).as(run.err()).containsPattern("ok   production: ElectPrimary.vacant .* in Quick");
     assertThat(run.exit()).isEqualTo(Rollcall.VERIFIED);
   }
 
-  @Test
-  void a_given_trace_kills_a_mutant_unless_it_is_stale(@TempDir Path temp) throws IOException {
-    assertThat(mutant(temp, "--replay", Path.of("../traces/SecondNodeJoins.itf.json")).out())
+  @ParameterizedTest
+  @ValueSource(strings = {"--replay=", "--traces="})
+  void a_given_trace_kills_a_mutant_unless_it_is_stale(String option, @TempDir Path temp) throws IOException {
+    assertThat(mutant(temp, option + "../traces/SecondNodeJoins.itf.json").out())
         .containsPattern("ok   production: ElectPrimary.vacant .* of SecondNodeJoins.itf.json");
     Path stale = staleTrace(temp);
-    CommandRun run = mutant(temp, "--replay", stale);
+    CommandRun run = mutant(temp, option + stale.getParent());
     assertThat(run.out()).as(run.err()).doesNotContain("ok ")
         .contains("no mutant of membership was run: the unmutated code diverges", "replay " + stale);
     assertThat(run.exit()).isEqualTo(Rollcall.VIOLATION);
