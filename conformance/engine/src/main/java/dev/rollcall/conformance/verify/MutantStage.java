@@ -32,11 +32,9 @@ public final class MutantStage {
       List<TraceSource> traces, int threads, Progress progress) throws IOException, InterruptedException {
     Map<String, String> killed = new HashMap<>();
     for (Implementation.Mutant mutant : implementation.mutants()) {
-      if (mutant.replayable() && !traces.isEmpty()) {
-        new ReplaySuite(new Replayer(mutant.variant().factory()), new ReplaySuite.Options(threads, true))
-            .run(traces, (done, steps, failures) -> {}).failures()
-            .forEach(failure -> killed.putIfAbsent(mutant.name(), failure.diverged().kind() + " at step "
-                + failure.diverged().step() + " of " + Path.of(failure.trace().name()).getFileName()));
+      if (mutant.replayable()) {
+        replay(mutant, traces, threads).forEach(failure -> killed.put(mutant.name(), failure.diverged().kind()
+            + " at step " + failure.diverged().step() + " of " + Path.of(failure.trace().name()).getFileName()));
       }
     }
     List<String> tried = new ArrayList<>();
@@ -67,5 +65,13 @@ public final class MutantStage {
         .map(name -> new Verdict.MutantRow(name, killed.containsKey(name), killed.getOrDefault(name, survived),
             List.of()))
         .toList();
+  }
+
+  /** Returns the first of these traces that kills a mutant; empty if none does. */
+  static List<ReplaySuite.Failure> replay(Implementation.Mutant mutant, List<TraceSource> traces, int threads)
+      throws IOException, InterruptedException {
+    return traces.isEmpty() ? List.of()
+        : new ReplaySuite(new Replayer(mutant.variant().factory()), new ReplaySuite.Options(threads, true))
+            .run(traces, (done, steps, failures) -> {}).failures();
   }
 }

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.replay.ActionCoverage;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.TraceFiles;
+import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.verify.Problem.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,6 +60,18 @@ final class SystemFindings {
         problems.add(replay.run((left.size() < traces.size() ? "new " : "") + "witnesses of " + name, "", left, shown));
       }
     }
+  }
+
+  /** Returns the replayable mutants that no current witness kills. More threads would replay traces in vain. */
+  List<String> survivorsOfWitnesses() throws IOException, InterruptedException {
+    List<TraceSource> traces = witnesses.stream().map(TraceSource::file).toList();
+    List<String> survivors = new ArrayList<>();
+    for (Implementation.Mutant mutant : implementation.mutants()) {
+      if (mutant.replayable() && MutantStage.replay(mutant, traces, 1).isEmpty()) {
+        survivors.add(mutant.name());
+      }
+    }
+    return survivors;
   }
 
   void replayWalks(List<Manifest.Walk> walks) throws IOException, InterruptedException {

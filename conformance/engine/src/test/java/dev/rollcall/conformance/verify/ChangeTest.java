@@ -30,6 +30,7 @@ class ChangeTest extends DoorVerification {
 
   private final List<String> stages = new ArrayList<>();
   private List<String> unmatched = List.of();
+  private List<String> witnessed = List.of();
 
   @BeforeEach
   void accept_the_spec() throws Exception {
@@ -49,7 +50,8 @@ class ChangeTest extends DoorVerification {
             false),
         new Systems(Map.of("door", code)), (stage, jobs) -> Progress.NONE, problem -> {})
         .reporting(stage -> stages.add(stage.stage()))
-        .advising(new Verification.Advice("ACCEPT", (system, action) -> action + ".java", manifest -> unmatched));
+        .advising(
+            new Verification.Advice("ACCEPT", (system, action) -> action + ".java", manifest -> unmatched, witnessed));
   }
 
   /** Runs with accept, which must write nothing. */
@@ -215,6 +217,36 @@ class ChangeTest extends DoorVerification {
     door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
     unmatched = List.of("Release.other", "Acquire.new");
     assertThat(refused(RIGHT, false).text()).contains("need the guard Acquire.new").doesNotContain("Release.other");
+  }
+
+  @Test
+  void after_an_edit_each_guard_needs_a_witness_that_kills_its_mutant() throws Exception {
+    Implementation code = new Implementation(Door.factory(), List.of(NO_FREE, NO_LIMIT));
+    door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
+    witnessed = List.of("door");
+    unmatched = List.of("Acquire.limit");
+    assertThat(refused(code, true).text()).doesNotContain("Acquire.free").contains("need the guard Acquire.limit",
+        "no witness trace kills the mutant Acquire.limit", "\"system\": \"door\"");
+
+    unmatched = List.of();
+    door.replacing("Door.tla", "BothAreInside ==", """
+        \\* A client has no use left.
+        Exhausted == holder = {} /\\ \\E c \\in Clients : uses[c] = MaxUses
+        BothAreInside ==""").replacing("models.json", "\"witnesses\": [", """
+        "witnesses": [
+          {"name": "Exhausted", "system": "door", "module": "Door", "cfg": "Small.cfg", "kind": "state", "depth": 1},
+        """);
+    assertThat(verification(code, ModelSet.QUICK, true).accept().answer().text()).contains("Exhausted.itf.json");
+
+    // The renewed trace counts, not the committed one, although no action was edited.
+    door.replacing("Door.tla", "uses[c] = MaxUses", "uses[c] = 1");
+    assertThat(refused(code, true).text())
+        .startsWith("The specification is wrong: no witness trace kills the mutant Acquire.limit");
+
+    witnessed = List.of();
+    assertThat(verification(code, ModelSet.QUICK, true).accept().problems()).as("of another system").isEmpty();
+    witnessed = List.of("door");
+    assertThat(verification(code, ModelSet.QUICK, true).run().problems()).as("without an edit").isEmpty();
   }
 
   @Test

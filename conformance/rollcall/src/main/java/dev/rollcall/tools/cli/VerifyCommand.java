@@ -142,7 +142,8 @@ final class VerifyCommand implements Callable<Integer> {
       Verification verification = new Verification(options, systems,
           (stage, jobs) -> ConsoleProgress.open(stage, jobs, verbosity), this::print)
           .reporting(stage -> print(stage, start))
-          .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant));
+          .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant,
+              List.of("membership", "migration")));
       verdict = accept ? verification.accept() : verification.run();
     } catch (BadSpecException e) {
       Verdict unreadable = Verdict.unreadable(models.toString(), random.seed, e.getMessage());
