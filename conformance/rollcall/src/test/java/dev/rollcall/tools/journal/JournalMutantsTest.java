@@ -39,13 +39,11 @@ class JournalMutantsTest {
   private interface Start extends BiFunction<Trace, SharedStore, ExplorableSystem> {}
 
   /**
-   * Guards whose loss no journal shows: it tells neither what clocks say, who reaches whom, nor whose settings or
-   * memory is whose, and the others write nothing on these traces.
+   * Guards whose loss no journal shows, besides every guard of the lease: it tells neither what clocks say, who reaches
+   * whom, nor whose settings or memory is whose, and the others write nothing on these traces.
    */
-  private static final Set<String> UNSEEN = Set.of("DetectFailure.lease", "ElectPrimary.lease", "MarkNodeFailed.lease",
-      "ActivateActor.lease", "MigrateActors.lease", "ElectPrimary.quorum", "MarkNodeFailed.quorum",
-      "MigrateActors.quorum", "NodeJoinComplete.quorum",
-      "NodeRecover.superseded", "PrimaryStepDown.lease", "SyncViews.owns", "SyncViews.state",
+  private static final Set<String> UNSEEN = Set.of("ElectPrimary.quorum", "MarkNodeFailed.quorum",
+      "MigrateActors.quorum", "NodeJoinComplete.quorum", "NodeRecover.superseded", "SyncViews.owns", "SyncViews.state",
       "NodeJoin.settings", "SendHeartbeat.clone");
 
   /**
@@ -154,8 +152,8 @@ class JournalMutantsTest {
       return all;
     });
     Map<String, Found> expected = new TreeMap<>();
-    found.keySet().forEach(mutant -> expected.put(mutant, UNSEEN.contains(mutant) ? Found.ACCEPTED
-        : WRITING_NOTHING.contains(mutant) ? Found.NOTHING_DONE : Found.REJECTED));
+    found.keySet().forEach(mutant -> expected.put(mutant, WRITING_NOTHING.contains(mutant) ? Found.NOTHING_DONE
+        : mutant.endsWith(".lease") || UNSEEN.contains(mutant) ? Found.ACCEPTED : Found.REJECTED));
     assertThat(found).isEqualTo(expected).hasSizeGreaterThan(40);
   }
 }
