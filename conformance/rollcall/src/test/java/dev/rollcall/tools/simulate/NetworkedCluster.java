@@ -59,6 +59,8 @@ final class NetworkedCluster implements AutoCloseable {
   MembershipConfig config = MembershipConfig.builder().leaseDuration(LEASE).build();
   PlacementStrategy placement = new LeastLoaded();
   long transactions;
+  /** The time that all members together have waited for the store. */
+  Duration waited = Duration.ZERO;
 
   private final VirtualTime time = new VirtualTime();
   private final MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, time::nowNanos);
@@ -124,6 +126,7 @@ final class NetworkedCluster implements AutoCloseable {
     final Set<ActorId> open = new HashSet<>();
     final List<Duration> heartbeats = new ArrayList<>();
     int leasesLost;
+    int elected;
 
     private final NodeContext context;
     private final DelayedStore link = new DelayedStore(store, () -> latency, this);
@@ -187,6 +190,10 @@ final class NetworkedCluster implements AutoCloseable {
       return answer;
     }
 
+    NodeId node() {
+      return context.self();
+    }
+
     boolean isPrimary() {
       return driver.process().isPrimary(context.reading());
     }
@@ -232,6 +239,7 @@ final class NetworkedCluster implements AutoCloseable {
     @Override
     public void sleep(long nanos) {
       requireAlive();
+      waited = waited.plusNanos(nanos);
       time.sleep(nanos);
     }
 
@@ -246,6 +254,11 @@ final class NetworkedCluster implements AutoCloseable {
       if (action.equals("SendHeartbeat")) {
         heartbeats.add(time.now().minus(took));
       }
+    }
+
+    @Override
+    public void elected(String election) {
+      elected++;
     }
 
     @Override

@@ -1,0 +1,171 @@
+package dev.rollcall.tools.simulate;
+
+import static dev.rollcall.tools.simulate.NetworkedCluster.LEASE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.LeastLoaded;
+import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.tools.simulate.NetworkedCluster.Member;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each operation stays within its budget of sequential round trips, and takes as many as the manual says. */
+@Timeout(180)
+class RoundTripsTest {
+  private static final Path PAGE = Path.of("../../docs/reference/performance.md");
+  /** So short that an operation seldom meets a heartbeat. */
+  private static final Duration ROUND_TRIP = Duration.ofMillis(1);
+
+  private final NetworkedCluster cluster = new NetworkedCluster(1);
+
+  @AfterEach
+  void end() {
+    cluster.close();
+  }
+
+  private static void holds(String operation, double measured, int budget) throws IOException {
+    assertThat(Math.round(measured)).as(operation).isLessThanOrEqualTo(budget);
+    assertThat(Files.readAllLines(PAGE))
+        .contains(String.format(Locale.ROOT, "| %s | %,d | %,d |", operation, Math.round(measured), budget));
+  }
+
+  private void start(int members) {
+    cluster.roundTrip(ROUND_TRIP);
+    cluster.start(members);
+  }
+
+  private double await(CompletableFuture<?> request) {
+    Duration took = cluster.until(request::isDone);
+    request.join();
+    cluster.pass(ROUND_TRIP.multipliedBy(20));
+    return cluster.roundTrips(took);
+  }
+
+  private double longest(Predicate<String> steps) {
+    return cluster.steps.entrySet().stream().filter(step -> steps.test(step.getKey()))
+        .flatMap(step -> step.getValue().stream()).mapToDouble(cluster::roundTrips).max().orElseThrow();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 20})
+  void a_heartbeat_takes_two_round_trips_and_so_does_a_poll(int members) throws IOException {
+    start(members);
+    cluster.members.forEach(leader -> await(leader.driver.election("of-" + leader.node()).campaign()));
+    cluster.members.forEach(leader -> cluster.members
+        .forEach(candidate -> candidate.driver.election("of-" + leader.node()).campaign()));
+    await(cluster.members.get(0).driver.actors().place(ActorId.of("a")));
+    cluster.pass(LEASE);
+    cluster.steps.clear();
+    long transactions = cluster.transactions;
+    Duration waited = cluster.waited;
+
+    cluster.pass(LEASE.multipliedBy(2));
+
+    holds("a heartbeat, with any number of members and elections", longest("SendHeartbeat performed"::equals), 3);
+    assertThat(cluster.transactions - transactions).isBetween(16L * members, 17L * members);
+    // The only host of an actor may check its balance.
+    assertThat(cluster.roundTrips(cluster.waited.minus(waited)) / (cluster.transactions - transactions))
+        .isBetween(1.95, 2.05);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void every_other_step_takes_at_most_three(boolean hasJournal) throws IOException {
+    cluster.journal = hasJournal ? Journal.keeping(Duration.ofDays(1)) : Journal.OFF;
+    cluster.placement = new LeastLoaded(100);
+    start(5);
+    List<Member> all = cluster.members;
+    await(all.get(1).driver.actors().activate(ActorId.of("activated")));
+    await(all.get(1).driver.actors().deactivate(ActorId.of("activated")));
+    for (int i = 0; i < all.size(); i++) {
+      await(all.get(0).driver.actors().place(ActorId.of("placed" + i)));
+    }
+    await(all.get(4).driver.election("e").campaign());
+    all.get(3).driver.election("e").campaign();
+    await(all.get(0).ask(all.get(0).driver::resign));
+    await(all.get(2).ask(all.get(2).driver::leave));
+    all.get(4).crash();
+    cluster.pass(LEASE.multipliedBy(3));
+
+    assertThat(cluster.steps.keySet()).containsAll(Stream.of("NodeJoin", "NodeJoinComplete", "NodeLeave",
+        "NodeLeaveComplete", "SyncViews", "DetectFailure", "MarkNodeFailed", "ElectPrimary", "PrimaryResign",
+        "ActivateActor", "DeactivateActor", "PlaceActor", "HandOverActors", "MigrateActors", "TakeDueActor")
+        .map(action -> action + " performed").toList());
+    holds("any other step on one name", longest(any -> true), 3);
+  }
+
+  @Test
+  void the_primary_role_is_handed_over_in_seven() throws IOException {
+    start(5);
+    Member primary = cluster.members.get(0);
+
+    primary.ask(primary.driver::leave);
+
+    Duration took = cluster.until(() -> cluster.living().anyMatch(other -> other != primary && other.isPrimary()));
+    holds("graceful hand-over of the primary role", cluster.roundTrips(took), 7);
+  }
+
+  /** The median leaves out the placements that meet a heartbeat. */
+  @Test
+  void a_placed_actor_is_open_after_ten() throws IOException {
+    start(5);
+    List<Duration> took = new ArrayList<>();
+
+    for (int i = 0; i < 5; i++) {
+      ActorId actor = ActorId.of("a" + i);
+      cluster.members.get(1).driver.actors().place(actor);
+      took.add(cluster.until(() -> cluster.living().anyMatch(member -> member.open.contains(actor))));
+      cluster.pass(cluster.anyUpTo(LEASE.dividedBy(4)));
+    }
+
+    holds("from `place` until the worker opens", cluster.roundTrips(took.stream().sorted().toList().get(2)), 10);
+  }
+
+  @Test
+  void ten_thousand_actors_are_placed_in_a_thousand_transactions() throws IOException {
+    start(10);
+    long before = cluster.transactions;
+
+    for (int i = 0; i < 10_000; i++) {
+      cluster.members.get(i % 10).driver.actors().place(ActorId.of("a" + i));
+    }
+
+    cluster.until(() -> cluster.living().mapToInt(member -> member.open.size()).sum() == 10_000);
+    holds("placing 10,000 actors on 10 members at once, in transactions", cluster.transactions - before, 1_000);
+  }
+
+  @Test
+  void two_thousand_elections_fail_over_together() throws IOException {
+    start(5);
+    List<String> names = IntStream.range(0, 2_000).mapToObj(i -> "e" + i).toList();
+    for (Member member : cluster.members) {
+      names.forEach(name -> member.driver.election(name).campaign());
+      cluster.pass(LEASE.dividedBy(10));
+    }
+    assertThat(cluster.members.get(0).driver.ledElections()).hasSameSizeAs(names);
+    cluster.roundTrip(Duration.ofMillis(2));
+    IntSupplier led = () -> cluster.living().mapToInt(member -> member.elected).sum();
+
+    cluster.members.get(0).crash();
+
+    cluster.until(() -> led.getAsInt() > 0);
+    holds("from the first to the last of 2,000 elections that fail over, at 2 ms",
+        cluster.roundTrips(cluster.until(() -> led.getAsInt() == names.size())), 50);
+  }
+}
