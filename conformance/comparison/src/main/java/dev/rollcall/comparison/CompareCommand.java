@@ -60,6 +60,11 @@ public final class CompareCommand implements Callable<Integer> {
   @Option(names = "--lease", paramLabel = "SECONDS", description = "The duration of leases and sessions, from 2 to 60.")
   int lease = 3;
 
+  @Option(names = "--round-trip", split = ",", paramLabel = "TIME",
+      description = "Put a delay between the candidates and their stores, such as 30ms. Several give a table each.")
+  @Nullable
+  List<String> roundTrips;
+
   @Option(names = "--idle-window", paramLabel = "SECONDS",
       description = "How long to measure idle candidates. A multiple of 5, the period of FoundationDB's counters.")
   int idleWindow = 60;
@@ -112,11 +117,14 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    List<Duration> delays = roundTrips == null ? List.of(Duration.ZERO)
+        : roundTrips.stream().map(time -> time.matches("\\d{1,9}ms") ? time.replace("ms", "") : "0") // 0 is refused.
+            .map(Long::parseLong).distinct().map(Duration::ofMillis).toList();
     Plan plan = new Plan(peers.stream().distinct().toList(), scenarios.stream().distinct().toList(), rounds,
-        Optional.ofNullable(timeLimit).map(Duration::ofSeconds), Duration.ofSeconds(lease),
+        Optional.ofNullable(timeLimit).map(Duration::ofSeconds), Duration.ofSeconds(lease), delays,
         Duration.ofSeconds(idleWindow), seed == null ? new SplittableRandom().nextInt(1_000_000) : seed,
         new Programs(fdbserver, fdbcli, etcd), engine);
-    List<String> problems = invalidOptions();
+    List<String> problems = invalidOptions(delays);
     if (problems.isEmpty()) {
       problems = plan.programs().missing(plan.peers());
     }
@@ -133,7 +141,7 @@ public final class CompareCommand implements Callable<Integer> {
     }
   }
 
-  private List<String> invalidOptions() {
+  private List<String> invalidOptions(List<Duration> delays) {
     List<String> problems = new ArrayList<>();
     if (peers.isEmpty() || scenarios.isEmpty()) {
       problems.add("--peers and --scenarios must not be empty.");
@@ -147,6 +155,10 @@ public final class CompareCommand implements Callable<Integer> {
     if (lease < 2 || lease > 60) {
       problems.add("--lease must be from 2 to 60.");
     }
+    if (roundTrips != null
+        && (delays.isEmpty() || delays.stream().anyMatch(delay -> delay.isZero() || delay.toMillis() > lease * 250L))) {
+      problems.add("--round-trip must be from 1ms to a quarter of the lease, in milliseconds, as in 2ms,30ms.");
+    }
     if (idleWindow < 5 || idleWindow % 5 != 0) {
       problems.add("--idle-window must be a positive multiple of 5.");
     }
@@ -155,7 +167,7 @@ public final class CompareCommand implements Callable<Integer> {
 
   private int run(Plan plan, Workspace workspace) throws IOException, InterruptedException {
     errors.println("Seed " + plan.seed() + ". Results and logs: " + workspace.directory());
-    Results results;
+    List<Results> results;
     try {
       results = new Comparison(plan, workspace, errors::println).run();
     } catch (IOException e) {
@@ -164,21 +176,26 @@ public final class CompareCommand implements Callable<Integer> {
       }
       return INCOMPLETE;
     }
-    String table = MarkdownReport.of(results);
+    String table = String.join("\n", results.stream().map(MarkdownReport::of).toList());
     output.print(table);
     output.flush();
     Files.writeString(workspace.directory().resolve("results.md"), table);
-    Files.writeString(workspace.directory().resolve("results.json"), JsonReport.of(results));
+    for (Results each : results) {
+      String suffix = results.size() == 1 ? "" : "-" + each.conditions().roundTripMillis() + "ms";
+      Files.writeString(workspace.directory().resolve("results" + suffix + ".json"), JsonReport.of(each));
+    }
     return verdict(results, errors);
   }
 
-  static int verdict(Results results, PrintWriter errors) {
-    if (!results.violators().isEmpty()) {
-      errors.println("Violated a guarantee after a pause: " + results.violators());
+  static int verdict(List<Results> results, PrintWriter errors) {
+    List<Peer> violators = results.stream().flatMap(each -> each.violators().stream()).distinct().toList();
+    if (!violators.isEmpty()) {
+      errors.println("Violated a guarantee after a pause: " + violators);
       return VIOLATION;
     }
-    if (results.failedTrials() > 0) {
-      errors.println("Failed trials: " + results.failedTrials() + ". The reasons are in results.json.");
+    int failed = results.stream().mapToInt(Results::failedTrials).sum();
+    if (failed > 0) {
+      errors.println("Failed trials: " + failed + ". The reasons are in the JSON results.");
       return INCOMPLETE;
     }
     return 0;

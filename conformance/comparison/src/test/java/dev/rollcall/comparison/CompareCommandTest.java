@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CompareCommandTest {
   private final StringWriter output = new StringWriter();
@@ -25,8 +27,12 @@ class CompareCommandTest {
   private int verdict(Peer peer, Consumer<PeerResult> trial) {
     PeerResult result = new PeerResult(peer, "store");
     trial.accept(result);
-    return CompareCommand.verdict(new Results(new Results.Conditions(1, 1, 3, 5, 2, 17, 0), List.of(result)),
+    return CompareCommand.verdict(List.of(results(2, new PeerResult(peer, "store")), results(30, result)),
         new PrintWriter(errors));
+  }
+
+  private static Results results(long roundTripMillis, PeerResult result) {
+    return new Results(new Results.Conditions(1, 1, 3, roundTripMillis, 5, 2, 17, 0), List.of(result));
   }
 
   @Test
@@ -41,6 +47,19 @@ class CompareCommandTest {
     assertThat(compare("--peers", "consul")).isEqualTo(2);
     assertThat(errors.toString()).contains("--rounds must", "--lease must", "--idle-window must", "--time-limit must",
         "consul");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"30", "0ms", "-2ms", "0.5ms", "751ms", "2ms,soon", ",", "99999999999999999999ms"})
+  void when_a_round_trip_is_invalid_then_the_error_shows_a_valid_one(String times) {
+    assertThat(compare("--round-trip=" + times, "--peers", "etcd", "--etcd", "/missing")).isEqualTo(2);
+    assertThat(errors.toString()).contains("--round-trip must", "2ms,30ms");
+  }
+
+  @Test
+  void when_round_trips_are_at_their_limits_then_they_are_accepted() {
+    assertThat(compare("--round-trip", "1ms,750ms", "--peers", "etcd", "--etcd", "/missing")).isEqualTo(2);
+    assertThat(errors.toString()).startsWith("Cannot find the program /missing");
   }
 
   @Test

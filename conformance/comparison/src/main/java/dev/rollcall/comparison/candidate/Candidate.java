@@ -1,5 +1,6 @@
 package dev.rollcall.comparison.candidate;
 
+import com.apple.foundationdb.FDB;
 import dev.rollcall.comparison.candidate.Event.Kind;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -42,11 +43,11 @@ public final class Candidate {
     String address = args[2];
     Duration lease = Duration.ofSeconds(Long.parseLong(args[3]));
     Recipe recipe = switch (Peer.valueOf(args[0])) {
-      case ROLLCALL -> new RollcallRecipe(id, address, lease, false);
-      case ELECTION -> new RollcallRecipe(id, address, lease, true);
+      case ROLLCALL -> new RollcallRecipe(id, FDB.selectAPIVersion(FDB_API_VERSION).open(address), lease, false);
+      case ELECTION -> new RollcallRecipe(id, FDB.selectAPIVersion(FDB_API_VERSION).open(address), lease, true);
       case CURATOR -> new CuratorRecipe(id, address, lease);
       case ETCD -> new EtcdRecipe(id, address, lease);
-      case LEASE -> new LeaseRecipe(id, address, lease);
+      case LEASE -> new LeaseRecipe(id, FDB.selectAPIVersion(FDB_API_VERSION).open(address), lease);
     };
     new Candidate(id, recipe).serve(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
     System.exit(0);

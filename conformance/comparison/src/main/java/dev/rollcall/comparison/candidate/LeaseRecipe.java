@@ -1,7 +1,6 @@
 package dev.rollcall.comparison.candidate;
 
 import com.apple.foundationdb.Database;
-import com.apple.foundationdb.FDB;
 import com.apple.foundationdb.Transaction;
 import com.apple.foundationdb.tuple.Tuple;
 import java.time.Duration;
@@ -17,13 +16,16 @@ final class LeaseRecipe implements Recipe {
   private final String id;
   private final Database database;
   private final ScheduledExecutorService renewals = Executors.newSingleThreadScheduledExecutor();
-  private volatile boolean leader;
+  /** The {@link System#nanoTime()} at which this process stops considering itself the leader. */
+  private volatile long deadline = System.nanoTime();
 
-  LeaseRecipe(String id, String clusterFile, Duration lease) {
+  LeaseRecipe(String id, Database database, Duration lease) {
     this.id = id;
-    database = FDB.selectAPIVersion(Candidate.FDB_API_VERSION).open(clusterFile);
-    renewals.scheduleAtFixedRate(() -> leader = database.run(transaction -> acquire(transaction, lease)), 0,
-        lease.toMillis() / 3, TimeUnit.MILLISECONDS);
+    this.database = database;
+    renewals.scheduleAtFixedRate(() -> {
+      long start = System.nanoTime(); // Read first, so that the deadline is never later than the stored expiry.
+      deadline = database.run(transaction -> acquire(transaction, lease)) ? start + lease.toNanos() : start;
+    }, 0, lease.toMillis() / 3, TimeUnit.MILLISECONDS);
   }
 
   private boolean acquire(Transaction transaction, Duration lease) {
@@ -50,13 +52,13 @@ final class LeaseRecipe implements Recipe {
 
   @Override
   public boolean isLeader() {
-    return leader;
+    return deadline - System.nanoTime() > 0;
   }
 
   @Override
   public long increment(boolean fenced) {
     return database.run(transaction -> {
-      boolean allowed = fenced ? holdsLease(transaction) : leader;
+      boolean allowed = fenced ? holdsLease(transaction) : isLeader();
       return allowed ? FdbCounter.increment(transaction, fenced) : REJECTED;
     });
   }

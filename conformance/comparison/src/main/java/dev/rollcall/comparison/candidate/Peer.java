@@ -18,8 +18,8 @@ public enum Peer {
     return title;
   }
 
-  /** Returns whether the peer guarantees that two processes never claim leadership at the same time. */
-  public boolean excludesOverlap() {
+  /** Returns whether the peer is Rollcall, which guarantees that two processes never claim leadership at once. */
+  public boolean isRollcall() {
     return this == ROLLCALL || this == ELECTION;
   }
 

@@ -1,7 +1,6 @@
 package dev.rollcall.comparison.candidate;
 
 import com.apple.foundationdb.Database;
-import com.apple.foundationdb.FDB;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Election;
 import dev.rollcall.Fence;
@@ -10,7 +9,6 @@ import dev.rollcall.NodeId;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.store.fdb.FdbOptions;
 import dev.rollcall.store.fdb.FdbStore;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,8 +20,9 @@ final class RollcallRecipe implements Recipe {
   private final Database database;
   private final @Nullable Election election;
 
-  RollcallRecipe(String id, String clusterFile, Duration lease, boolean namedElection) {
-    store = FdbStore.open(FdbOptions.DEFAULT.withClusterFile(Path.of(clusterFile)));
+  RollcallRecipe(String id, Database database, Duration lease, boolean namedElection) {
+    this.database = database;
+    store = FdbStore.open(database, FdbOptions.DEFAULT); // One connection for everything, as the other peers have.
     member = ClusterMember.builder("comparison", NodeId.of(id), store)
         .config(MembershipConfig.builder().leaseDuration(lease).build()).start();
     election = namedElection ? member.election("leader") : null;
@@ -31,7 +30,6 @@ final class RollcallRecipe implements Recipe {
       election.campaign();
     }
     member.join().join();
-    database = FDB.instance().open(clusterFile);
   }
 
   @Override
@@ -63,7 +61,7 @@ final class RollcallRecipe implements Recipe {
   public void leave() {
     member.leave().join();
     member.close();
-    database.close();
     store.close();
+    database.close();
   }
 }

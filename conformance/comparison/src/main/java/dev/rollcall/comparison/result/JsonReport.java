@@ -22,6 +22,7 @@ public final class JsonReport {
       peer.set("idle", JSON.valueToTree(result.idle));
       peer.set("failures", JSON.valueToTree(result.failures));
     }
+    root.set("losses", JSON.valueToTree(MarkdownReport.losses(results)));
     return root.toPrettyString() + "\n";
   }
 

@@ -7,9 +7,17 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The results as docs/reference/comparison.md shows them: a table, and the conditions of the run. */
+/** The results as docs/reference/comparison.md shows them: a table, Rollcall's losses and the run's conditions. */
 public final class MarkdownReport {
-  private record Row(String title, Function<PeerResult, Optional<String>> cell) {}
+  private record Cell(double value, String text) {}
+
+  private record Row(String title, Function<PeerResult, Optional<Cell>> cell) {
+    /** A lower value is better, but only if the table shows the difference. */
+    boolean prefers(PeerResult first, PeerResult second) {
+      return cell.apply(first).flatMap(a -> cell.apply(second).filter(b -> a.value < b.value && !a.text.equals(b.text)))
+          .isPresent();
+    }
+  }
 
   private static final List<Row> ROWS = List.of(
       new Row("Failover after `kill -9`: median", peer -> time(peer.failoverMillis, Statistics::median)),
@@ -17,45 +25,51 @@ public final class MarkdownReport {
       new Row("Graceful handover: median", peer -> time(peer.handoverMillis, Statistics::median)),
       new Row("Graceful handover: maximum", peer -> time(peer.handoverMillis, Statistics::max)),
       new Row("Paused leader: trials with two leaders at once",
-          peer -> ifPaused(peer, peer.overlaps() + " of " + peer.pauses.size())),
-      new Row("Paused leader: stale unfenced writes", peer -> ifPaused(peer, Long.toString(peer.staleUnfenced()))),
-      new Row("Paused leader: stale fenced writes", peer -> ifPaused(peer, Long.toString(peer.staleFenced()))),
-      new Row("Idle: store requests per second",
-          peer -> Optional.ofNullable(peer.idle)
-              .map(idle -> String.format(Locale.ROOT, "%.1f", idle.addedRequestsPerSecond()))),
-      new Row("Idle: CPU of all candidates, of one core",
-          peer -> Optional.ofNullable(peer.idle)
-              .map(idle -> String.format(Locale.ROOT, "%.1f %%", idle.cpuPercent()))));
+          peer -> ifPaused(peer, peer.overlaps(), " of " + peer.pauses.size())),
+      new Row("Paused leader: stale unfenced writes", peer -> ifPaused(peer, peer.staleUnfenced(), "")),
+      new Row("Paused leader: stale fenced writes", peer -> ifPaused(peer, peer.staleFenced(), "")),
+      new Row("Idle: store requests per second", peer -> idle(peer, IdleCost::addedRequestsPerSecond, "")),
+      new Row("Idle: CPU of all candidates, of one core", peer -> idle(peer, IdleCost::cpuPercent, " %")));
 
   private MarkdownReport() {}
 
   /** Returns the text. It has no row for a scenario that was not run. */
   public static String of(Results results) {
     List<PeerResult> peers = results.peers();
-    StringBuilder text = new StringBuilder();
+    long roundTrip = results.conditions().roundTripMillis();
+    StringBuilder text = new StringBuilder(roundTrip == 0 ? "" : "### Round trip of " + roundTrip + " ms\n\n");
     text.append(line("", peers.stream().map(result -> result.peer.title())));
     text.append(line("---", peers.stream().map(result -> "---")));
     for (Row row : ROWS) {
-      List<Optional<String>> cells = peers.stream().map(row.cell).toList();
+      List<Optional<Cell>> cells = peers.stream().map(row.cell).toList();
       if (cells.stream().anyMatch(Optional::isPresent)) {
-        text.append(line(row.title, cells.stream().map(cell -> cell.orElse("not measured"))));
+        text.append(line(row.title, cells.stream().map(cell -> cell.map(Cell::text).orElse("not measured"))));
       }
     }
     if (results.failedTrials() > 0) {
       text.append(line("Failed trials, not counted above",
           peers.stream().map(result -> Integer.toString(result.failures.size()))));
     }
+    List<String> losses = losses(results);
+    text.append(losses.isEmpty() ? "" : "\nWhere Rollcall loses:\n\n- " + String.join("\n- ", losses) + "\n");
     return text.append('\n').append(conditions(results)).toString();
+  }
+
+  /** Returns a line for each cell of Rollcall for which another product shows a better figure. */
+  static List<String> losses(Results results) {
+    return ROWS.stream().flatMap(row -> results.peers().stream().filter(own -> own.peer.isRollcall()).flatMap(own -> {
+      String winners = results.peers().stream().filter(other -> !other.peer.isRollcall() && row.prefers(other, own))
+          .map(other -> other.peer.title()).collect(Collectors.joining(", "));
+      return winners.isEmpty() ? Stream.of() : Stream.of(row.title + ". " + own.peer.title() + " trails " + winners);
+    })).toList();
   }
 
   private static String conditions(Results results) {
     Results.Conditions run = results.conditions();
     return String.format(Locale.ROOT, "Rounds: %d. Lease: %d s. Idle window: %d s. Seed: %d.", run.rounds(),
-        run.leaseSeconds(),
-        run.idleSeconds(), run.seed()) + "\n"
+        run.leaseSeconds(), run.idleSeconds(), run.seed()) + "\n"
         + String.format(Locale.ROOT, "Machine: %d cores, Java %d, load average %.1f before the run.", run.cores(),
-            run.java(),
-            run.loadBefore())
+            run.java(), run.loadBefore())
         + "\nStores: " + results.peers().stream().map(peer -> peer.store).distinct().collect(Collectors.joining(", "))
         + ".\n";
   }
@@ -64,12 +78,17 @@ public final class MarkdownReport {
     return (title.isEmpty() ? "|" : "| " + title) + cells.collect(Collectors.joining(" | ", " | ", " |\n"));
   }
 
-  private static Optional<String> ifPaused(PeerResult peer, String cell) {
-    return peer.pauses.isEmpty() ? Optional.empty() : Optional.of(cell);
+  private static Optional<Cell> ifPaused(PeerResult peer, long count, String suffix) {
+    return peer.pauses.isEmpty() ? Optional.empty() : Optional.of(new Cell((double) count, count + suffix));
   }
 
-  private static Optional<String> time(List<Double> millis, Function<Statistics, Double> figure) {
-    return Statistics.of(millis).map(figure).map(MarkdownReport::duration);
+  private static Optional<Cell> idle(PeerResult peer, Function<IdleCost, Double> figure, String unit) {
+    return Optional.ofNullable(peer.idle).map(figure)
+        .map(value -> new Cell(value, String.format(Locale.ROOT, "%.1f%s", value, unit)));
+  }
+
+  private static Optional<Cell> time(List<Double> millis, Function<Statistics, Double> figure) {
+    return Statistics.of(millis).map(figure).map(value -> new Cell(value, duration(value)));
   }
 
   /** Formats milliseconds as in the table. */

@@ -57,6 +57,6 @@ public final class PeerResult {
 
   /** An unfenced write may be stale with any product, so it violates nothing. */
   boolean violatesGuarantee() {
-    return staleFenced() > 0 || (peer.excludesOverlap() && overlaps() > 0);
+    return staleFenced() > 0 || (peer.isRollcall() && overlaps() > 0);
   }
 }

@@ -9,10 +9,11 @@ public record Results(Conditions conditions, List<PeerResult> peers) {
    * What a reader needs to judge or repeat a run.
    *
    * @param rounds how many rounds were run, which a time limit may have made fewer than were requested
+   * @param roundTripMillis the delay between the candidates and the stores, or 0 for direct connections
    * @param loadBefore the system's load average when the run started
    */
-  public record Conditions(long seed, int rounds, long leaseSeconds, long idleSeconds, int cores, int java,
-      double loadBefore) {}
+  public record Conditions(long seed, int rounds, long leaseSeconds, long roundTripMillis, long idleSeconds, int cores,
+      int java, double loadBefore) {}
 
   public Results {
     peers = List.copyOf(peers);

@@ -4,6 +4,7 @@ import dev.rollcall.comparison.candidate.Instruction;
 import dev.rollcall.comparison.result.IdleCost;
 import dev.rollcall.comparison.result.MarkdownReport;
 import dev.rollcall.comparison.result.PauseOutcome;
+import dev.rollcall.comparison.result.PeerResult;
 import dev.rollcall.comparison.result.Results;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -22,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * One run. In each round, every peer gets each fault once. Candidates are replaced only between faults, so that no JVM
- * starts during a measurement.
+ * One run. In each round, every peer gets each fault once for each round trip. Candidates are replaced only between
+ * faults, so that no JVM starts during a measurement.
  */
 public final class Comparison {
   /** FoundationDB's counters lag by up to 5 s, and must not include a start. */
@@ -47,30 +48,39 @@ public final class Comparison {
     this.progress = progress;
   }
 
-  /** Runs the plan. A trial that fails is recorded in the results; a store or candidate that cannot start throws. */
-  public Results run() throws IOException, InterruptedException {
+  /** Returns the results of each round trip. They record failed trials; a process that cannot start throws. */
+  public List<Results> run() throws IOException, InterruptedException {
     double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     if (load > Runtime.getRuntime().availableProcessors()) {
       report("Warning: the load average is " + Math.round(load) + ". On a busy machine, the times mean little");
     }
     report("Starting the stores");
+    workspace.proxy.setRoundTrip(plan.roundTrips().get(0));
     List<Team> teams = inParallel(plan.peers(), peer -> new Team(peer, plan, workspace));
     if (plan.scenarios().contains(Scenario.IDLE)) {
       List<Usage> baseline = measureUsage(teams, "the stores without clients");
       startCandidates(teams);
-      List<Usage> usage = measureUsage(teams, "idle candidates");
-      for (int i = 0; i < teams.size(); i++) {
-        teams.get(i).result.setIdle(new IdleCost(usage.get(i).requestsPerSecond(), baseline.get(i).requestsPerSecond(),
-            usage.get(i).cpuPercent()));
+      for (Duration roundTrip : plan.roundTrips()) {
+        workspace.proxy.setRoundTrip(roundTrip);
+        List<Usage> usage = measureUsage(teams, "idle candidates" + at(roundTrip));
+        for (int i = 0; i < teams.size(); i++) {
+          teams.get(i).result(roundTrip).setIdle(new IdleCost(usage.get(i).requestsPerSecond(),
+              baseline.get(i).requestsPerSecond(), usage.get(i).cpuPercent()));
+        }
       }
     } else {
       startCandidates(teams);
     }
     int rounds = runRounds(teams);
-    return new Results(
-        new Results.Conditions(plan.seed(), rounds, plan.lease().toSeconds(), plan.idleWindow().toSeconds(),
-            Runtime.getRuntime().availableProcessors(), Runtime.version().feature(), load),
-        teams.stream().map(team -> team.result).toList());
+    return plan.roundTrips().stream().map(trip -> new Results(
+        new Results.Conditions(plan.seed(), rounds, plan.lease().toSeconds(), trip.toMillis(),
+            plan.idleWindow().toSeconds(), Runtime.getRuntime().availableProcessors(), Runtime.version().feature(),
+            load),
+        teams.stream().map(team -> team.result(trip)).toList())).toList();
+  }
+
+  private static String at(Duration roundTrip) {
+    return roundTrip.isZero() ? "" : " at " + roundTrip.toMillis() + " ms";
   }
 
   private List<Usage> measureUsage(List<Team> teams, String what) throws IOException, InterruptedException {
@@ -98,9 +108,12 @@ public final class Comparison {
     while (plan.allowsRound(completed, elapsed(), longest)) {
       Duration before = elapsed();
       completed++;
-      for (Scenario fault : plan.faults()) {
-        report("Round " + completed + " of " + plan.rounds() + ", " + fault + ": "
-            + String.join(", ", inject(fault, teams)));
+      for (Duration roundTrip : plan.roundTrips()) {
+        workspace.proxy.setRoundTrip(roundTrip);
+        for (Scenario fault : plan.faults()) {
+          report("Round " + completed + " of " + plan.rounds() + ", " + fault + at(roundTrip) + ": "
+              + String.join(", ", inject(fault, roundTrip, teams)));
+        }
       }
       longest = Collections.max(List.of(longest, elapsed().minus(before)));
     }
@@ -110,43 +123,45 @@ public final class Comparison {
     return completed;
   }
 
-  private List<String> inject(Scenario fault, List<Team> teams) throws IOException, InterruptedException {
+  private List<String> inject(Scenario fault, Duration roundTrip, List<Team> teams)
+      throws IOException, InterruptedException {
     inParallel(teams, team -> {
       team.replenish();
       return team;
     });
     awaitQuiet(teams);
     if (fault != Scenario.HANDOVER) {
-      return inParallel(teams, team -> trial(fault, team));
+      return inParallel(teams, team -> trial(fault, team, team.result(roundTrip)));
     }
     // A handover is so short that the writes of other peers would distort it.
     List<String> outcomes = new ArrayList<>();
     for (Team team : teams) {
-      outcomes.add(trial(fault, team));
+      outcomes.add(trial(fault, team, team.result(roundTrip)));
     }
     return outcomes;
   }
 
   /** Records one trial, and returns its outcome for the progress line. */
-  private static String trial(Scenario fault, Team team) throws IOException, InterruptedException {
+  private static String trial(Scenario fault, Team team, PeerResult result) throws IOException, InterruptedException {
     String outcome;
     try {
-      outcome = measure(fault, team);
+      outcome = measure(fault, team, result);
     } catch (TimeoutException | IllegalArgumentException e) {
-      team.result.addFailure(fault + ": " + e.getMessage());
+      result.addFailure(fault + ": " + e.getMessage());
       outcome = "FAILED (" + e.getMessage() + ")";
     }
     team.instruct(Instruction.IDLE);
     return team.peer + " " + outcome;
   }
 
-  private static String measure(Scenario fault, Team team) throws IOException, InterruptedException, TimeoutException {
+  private static String measure(Scenario fault, Team team, PeerResult result)
+      throws IOException, InterruptedException, TimeoutException {
     return switch (fault) {
-      case FAILOVER -> recorded(Faults.failover(team), team.result::addFailover);
-      case HANDOVER -> recorded(Faults.handover(team), team.result::addHandover);
+      case FAILOVER -> recorded(Faults.failover(team), result::addFailover);
+      case HANDOVER -> recorded(Faults.handover(team), result::addHandover);
       case PAUSE -> {
         PauseOutcome outcome = Faults.pause(team);
-        team.result.addPause(outcome);
+        result.addPause(outcome);
         yield outcome.overlapped() ? "two leaders" : "one leader";
       }
       case IDLE -> throw new IllegalStateException("idle is not a fault");

@@ -14,9 +14,14 @@ final class Faults {
 
   /** Returns the milliseconds from SIGKILL to the successor's first accepted write. */
   static double failover(Team team) throws IOException, InterruptedException, TimeoutException {
-    CandidateProcess leader = team.awaitLeader(Instruction.WRITE);
+    CandidateProcess leader = team.awaitIdleLeader();
+    boolean replaced = team.events.snapshot().stream()
+        .anyMatch(event -> event.kind() == Kind.FENCED_WRITE && !event.isFrom(leader.id));
     long killed = System.nanoTime();
     team.remove(leader);
+    if (replaced) { // The successor's next write would count as an instant failover.
+      throw new IllegalArgumentException(leader.id + " lost its leadership before it was killed");
+    }
     return millisUntilSuccessorWrites(team, leader, killed);
   }
 

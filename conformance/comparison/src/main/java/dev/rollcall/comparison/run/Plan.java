@@ -11,12 +11,15 @@ import java.util.Optional;
  * What a run measures, and with which settings.
  *
  * @param timeLimit no further round starts if it would probably end later than this after the start of the run
+ * @param roundTrips the delays between the candidates and the stores. A single zero means direct connections
  */
 public record Plan(List<Peer> peers, List<Scenario> scenarios, int rounds, Optional<Duration> timeLimit,
-    Duration lease, Duration idleWindow, long seed, Programs programs, FdbServer.Engine engine) {
+    Duration lease, List<Duration> roundTrips, Duration idleWindow, long seed, Programs programs,
+    FdbServer.Engine engine) {
   public Plan {
     peers = List.copyOf(peers);
     scenarios = List.copyOf(scenarios);
+    roundTrips = List.copyOf(roundTrips);
   }
 
   /** Returns the scenarios that make up a round. */

@@ -27,13 +27,13 @@ final class Team {
 
   final Peer peer;
   final Server server;
-  final PeerResult result;
   final EventLog events = new EventLog();
   final Duration lease;
   private final Workspace workspace;
   private final Path classArchive;
   private final SplittableRandom random;
   private final Map<String, CandidateProcess> candidates = new LinkedHashMap<>();
+  private final Map<Duration, PeerResult> results = new LinkedHashMap<>();
   private int started;
 
   /** Starts the store, but no candidate. */
@@ -46,11 +46,15 @@ final class Team {
     Path log = workspace.log(peer, "server");
     classArchive = data.resolve("classes.jsa");
     server = switch (peer) {
-      case CURATOR -> ZooKeeperServer.start(workspace.processes, data, log, lease);
-      case ETCD -> EtcdServer.start(workspace.processes, plan.programs(), data, log);
-      case ROLLCALL, ELECTION, LEASE -> FdbServer.start(workspace.processes, plan.programs(), data, log, plan.engine());
+      case CURATOR -> ZooKeeperServer.start(workspace.processes, workspace.proxy, data, log, lease);
+      case ETCD -> EtcdServer.start(workspace.processes, workspace.proxy, plan.programs(), data, log);
+      case ROLLCALL, ELECTION, LEASE ->
+          FdbServer.start(workspace.processes, workspace.proxy, plan.programs(), data, log, plan.engine());
     };
-    result = new PeerResult(peer, server.version());
+  }
+
+  PeerResult result(Duration roundTrip) {
+    return results.computeIfAbsent(roundTrip, unused -> new PeerResult(peer, server.version()));
   }
 
   /** Returns how long to wait for something that takes about one lease on a quiet machine. */
@@ -100,11 +104,21 @@ final class Team {
     }
   }
 
-  /** Starts a workload, and returns the leader at a random point of its renewal period, a third of the lease. */
+  /** Starts a workload, and returns the leader at a random point of its renewal period. */
   CandidateProcess awaitLeader(Instruction workload) throws IOException, InterruptedException, TimeoutException {
     instruct(workload);
     Thread.sleep(random.nextLong(lease.toMillis() / 3));
     return awaitSingleWriter();
+  }
+
+  /** Like {@link #awaitLeader}, but only a successor writes, because in ZooKeeper each write renews the session. */
+  CandidateProcess awaitIdleLeader() throws IOException, InterruptedException, TimeoutException {
+    instruct(Instruction.WRITE);
+    CandidateProcess leader = awaitSingleWriter();
+    leader.send(Instruction.IDLE);
+    // The last write ends in the first third of a lease. ZooKeeper's client then pings once in each third.
+    Thread.sleep(lease.toMillis() / 3 + random.nextLong(lease.toMillis() / 3));
+    return leader;
   }
 
   /** Waits for a period in which exactly one candidate writes. The event log then starts with that period. */

@@ -1,6 +1,7 @@
 package dev.rollcall.comparison.run;
 
 import dev.rollcall.comparison.candidate.Peer;
+import dev.rollcall.comparison.server.DelayProxy;
 import dev.rollcall.comparison.server.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
 /** The directory and the child processes of a run. Closing it kills the processes and deletes the stores' data. */
 public final class Workspace implements AutoCloseable {
   final Processes processes = new Processes();
+  final DelayProxy proxy = new DelayProxy();
   private final Path directory;
   private volatile boolean closed;
 
@@ -52,6 +54,7 @@ public final class Workspace implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     processes.close();
+    proxy.close();
     Path data = directory.resolve("data");
     if (Files.exists(data)) {
       try (Stream<Path> files = Files.walk(data)) {

@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** An etcd cluster of one member, with default settings. */
-public record EtcdServer(int port, String version) implements Server {
+public record EtcdServer(int port, String address, String version) implements Server {
   /** Starts a server, and waits until it answers. */
-  public static Server start(Processes processes, Programs programs, Path data, Path log)
+  public static Server start(Processes processes, DelayProxy proxy, Programs programs, Path data, Path log)
       throws IOException, InterruptedException {
     int port = Loopback.freePort();
     String peerUrl = url(Loopback.freePort());
@@ -16,12 +16,7 @@ public record EtcdServer(int port, String version) implements Server {
         "--initial-advertise-peer-urls", peerUrl, "--initial-cluster", "default=" + peerUrl), log);
     String version = Loopback.awaitReady(process, log,
         () -> Loopback.find("\"etcdserver\":\"([^\"]+)\"", get(port, "/version")));
-    return new EtcdServer(port, "etcd " + version);
-  }
-
-  @Override
-  public String address() {
-    return url(port);
+    return new EtcdServer(port, url(proxy.route(port)), "etcd " + version);
   }
 
   @Override

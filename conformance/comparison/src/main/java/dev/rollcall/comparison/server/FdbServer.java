@@ -31,14 +31,16 @@ public final class FdbServer implements Server {
   }
 
   /** Starts a server, creates a database, and waits until it is available. */
-  public static Server start(Processes processes, Programs programs, Path data, Path log, Engine engine)
-      throws IOException, InterruptedException {
+  public static Server start(Processes processes, DelayProxy proxy, Programs programs, Path data, Path log,
+      Engine engine) throws IOException, InterruptedException {
     String version = Loopback.find("\\(v([^)]+)\\)", processes.run(programs.fdbserver(), "--version"));
     int port = Loopback.freePort();
-    String address = Loopback.HOST + ":" + port;
+    // Clients connect to the address that the server publishes, so that must be the proxy's.
+    String address = Loopback.HOST + ":" + proxy.route(port);
     Path clusterFile = Files.writeString(data.resolve("fdb.cluster"), "comparison:port" + port + "@" + address + "\n");
     Process process = processes.startLogged(List.of(programs.fdbserver(), "-C", clusterFile.toString(), "-p", address,
-        "-l", address, "-d", data.resolve("fdb").toString(), "-L", data.toString(), "--cache-memory", "512MiB"), log);
+        "-l", Loopback.HOST + ":" + port, "-d", data.resolve("fdb").toString(), "-L", data.toString(),
+        "--cache-memory", "512MiB"), log);
     FdbServer server = new FdbServer(processes, programs.fdbcli(), clusterFile,
         "FoundationDB " + version + " (" + engine + " engine)");
     Loopback.awaitReady(process, log, () -> server.createDatabase(engine));
@@ -71,9 +73,13 @@ public final class FdbServer implements Server {
 
   @Override
   public long requests() throws IOException, InterruptedException {
-    return Long.parseLong(Loopback.find(
-        "(?s)\"transactions\"\\s*:\\s*\\{.*?\"started\"\\s*:\\s*\\{\\s*\"counter\"\\s*:\\s*(\\d+)",
-        cli("status json")));
+    String status = cli("status json");
+    long sum = 0;
+    // "started" counts read versions, so alone it would miss a transaction that reuses one.
+    for (String name : List.of("started", "read_requests", "committed", "conflicted")) {
+      sum += Long.parseLong(Loopback.find("\"" + name + "\"\\s*:\\s*\\{\\s*\"counter\"\\s*:\\s*(\\d+)", status));
+    }
+    return sum;
   }
 
   private String cli(String command) throws IOException, InterruptedException {

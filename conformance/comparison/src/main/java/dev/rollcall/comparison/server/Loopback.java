@@ -23,7 +23,7 @@ final class Loopback {
   private Loopback() {}
 
   /** Unlike {@link InetAddress#getLoopbackAddress()}, this is never the IPv6 address. */
-  private static InetAddress address() throws IOException {
+  static InetAddress address() throws IOException {
     return InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
   }
 

@@ -10,6 +10,6 @@ public interface Server {
   /** Returns the product's name and version. */
   String version();
 
-  /** Returns how many requests the server has received. For FoundationDB, these are started transactions. */
+  /** Returns how many requests the server has received. For FoundationDB: read versions, reads and commits. */
   long requests() throws IOException, InterruptedException;
 }

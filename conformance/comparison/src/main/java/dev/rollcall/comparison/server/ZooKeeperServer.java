@@ -7,24 +7,19 @@ import java.time.Duration;
 import java.util.List;
 
 /** A standalone ZooKeeper server, from the jar on the class path. */
-public record ZooKeeperServer(int port, String version) implements Server {
-  /** Starts a server whose tick, by which ZooKeeper rounds up session expiry, is a third of the session timeout. */
-  public static Server start(Processes processes, Path data, Path log, Duration session)
+public record ZooKeeperServer(int port, String address, String version) implements Server {
+  /** Starts a server with the shortest tick that allows the session, because session expiry is rounded up to it. */
+  public static Server start(Processes processes, DelayProxy proxy, Path data, Path log, Duration session)
       throws IOException, InterruptedException {
     int port = Loopback.freePort();
     Path config = Files.write(data.resolve("zoo.cfg"),
-        List.of("tickTime=" + session.toMillis() / 3, "dataDir=" + data, "clientPort=" + port,
+        List.of("tickTime=" + session.toMillis() / 20, "dataDir=" + data, "clientPort=" + port,
             "clientPortAddress=" + Loopback.HOST, "admin.enableServer=false", "4lw.commands.whitelist=mntr"));
     Process process = processes.startLogged(
         Processes.java(List.of("-Xmx256m"), "org.apache.zookeeper.server.ZooKeeperServerMain", config.toString()), log);
     String version = Loopback.awaitReady(process, log,
         () -> Loopback.find("zk_version\\s+([\\d.]+)", Loopback.exchange(port, "mntr")));
-    return new ZooKeeperServer(port, "ZooKeeper " + version);
-  }
-
-  @Override
-  public String address() {
-    return Loopback.HOST + ":" + port;
+    return new ZooKeeperServer(port, Loopback.HOST + ":" + proxy.route(port), "ZooKeeper " + version);
   }
 
   @Override

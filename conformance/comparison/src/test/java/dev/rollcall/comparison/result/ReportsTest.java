@@ -17,7 +17,7 @@ class ReportsTest {
   private final PeerResult rollcall = new PeerResult(Peer.ROLLCALL, "FoundationDB 7");
   private final PeerResult etcd = new PeerResult(Peer.ETCD, "etcd 3");
   private final Results results =
-      new Results(new Results.Conditions(42, 3, 3, 60, 2, 17, 0.5), List.of(rollcall, etcd));
+      new Results(new Results.Conditions(42, 3, 3, 0, 60, 2, 17, 0.5), List.of(rollcall, etcd));
 
   private void measureEverything() {
     for (PeerResult peer : results.peers()) {
@@ -62,6 +62,33 @@ class ReportsTest {
   }
 
   @Test
+  void when_another_product_shows_a_better_figure_then_both_reports_name_that_loss() throws IOException {
+    PeerResult election = new PeerResult(Peer.ELECTION, "FoundationDB 7");
+    PeerResult curator = new PeerResult(Peer.CURATOR, "ZooKeeper 3");
+    Results delayed =
+        new Results(new Results.Conditions(42, 3, 3, 30, 60, 2, 17, 0.5), List.of(rollcall, election, curator, etcd));
+    election.addFailover(3040);
+    curator.addFailover(2960); // Both are shown as 3.0 s.
+    etcd.addFailover(3500);
+    election.addHandover(1200);
+    rollcall.addHandover(50);
+    curator.addHandover(90);
+    etcd.addHandover(80);
+    assertThat(MarkdownReport.of(delayed)).startsWith("### Round trip of 30 ms\n\n|").contains("""
+        | Graceful handover: maximum | 50 ms | 1.2 s | 90 ms | 80 ms |
+
+        Where Rollcall loses:
+
+        - Graceful handover: median. Rollcall election trails Curator, etcd
+        - Graceful handover: maximum. Rollcall election trails Curator, etcd
+
+        Rounds:""");
+    JsonNode json = new ObjectMapper().readTree(JsonReport.of(delayed));
+    assertThat(json.get("roundTripMillis").asLong()).isEqualTo(30);
+    assertThat(json.at("/losses/0").asText()).startsWith("Graceful handover: median.");
+  }
+
+  @Test
   void when_a_duration_rounds_to_a_second_then_it_is_shown_in_seconds() {
     assertThat(MarkdownReport.duration(999.4)).isEqualTo("999 ms");
     assertThat(MarkdownReport.duration(999.6)).isEqualTo("1.0 s");
@@ -86,10 +113,11 @@ class ReportsTest {
   }
 
   @Test
-  void when_the_page_shows_a_table_then_it_has_every_row_and_peer() throws IOException {
+  void when_the_page_shows_a_table_then_it_has_every_row_and_product() throws IOException {
     measureEverything();
     String page = Files.readString(Path.of("../../docs/reference/comparison.md"));
-    assertThat(page).contains(Stream.of(Peer.values()).map(Peer::title).collect(Collectors.joining(" | ")))
+    Stream<Peer> columns = Stream.of(Peer.values()).filter(peer -> peer != Peer.ROLLCALL);
+    assertThat(page).contains(columns.map(Peer::title).collect(Collectors.joining(" | ")))
         .doesNotContain("| Failed trials");
     assertThat(MarkdownReport.of(results).lines().filter(line -> line.startsWith("|")))
         .allSatisfy(row -> assertThat(page).contains("\n" + row.substring(0, row.indexOf('|', 1) + 1)));

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 
 class PlanTest {
   private static Plan plan(Scenario scenario, Optional<Duration> limit) {
-    return new Plan(List.of(Peer.ETCD), List.of(scenario), 3, limit, Duration.ofSeconds(3), Duration.ofSeconds(5), 1,
-        new Programs("fdbserver", "fdbcli", "etcd"), FdbServer.Engine.SSD);
+    return new Plan(List.of(Peer.ETCD), List.of(scenario), 3, limit, Duration.ofSeconds(3), List.of(Duration.ZERO),
+        Duration.ofSeconds(5), 1, new Programs("fdbserver", "fdbcli", "etcd"), FdbServer.Engine.SSD);
   }
 
   @Test
