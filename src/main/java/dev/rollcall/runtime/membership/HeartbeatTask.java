@@ -50,7 +50,9 @@ public final class HeartbeatTask extends MemberTask {
       return Deadline.NEVER;
     }
     if (!deadline.isSet()) {
-      deadline.in(clock.upTo(settings.heartbeatInterval()));
+      // The first lease counts from before the join, which may have taken long.
+      Duration age = member.config.leaseDuration().minusNanos(member.process().lease().leftNanos(member.node.reading()));
+      deadline.in(clock.upTo(settings.heartbeatInterval()).minus(age));
     }
     boolean hasLease = member.hasLease();
     if (hadLease && !hasLease) {
@@ -62,7 +64,7 @@ public final class HeartbeatTask extends MemberTask {
       // Other tasks wait for the news that the store can be reached again.
       asking = true;
       failed = true;
-      deadline.in(backoff.next());
+      deadline.in(Duration.ofNanos(Math.min(deadline.left(), backoff.next().toNanos())));
     }
     if (deadline.isDue()) {
       long began = clock.now();
@@ -77,8 +79,9 @@ public final class HeartbeatTask extends MemberTask {
     return deadline.left();
   }
 
+  /** Returns whether a heartbeat is due, or the process has joined and has yet to plan its first one. */
   public boolean isDue() {
-    return deadline.isDue();
+    return deadline.isDue() || (!deadline.isSet() && member.process().isRunning() && !member.isExpelled());
   }
 
   @Override
