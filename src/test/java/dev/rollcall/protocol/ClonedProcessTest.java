@@ -56,6 +56,16 @@ class ClonedProcessTest {
     assertThat(cluster.primary().isHeldBy(n2.id)).isTrue();
   }
 
+  /** On a speculative version, the election may be seconds older than the heartbeat. */
+  @Test
+  void when_the_original_is_elected_after_the_reads_of_a_heartbeat_of_the_clone_then_that_conflicts() {
+    n1.does(new NodeLeave());
+    TestProcess clone = cloneOf(n2);
+    clone.during(() -> n2.does(new ElectPrimary())).conflicts(new SendHeartbeat(), null);
+    clone.does(new SendHeartbeat());
+    assertThat(cluster.primary().holder()).isEmpty();
+  }
+
   @Test
   void when_the_reply_to_a_heartbeat_was_lost_then_still_only_one_of_the_two_goes_on() {
     StepOutcome unknown = n1.meeting(Fault.UNKNOWN_NOT_COMMITTED).tries(new SendHeartbeat());
