@@ -3,8 +3,6 @@ package dev.rollcall.tools.membership;
 import dev.rollcall.MembershipChange;
 import dev.rollcall.NodeId;
 import dev.rollcall.conformance.explore.ExplorableSystem;
-import dev.rollcall.conformance.trace.TraceHeader;
-import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
@@ -14,7 +12,6 @@ import dev.rollcall.store.Transaction;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 
 /** The production protocol with a log of changes that is written wrongly. */
 final class ChangeLogMutants {
@@ -49,13 +46,7 @@ final class ChangeLogMutants {
   }
 
   static ExplorableSystem.Factory factory(Way way) {
-    return new MembershipFactory() {
-      @Override
-      public Function<SharedStore, ? extends MembershipSystem> starting(TraceHeader header, TraceState first) {
-        Function<SharedStore, ? extends MembershipSystem> standard = super.starting(header, first);
-        return shared -> standard.apply(shared.through(store -> altered(store, way)));
-      }
-    };
+    return new MembershipFactory().through(store -> altered(store, way));
   }
 
   private static Store altered(Store store, Way way) {

@@ -5,6 +5,7 @@ import dev.rollcall.store.Transaction;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -40,6 +41,11 @@ record InterceptedStore(Store store, UnaryOperator<Transaction> replace) impleme
   @Override
   public Transaction begin(Duration timeout) {
     return replace.apply(store.begin(timeout));
+  }
+
+  @Override
+  public Optional<Transaction> beginSpeculative(Duration timeout) {
+    return store.beginSpeculative(timeout).map(replace);
   }
 
   @Override

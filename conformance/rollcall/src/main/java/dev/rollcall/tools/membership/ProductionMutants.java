@@ -17,6 +17,10 @@ import dev.rollcall.protocol.ProtocolAction;
 import dev.rollcall.protocol.SendHeartbeat;
 import dev.rollcall.protocol.Settlement;
 import dev.rollcall.protocol.schema.Receipt;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.Transaction;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -90,7 +94,30 @@ public final class ProductionMutants {
         new Variant(name, ChangeLogMutants.factory(way), ChangeLogMutants.ACTIONS,
             Set.of(Check.TRANSITION, Check.TORN_STEP)),
         false)));
+    mutants.add(stale("ElectPrimary.stale-refusal", new MembershipFactory(), Check.TRANSITION));
+    mutants.add(stale("SyncViews.stale-read", new MembershipFactory(), Check.REFUSAL));
+    mutants.add(stale("NodeLeave.stale-settlement", new MembershipFactory(), Check.UNKNOWN_OUTCOME));
     return mutants;
+  }
+
+  /**
+   * Returns a mutant that takes a fresh version only after a conflict, in the action that its name begins with. Each
+   * check finds one consequence: a wrong refusal, a disabled step that succeeds without a write, or a wrong settlement.
+   */
+  public static Implementation.Mutant stale(String name, MembershipFactory production, Check check) {
+    return new Implementation.Mutant(new Variant(name, production.through(ProductionMutants::trustingStale),
+        Set.of(name.replaceAll("\\..*", "")), Set.of(check)), false);
+  }
+
+  private static Store trustingStale(Store store) {
+    Object[] outcome = {null};
+    Store noting = new InterceptedStore(store, begun -> InterceptedStore.proxy(Transaction.class, begun,
+        (method, any, call) -> method.equals("tryCommit") ? (outcome[0] = call.get()) : call.get()));
+    return InterceptedStore.proxy(Store.class, noting, (method, any, call) -> {
+      boolean trusts = method.equals("begin") && !(outcome[0] instanceof CommitOutcome.Conflict);
+      outcome[0] = null;
+      return trusts ? noting.beginSpeculative(Duration.ofSeconds(1)).orElseGet(noting::begin) : call.get();
+    });
   }
 
   /**

@@ -7,7 +7,9 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -18,7 +20,10 @@ public final class SharedStore {
   /** The same store if it is embedded: it shows its contents, and goes back, at no cost. Otherwise null. */
   private final MemoryStore embedded;
   private MemorySnapshot contents = MemorySnapshot.EMPTY;
+  private MemorySnapshot stale = MemorySnapshot.EMPTY;
   private boolean isCurrent;
+  /** What a mutant puts around each process's connection; set before the processes start. */
+  UnaryOperator<Store> wrapper = UnaryOperator.identity();
   private UnaryOperator<Transaction> replacement = UnaryOperator.identity();
 
   private SharedStore(Store store, MemoryStore embedded) {
@@ -41,9 +46,41 @@ public final class SharedStore {
     return new SharedStore(store, null);
   }
 
-  /** Returns the same store, which processes reach another way. */
-  SharedStore through(UnaryOperator<Store> way) {
-    return new SharedStore(way.apply(store), embedded);
+  /**
+   * On the embedded store, the transaction misses the latest write, even one of the same process. It runs on a copy,
+   * where that write arrives just before the commit, so that the store itself finds the conflicts.
+   */
+  Optional<Transaction> beginSpeculative(Duration timeout) {
+    if (embedded == null) {
+      return store.beginSpeculative(timeout);
+    }
+    MemoryStore copy = new MemoryStore(stale(), () -> 0);
+    return Optional.of(replacement.apply(InterceptedStore.proxy(Transaction.class, copy.begin(),
+        (method, any, call) -> method.equals("tryCommit") ? commitOn(copy, call) : call.get())));
+  }
+
+  private Object commitOn(MemoryStore copy, Supplier<Object> commit) {
+    copy.run(latest -> {
+      stale.getRange(KeyRange.ALL).stream().map(KeyValue::key).filter(key -> contents.get(key) == null)
+          .forEach(latest::clear);
+      contents.getRange(KeyRange.ALL).stream().filter(entry -> !entry.value().equals(stale.get(entry.key())))
+          .forEach(entry -> latest.set(entry.key(), entry.value()));
+    });
+    MemorySnapshot before = copy.snapshot();
+    Object outcome = commit.get();
+    if (copy.snapshot() != before) {
+      embedded.restore(copy.snapshot());
+    }
+    return outcome;
+  }
+
+  /** Returns what the embedded store held before the latest call of production that wrote. */
+  MemorySnapshot stale() {
+    if (embedded != null && embedded.snapshot() != contents) {
+      stale = contents;
+      contents = embedded.snapshot();
+    }
+    return stale;
   }
 
   /** Returns the result of steps in which processes get other transactions than those of the store. */
@@ -65,11 +102,15 @@ public final class SharedStore {
     return intercepting(transaction -> InterceptedStore.proxy(Transaction.class, transaction, (method, any, call) -> {
       MemorySnapshot before = embedded.snapshot();
       Object result = call.get();
-      if (method.equals("tryCommit")) {
+      if (result instanceof CommitOutcome.Committed) {
         amend.accept(embedded, before);
       }
       return result;
     }), steps);
+  }
+
+  boolean isEmbedded() {
+    return embedded != null;
   }
 
   /** Returns the store to give to processes. */
@@ -109,14 +150,17 @@ public final class SharedStore {
   /** Call this after each call of production that may have changed something. */
   void stepped() {
     isCurrent = false;
+    stale();
   }
 
-  /** Lets the store hold what it held before. */
-  public void restore(MemorySnapshot earlier) {
+  /** Lets the store hold what it held before, with the {@link #stale} contents of that time. */
+  public void restore(MemorySnapshot earlier, MemorySnapshot itsStale) {
     if (embedded == null) {
       throw new UnsupportedOperationException("only the embedded store goes back; explore on that");
     }
     embedded.restore(earlier);
+    contents = earlier;
+    stale = itsStale;
   }
 
   /** Closes a store that is not embedded. */

@@ -54,8 +54,8 @@ public final class SimulatedCluster {
    * @param cut processes that cannot reach the store
    */
   record Snapshot(
-      MemorySnapshot store, List<ProcessState> processes, List<Long> clocks, Set<Set<NodeId>> partitioned,
-      Set<Integer> cut) {}
+      MemorySnapshot store, MemorySnapshot stale, List<ProcessState> processes, List<Long> clocks,
+      Set<Set<NodeId>> partitioned, Set<Integer> cut) {}
 
   /** @param shared an empty store; closed with the cluster */
   SimulatedCluster(ModelConstants constants, SharedStore shared) {
@@ -66,7 +66,7 @@ public final class SimulatedCluster {
     this.nodes = names.stream().map(constants.nodeOf()::get).toList();
     this.processes = names.stream().map(process -> ProcessState.NEW).toList();
     this.clocks = names.stream().map(process -> 0L).toList();
-    this.snapshot = new Snapshot(shared.contents(), processes, clocks, partitioned, cut);
+    this.snapshot = new Snapshot(shared.contents(), shared.stale(), processes, clocks, partitioned, cut);
   }
 
   /** Returns what a process gives as its address. A clone has the address of the original, after which its node is named. */
@@ -175,19 +175,29 @@ public final class SimulatedCluster {
     MemorySnapshot stored = shared.contents();
     boolean isSame = snapshot.store == stored && snapshot.processes == processes && snapshot.clocks == clocks
         && snapshot.partitioned == partitioned && snapshot.cut == cut;
-    snapshot = isSame ? snapshot : new Snapshot(stored, processes, clocks, partitioned, cut);
+    snapshot = isSame ? snapshot : new Snapshot(stored, shared.stale(), processes, clocks, partitioned, cut);
     return snapshot;
   }
 
   void restore(Snapshot earlier) {
-    if (shared.contents() != earlier.store) {
-      shared.restore(earlier.store);
+    if (shared.contents() != earlier.store || shared.stale() != earlier.stale) {
+      shared.restore(earlier.store, earlier.stale);
     }
     processes = earlier.processes;
     partitioned = earlier.partitioned;
     cut = earlier.cut;
     clocks = earlier.clocks;
     snapshot = earlier;
+  }
+
+  /** A stale snapshot doubles the cost of most steps, so larger models try one in a fixed 32nd of their states. */
+  boolean speculates(int process) {
+    long hash = 31L * (31L * clocks.hashCode() + shared.contents().size()) + process;
+    for (ProcessState each : processes) {
+      hash = 31 * (31 * hash + each.heartbeat()) + each.view().number();
+    }
+    return !shared.isEmbedded() || names.size() == 1 || constants.clones()
+        || (hash * 0x9E3779B97F4A7C15L) >>> 59 == 0;
   }
 
   SharedStore shared() {

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.migration;
 
 import static dev.rollcall.tools.membership.ProductionMutants.inOneAction;
+import static dev.rollcall.tools.membership.ProductionMutants.stale;
 
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.verify.Implementation;
@@ -36,6 +37,7 @@ public final class MigrationMutants {
     List<Implementation.Mutant> mutants = new ArrayList<>();
     actions().forEach((name, actions) -> mutants.add(
         inOneAction(name, new MigrationFactory(actions), ActorActions.STANDARD.all())));
+    mutants.add(stale("ActivateActor.stale-read", new MigrationFactory(), Check.REFUSAL));
     return mutants;
   }
 
@@ -56,6 +58,7 @@ public final class MigrationMutants {
                 state.lease(), state.heartbeat(), state.history(), before.lapses());
           }
         }), standard, Journal.OFF), Set.of("SendHeartbeat"), Check.TRANSITION, Check.REFUSAL));
+    mutants.add(stale("TakeDueActor.stale-refusal", new MigrationFactory(standard), Check.TRANSITION));
     return mutants;
   }
 }

@@ -119,7 +119,7 @@ class ActorInvariantsTest {
   @Test
   void when_two_processes_pass_the_fence_then_it_is_found() {
     // Only where two processes share an incarnation, which the fence compares.
-    shared.restore(MemorySnapshot.EMPTY);
+    shared.restore(MemorySnapshot.EMPTY, MemorySnapshot.EMPTY);
     start(functionOf("n1"), Map.of("First", Value.of("n1"), "Second", Value.of("n2")));
     take("NodeJoin", "n1");
     system.perform("ActivateActor", Map.of("p", Value.of("n1"), "a", Value.of("a1")));

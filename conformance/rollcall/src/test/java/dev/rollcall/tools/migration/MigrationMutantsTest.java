@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.replay.ReplaySuite;
 import dev.rollcall.conformance.replay.Replayer;
 import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.migration.ActorActions;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.Fault;
@@ -28,7 +29,8 @@ class MigrationMutantsTest {
   }
 
   static Stream<Named<SystemUnderTest.Factory>> mutants() {
-    return MigrationMutants.all().stream().map(mutant -> Named.of(mutant.name(), mutant.variant().factory()));
+    return MigrationMutants.all().stream().filter(Implementation.Mutant::replayable)
+        .map(mutant -> Named.of(mutant.name(), mutant.variant().factory()));
   }
 
   @ParameterizedTest

@@ -1,0 +1,109 @@
+package dev.rollcall.tools.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.ClosedExplorer;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelExploration;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.MemorySnapshot;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Exploration lets steps read the store as it was before the latest write, and checks their commits. */
+class StaleSnapshotsTest {
+  private static final Path SPEC = Path.of("../../tla");
+  private static final Bytes KEPT = Bytes.utf8("kept");
+  private static final Bytes UPDATED = Bytes.utf8("updated");
+  private static final Bytes DELETED = Bytes.utf8("deleted");
+  private static final Bytes INSERTED = Bytes.utf8("inserted");
+  private static final Bytes OLD = Bytes.utf8("old");
+  private static final Bytes NEW = Bytes.utf8("new");
+
+  private final SharedStore shared = SharedStore.embedded();
+
+  @BeforeEach
+  void writeTwice() {
+    step(first -> List.of(KEPT, UPDATED, DELETED).forEach(key -> first.set(key, OLD)));
+    step(latest -> {
+      latest.set(UPDATED, NEW);
+      latest.set(INSERTED, NEW);
+      latest.clear(DELETED);
+    });
+  }
+
+  private void step(Consumer<Transaction> work) {
+    shared.store().run(work);
+    shared.stepped();
+  }
+
+  private Transaction speculative() {
+    return shared.beginSpeculative(Duration.ofSeconds(1)).orElseThrow();
+  }
+
+  @Test
+  void a_speculative_transaction_misses_the_latest_write_also_after_a_step_without_one() {
+    step(reading -> reading.get(UPDATED));
+    try (Transaction stale = speculative()) {
+      assertThat(stale.getAll(List.of(KEPT, UPDATED, DELETED, INSERTED))).containsExactly(OLD, OLD, OLD, null);
+    }
+  }
+
+  @Test
+  void a_read_of_anything_that_has_changed_conflicts_and_changes_nothing() {
+    MemorySnapshot before = shared.contents();
+    List<Consumer<Transaction>> reads = List.of(stale -> stale.get(UPDATED), stale -> stale.get(DELETED),
+        stale -> stale.get(INSERTED), stale -> stale.getRange(KeyRange.ALL));
+    for (Consumer<Transaction> read : reads) {
+      try (Transaction stale = speculative()) {
+        read.accept(stale);
+        stale.set(KEPT, NEW);
+        assertThat(stale.tryCommit()).isEqualTo(CommitOutcome.Conflict.INSTANCE);
+      }
+      assertThat(shared.contents()).isSameAs(before);
+    }
+  }
+
+  @Test
+  void any_other_commit_is_applied_to_the_current_contents() {
+    MemorySnapshot before = shared.contents();
+    try (Transaction stale = speculative()) {
+      assertThat(stale.get(KEPT)).isEqualTo(stale.snapshot().get(UPDATED));
+      stale.set(KEPT, NEW);
+      assertThat(stale.tryCommit()).isInstanceOf(CommitOutcome.Committed.class);
+    }
+    assertThat(shared.contents().getAll(List.of(KEPT, UPDATED, DELETED, INSERTED)))
+        .containsExactly(NEW, NEW, null, NEW);
+    assertThat(shared.stale()).isSameAs(before);
+  }
+
+  private static Exploration explore(ExplorableSystem.Factory factory) {
+    return Explorer.run(
+        ModelExploration.read(SPEC, Manifest.read(SPEC).model("QuickClones").orElseThrow(), Set.of()).orElseThrow(),
+        factory, ExploreOptions.ALL.withChecks(Set.of(Check.REFUSAL)), List.of(), ClosedExplorer.Options.DEFAULT);
+  }
+
+  /** The heartbeat of a clone must notice that the original has become primary since. */
+  @Test
+  void a_read_without_its_conflict_changes_the_state_graph() {
+    ExplorableSystem.Factory flawed = new MembershipFactory().through(store -> new InterceptedStore(store,
+        begun -> InterceptedStore.proxy(Transaction.class, begun,
+            (method, any, call) -> method.equals("addReadConflict") ? null : call.get())));
+    Manifest.Model model = Manifest.read(SPEC).model("QuickClones").orElseThrow();
+    assertThat(explore(new MembershipFactory()).digest()).contains(model.digestOf(SPEC).orElseThrow());
+    assertThat(explore(flawed).digest()).isNotEqualTo(model.digestOf(SPEC));
+  }
+}
