@@ -6,4 +6,4 @@ package dev.rollcall.store;
  */
 public abstract class StoreContract
     implements ReadWriteContract, ConflictContract, VersionstampContract, WatchContract, LimitsContract,
-    ConcurrencyContract {}
+    ConcurrencyContract, SpeculationContract {}

@@ -22,6 +22,8 @@ import java.util.function.BiFunction;
 /** A database that writes down what its transactions do, and ends their commits as it is told. */
 final class FakeDatabase {
   private static final int TIMEOUT_OPTION = 500;
+  static final long COMMIT_VERSION = 2;
+
   private static final int COMMITTED = 0;
 
   /** One transaction: what it counted as read and as written, and what came of it. */
@@ -32,6 +34,8 @@ final class FakeDatabase {
     private final List<Range> cleared = new ArrayList<>();
     final List<Integer> options = new ArrayList<>();
     long timeoutMillis;
+    /** 0 unless it was set. */
+    long readVersion;
 
     /** As the client does, leaves out what the transaction cleared before. */
     private void readConflict(byte[] key) {
@@ -101,6 +105,11 @@ final class FakeDatabase {
         case "getReadVersion" :
           recorded.calls.add("getReadVersion");
           return CompletableFuture.completedFuture(1L);
+        case "setReadVersion" :
+          recorded.readVersion = (Long) args[0];
+          return null;
+        case "getCommittedVersion" :
+          return COMMIT_VERSION;
         case "clear" :
           recorded.calls.add("clear");
           recorded.cleared.add(args[0] instanceof Range range ? range : Range.startsWith((byte[]) args[0]));

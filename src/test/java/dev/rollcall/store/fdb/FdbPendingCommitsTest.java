@@ -99,6 +99,18 @@ class FdbPendingCommitsTest {
   }
 
   @Test
+  void a_speculative_transaction_begins_only_after_the_barrier() {
+    database.failsCommitsWith(TIMED_OUT, TIMED_OUT);
+    write();
+    assertThatExceptionOfType(StoreUnavailableException.class)
+        .isThrownBy(() -> store.beginSpeculative(Duration.ofSeconds(1)));
+    store.beginSpeculative(Duration.ofSeconds(1)).orElseThrow().close();
+    assertThat(database.transactions).hasSize(4);
+    assertThat(sent(2).writeConflicts).containsExactly(mark(0));
+    assertThat(sent(3).readVersion).isEqualTo(FakeDatabase.COMMIT_VERSION);
+  }
+
+  @Test
   void aConflictNeedsNoBarrier() {
     database.failsCommitsWith(CONFLICT);
     assertThat(write()).isEqualTo(CommitOutcome.Conflict.INSTANCE);

@@ -67,7 +67,7 @@ class FdbUnknownOutcomeTest {
       notSent++;
       return;
     }
-    boolean seen = isThere(store, key);
+    boolean seen = random.nextBoolean() ? isThere(store, key) : isThereOnceValidated(store, key);
     assertThat(outcome).as("of %s; %s", key, repeat).isNotInstanceOf(CommitOutcome.Conflict.class);
     if (outcome instanceof CommitOutcome.Committed) {
       committed++;
@@ -78,6 +78,15 @@ class FdbUnknownOutcomeTest {
     }
     if (seen) {
       applied.add(key);
+    }
+  }
+
+  /** What a speculative transaction has read counts only if it commits. */
+  private static boolean isThereOnceValidated(Store store, Bytes key) {
+    try (Transaction transaction = store.beginSpeculative(Duration.ofSeconds(5)).orElseGet(store::begin)) {
+      boolean seen = transaction.get(key) != null;
+      transaction.addWriteConflict(ONE);
+      return transaction.tryCommit() instanceof CommitOutcome.Committed ? seen : isThere(store, key);
     }
   }
 

@@ -1,0 +1,219 @@
+package dev.rollcall.migration;
+
+import static dev.rollcall.migration.ActorCluster.A;
+import static dev.rollcall.migration.ActorCluster.B;
+import static dev.rollcall.migration.ActorCluster.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.DamagedValueException;
+import dev.rollcall.NodeId;
+import dev.rollcall.Refusal;
+import dev.rollcall.migration.StepGroup.Result;
+import dev.rollcall.migration.StepGroup.Step;
+import dev.rollcall.protocol.Guard;
+import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.protocol.journal.JournalReader;
+import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.store.Seeds;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.Versionstamp;
+import dev.rollcall.store.memory.DelayedStore;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.memory.ManualTimer;
+import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A transaction with many steps is the same as its steps one after the other. */
+class StepGroupTest {
+  private static final Duration TRIP = Duration.ofMillis(2);
+  private static final List<ActorId> NAMES = IntStream.range(0, 8).mapToObj(i -> ActorId.of("name" + i)).toList();
+
+  private final ActorCluster cluster = new ActorCluster();
+  private final Host n1 = cluster.member("n1");
+  private final Host n2 = cluster.member("n2");
+  private final ManualTimer timer = new ManualTimer();
+
+  private Store remote(Store store) {
+    return new DelayedStore(store, () -> new Latency(TRIP, Duration.ZERO), timer);
+  }
+
+  private static Step activate(Host host, ActorId actor) {
+    return new Step(new ActivateActor(), Map.of(actor, host.id), 0);
+  }
+
+  private static List<Result> perform(Host host, List<Step> steps) {
+    return StepGroup.perform(host.process.context, host.process.state, steps);
+  }
+
+  private List<Step> activateAll() {
+    return NAMES.stream().map(name -> activate(n1, name)).toList();
+  }
+
+  private static String kind(Result result) {
+    return result.outcome() instanceof ActorOutcome.Refused refused ? refused.reason().name()
+        : result.outcome().getClass().getSimpleName();
+  }
+
+  /** Two hosts take turns, so each speculates on a version that lacks the other's steps. */
+  @ParameterizedTest
+  @MethodSource("dev.rollcall.store.Seeds#seeds")
+  void random_groups_have_the_outcomes_and_effects_of_their_steps_one_by_one(long seed) {
+    String repeat = Seeds.announce("stepGroups", seed);
+    Random random = new Random(seed);
+    Host gone = cluster.member("gone");
+    for (NodeContext context : List.of(gone.process.context, gone.process.context.forElections())) {
+      NAMES.subList(0, 3).forEach(name -> gone.triesToActivate(name, context));
+    }
+    gone.leaves();
+    Set<String> met = new HashSet<>();
+    for (int run = 0; run < 40; run++) {
+      MemoryStore together = new MemoryStore(cluster.contents(), () -> 0);
+      MemoryStore apart = new MemoryStore(cluster.contents(), () -> 0);
+      Map<Host, Store> clients = Map.of(n1, remote(together), n2, remote(together));
+      boolean ofElections = run % 3 == 0;
+      for (int round = 0; round < 8; round++) {
+        Host host = random.nextBoolean() ? n1 : n2;
+        NodeContext context = ofElections ? host.process.context.forElections() : host.process.context;
+        Limits limits = Limits.NONE;
+        if (random.nextBoolean()) {
+          limits = new Limits(Map.of(n1.id, 1L + random.nextInt(3), n2.id, 1L + random.nextInt(3)));
+          // A commit does not validate loads. Limits come from a strategy, for which the client has just read them.
+          StoreFixture.read(clients.get(host), StoreFixture.A);
+        }
+        List<Step> steps = new ArrayList<>();
+        List<Result> expected = new ArrayList<>();
+        for (int left = 1 + random.nextInt(12); left > 0; left--) {
+          NodeId target = List.of(n1.id, n2.id, n1.id, n2.id, gone.id).get(random.nextInt(5));
+          Step step = randomStep(random, context, apart.snapshot(), target, limits);
+          steps.add(step);
+          expected.add(new Result(alone(step, context.withStore(apart), host, met), null));
+        }
+        assertThat(StepGroup.perform(context.withStore(clients.get(host)), host.process.state, steps)).as(repeat)
+            .isEqualTo(expected);
+        assertThat(together.snapshot()).as(repeat).isEqualTo(apart.snapshot());
+      }
+    }
+    assertThat(met).as(repeat).containsAll(Stream.of("ActivateActor", "TakeDueActor", "DeactivateActor", "PlaceActor",
+        "ReleaseActor", "HandOverActors").flatMap(action -> Stream.of(action + "true", action + "false")).toList());
+  }
+
+  private static Step randomStep(
+      Random random, NodeContext context, MemorySnapshot contents, NodeId target, Limits limits) {
+    ActorId name = NAMES.get(random.nextInt(NAMES.size()));
+    Map<ActorId, NodeId> here = Map.of(name, context.self());
+    long epoch = new Placements(contents, context.keys()).placement(name).epoch() + (random.nextInt(8) == 0 ? 1 : 0);
+    boolean ofElections = context.keys().actors().areOfElections();
+    return switch (random.nextInt(ofElections ? 2 : 5)) {
+      case 0 -> new Step(new ActivateActor(), here, 0, ofElections ? new TakeDueActor() : null);
+      case 1 -> new Step(new DeactivateActor(), here, epoch);
+      case 2 -> new Step(new ReleaseActor(), here, epoch);
+      case 3 -> new Step(limits.on(new PlaceActor()), Map.of(name, target), 0);
+      default -> new Step(limits.on(new HandOverActors()), Map.of(name, target), 0);
+    };
+  }
+
+  /** Gives each action a transaction of its own, and records whether it was performed. */
+  private static ActorOutcome alone(Step step, NodeContext context, Host host, Set<String> met) {
+    ActorOutcome outcome = step.action().attempt(context, host.process.state, step.targets(), step.epoch());
+    met.add(step.action().name() + (outcome instanceof ActorOutcome.Performed));
+    return step.otherwise() != null && outcome.equals(new ActorOutcome.Refused(Refusal.PLACED_ELSEWHERE))
+        ? alone(new Step(step.otherwise(), step.targets(), step.epoch()), context, host, met) : outcome;
+  }
+
+  @Test
+  void a_group_takes_two_round_trips() {
+    NodeContext context = n1.process.through(remote(cluster.cluster.store));
+    n1.triesToActivate(A, context);
+    assertThat(timer.time(() -> assertThat(StepGroup.perform(context, n1.process.state, activateAll()))
+        .map(StepGroupTest::kind).containsOnly("Performed"))).isEqualTo(TRIP.multipliedBy(2));
+  }
+
+  @Test
+  void one_contended_name_does_not_hold_up_the_others() {
+    ActorId contended = NAMES.get(5);
+    List<Guard<? super ActorAttempt>> guards = new ArrayList<>(new ActivateActor().guards());
+    guards.add(new Guard<>("overtaken", Refusal.PLACED_ELSEWHERE, attempt -> {
+      n2.activates(contended);
+      n2.deactivates(contended);
+      return true;
+    }));
+    List<Step> steps = new ArrayList<>(activateAll());
+    steps.set(5, new Step(GuardedAction.withGuards(new ActivateActor(), guards), Map.of(contended, n1.id), 0));
+
+    failsOnly(contended, perform(n1, steps), Refusal.CONFLICT);
+    cluster.isConsistent();
+  }
+
+  @Test
+  void a_damaged_placement_fails_only_its_step() {
+    ActorId damaged = NAMES.get(2);
+    cluster.cluster.damages(cluster.keys().actors().placement(damaged));
+
+    List<Result> results = perform(n1, activateAll());
+
+    failsOnly(damaged, results, Refusal.STORE_UNAVAILABLE);
+    assertThat(results.get(2).thrown()).isInstanceOf(DamagedValueException.class);
+  }
+
+  private void failsOnly(ActorId name, List<Result> results, Refusal reason) {
+    assertThat(results).map(StepGroupTest::kind)
+        .isEqualTo(NAMES.stream().map(each -> each.equals(name) ? reason.name() : "Performed").toList());
+    assertThat(cluster.placements().placedAt(n1.place(), null, 0))
+        .isEqualTo(NAMES.stream().filter(each -> !each.equals(name)).toList());
+  }
+
+  /** The second step is refused only because of the first, which may not have taken effect. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void under_an_unknown_outcome_no_refusal_is_final(boolean isApplied) {
+    n2.activates(B);
+    List<Result> results = perform(n1.meeting(isApplied ? Fault.UNKNOWN_COMMITTED : Fault.UNKNOWN_NOT_COMMITTED),
+        List.of(activate(n1, A), new Step(new PlaceActor(), Map.of(A, n2.id), 0), activate(n1, B)));
+
+    assertThat(results).map(StepGroupTest::kind).containsExactly("OutcomeUnknown", "CONFLICT", "CONFLICT");
+    assertThat(((ActorOutcome.OutcomeUnknown) results.get(0).outcome()).ifApplied().get(A).equals(cluster.placement(A)))
+        .isEqualTo(isApplied);
+  }
+
+  @Test
+  void when_the_store_fails_within_a_group_then_no_step_takes_effect() {
+    MemorySnapshot before = cluster.contents();
+    assertThat(perform(n1.meeting(Fault.unavailableAt(15)), activateAll())).map(StepGroupTest::kind)
+        .hasSameSizeAs(NAMES).containsOnly("STORE_UNAVAILABLE");
+    assertThat(cluster.contents()).isSameAs(before);
+  }
+
+  @Test
+  void with_a_journal_each_step_has_its_own_transaction_and_event() {
+    ActorCluster journaled = new ActorCluster(Journal.keeping(Duration.ofDays(1)));
+    Host host = journaled.member("n1");
+    assertThat(StepGroup.capacity(n1.process.context)).isGreaterThan(1);
+    assertThat(StepGroup.capacity(host.process.context)).isOne();
+
+    perform(host, List.of(activate(host, C)));
+    perform(host, List.of(new Step(new DeactivateActor(), Map.of(C, host.id), 1)));
+
+    List<String> actions = new ArrayList<>();
+    new JournalReader(journaled.cluster.store, journaled.keys())
+        .read(Versionstamp.NONE, Long.MAX_VALUE, entry -> actions.add(entry.event().action()));
+    assertThat(actions).containsExactly("NodeJoin", "ActivateActor", "DeactivateActor");
+  }
+}

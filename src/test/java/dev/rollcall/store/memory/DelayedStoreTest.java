@@ -1,0 +1,204 @@
+package dev.rollcall.store.memory;
+
+import static dev.rollcall.store.StoreFixture.commit;
+import static dev.rollcall.store.StoreFixture.committed;
+import static dev.rollcall.store.StoreFixture.read;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.SpeculationContract;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreContract;
+import dev.rollcall.store.StoreLimits;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** Each call takes the round trips that it takes with FoundationDB. */
+class DelayedStoreTest implements SpeculationContract {
+  private static final Duration TRIP = Duration.ofMillis(10);
+
+  private final ManualTimer timer = new ManualTimer();
+  private final MemoryStore shared = new MemoryStore(MemorySnapshot.EMPTY, timer::nanos);
+  private Latency latency = new Latency(TRIP, Duration.ZERO);
+  private final Store store = new DelayedStore(shared, () -> latency, timer);
+
+  @Override
+  public Store newStore() {
+    return new DelayedStore(new MemoryStore(MemorySnapshot.EMPTY, timer::nanos), () -> latency, timer);
+  }
+
+  @Override
+  public boolean speculates() {
+    return true;
+  }
+
+  @Override
+  public void withTwoClients(BiConsumer<Store, Store> test) {
+    test.accept(store, new DelayedStore(shared, () -> latency, timer));
+  }
+
+  private void takes(int trips, Runnable call) {
+    assertThat(timer.time(call)).isEqualTo(TRIP.multipliedBy(trips));
+  }
+
+  @Test
+  void a_read_version_takes_a_round_trip_and_its_delay_but_a_speculative_transaction_has_one_at_once() {
+    takes(1, () -> store.begin().close());
+    latency = new Latency(TRIP, TRIP.multipliedBy(4));
+    takes(5, () -> store.begin(TIMEOUT).close());
+    takes(0, () -> store.beginSpeculative(TIMEOUT).orElseThrow().close());
+  }
+
+  @Test
+  void a_read_takes_a_round_trip_unless_the_transaction_knows_the_answer() {
+    try (Transaction t = store.begin()) {
+      takes(1, () -> t.get(A));
+      takes(0, () -> t.snapshot().get(A));
+      takes(1, () -> t.getAll(List.of(A, B, C)));
+      takes(1, () -> t.snapshot().getRange(FROM_B));
+      takes(0, () -> t.getRange(FROM_B));
+      takes(0, () -> t.set(ONE, ONE));
+      takes(0, () -> t.get(ONE));
+      takes(0, () -> t.add(TWO, 1));
+      takes(1, () -> t.get(TWO));
+    }
+  }
+
+  @Test
+  void a_prefetch_takes_one_round_trip_for_all_that_it_names() {
+    commit(shared, t -> List.of(B, C).forEach(key -> t.set(key, ONE)));
+    try (Transaction t = store.begin()) {
+      takes(1, () -> t.prefetch(reads -> {
+        reads.key(A);
+        reads.range(FROM_B, 1);
+      }));
+      takes(0, () -> t.get(A));
+      takes(0, () -> t.getRange(FROM_B, 1, false));
+      takes(0, () -> t.prefetch(reads -> reads.key(B)));
+      takes(1, () -> t.get(C));
+    }
+  }
+
+  @Test
+  void only_a_commit_that_writes_takes_a_round_trip() {
+    try (Transaction reading = store.begin(); Transaction writing = store.begin(); Transaction empty = store.begin()) {
+      reading.get(A);
+      takes(0, () -> committed(reading));
+      writing.clearRange(KeyRange.ALL);
+      takes(1, () -> committed(writing));
+      empty.addWriteConflict(A);
+      takes(1, () -> committed(empty));
+    }
+  }
+
+  @Test
+  void a_watch_reports_after_half_a_round_trip_and_a_read_version() {
+    CompletableFuture<Void> watch = store.call(t -> t.watch(A));
+    commit(shared, t -> t.set(A, ONE));
+    timer.sleep(TRIP.toNanos() * 3 / 2 - 1);
+    assertThat(watch).isNotDone();
+    timer.sleep(1);
+    assertThat(watch).isCompleted();
+  }
+
+  @Test
+  void a_call_before_the_commit_fails_when_the_timeout_elapses() {
+    try (Transaction t = store.begin(TRIP.multipliedBy(2).minusMillis(1))) {
+      assertThat(timer.time(() -> isUnavailable(() -> t.get(A)))).isEqualTo(TRIP.minusMillis(1));
+    }
+    latency = new Latency(TRIP, Duration.ofHours(1));
+    takes(3, () -> isUnavailable(() -> store.begin(TRIP.multipliedBy(3))));
+  }
+
+  private static void isUnavailable(Runnable call) {
+    assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(call::run);
+  }
+
+  @Test
+  void a_commit_that_times_out_is_unknown_and_applied_only_if_it_has_arrived() {
+    for (int millis : List.of(4, 6)) {
+      try (Transaction t = store.begin(TRIP.plusMillis(millis))) {
+        t.set(A, ONE);
+        assertThat(t.tryCommit()).isEqualTo(CommitOutcome.Unknown.INSTANCE);
+      }
+      assertThat(read(shared, A)).isEqualTo(millis == 6 ? ONE : null);
+    }
+  }
+
+  @Test
+  void a_version_is_offered_until_it_is_too_old_and_speculation_does_not_renew_it() {
+    read(store, A);
+    timer.sleep(StoreLimits.SPECULATION_AGE.minus(TRIP.multipliedBy(3)).toNanos());
+    try (Transaction t = store.beginSpeculative(TIMEOUT).orElseThrow()) {
+      t.get(A);
+    }
+    timer.sleep(TRIP.toNanos());
+    assertThat(store.beginSpeculative(TIMEOUT)).isEmpty();
+  }
+
+  @Test
+  void a_closed_client_and_one_without_latency_keep_no_version() {
+    Store closed = new DelayedStore(shared, () -> latency, timer);
+    read(closed, A);
+    read(store, A);
+    closed.close();
+    latency = Latency.NONE;
+    takes(0, () -> commit(store, t -> t.set(A, ONE)));
+    assertThat(store.beginSpeculative(TIMEOUT)).isEmpty();
+    assertThat(shared.historyLength()).isEqualTo(1);
+  }
+
+  @Test
+  void a_negative_or_endless_delay_is_rejected() {
+    assertThatIllegalArgumentException().isThrownBy(() -> new Latency(Duration.ofNanos(-1), TRIP));
+    assertThatIllegalArgumentException().isThrownBy(() -> new Latency(TRIP, Duration.ofDays(2)));
+  }
+
+  @Nested
+  class WithoutLatency extends StoreContract {
+    /** A client does not close its store, but the contract expects that of what it closes. */
+    @Override
+    public Store newStore() {
+      MemoryStore own = new MemoryStore(MemorySnapshot.EMPTY, timer::nanos);
+      Store client = new DelayedStore(own, () -> Latency.NONE, timer);
+      return new Store() {
+        @Override
+        public Transaction begin() {
+          return client.begin();
+        }
+
+        @Override
+        public Transaction begin(Duration timeout) {
+          return client.begin(timeout);
+        }
+
+        @Override
+        public Optional<Transaction> beginSpeculative(Duration timeout) {
+          return client.beginSpeculative(timeout);
+        }
+
+        @Override
+        public void close() {
+          client.close();
+          own.close();
+        }
+      };
+    }
+
+    @Override
+    public void growOld(Store any) {
+      timer.sleep(StoreLimits.TRANSACTION_AGE.toNanos() + 1);
+    }
+  }
+}
