@@ -54,16 +54,17 @@ public final class SharedStore {
     if (embedded == null) {
       return store.beginSpeculative(timeout);
     }
-    MemoryStore copy = new MemoryStore(stale(), () -> 0);
+    MemorySnapshot current = contents();
+    MemoryStore copy = new MemoryStore(stale, () -> 0);
     return Optional.of(replacement.apply(InterceptedStore.proxy(Transaction.class, copy.begin(),
-        (method, any, call) -> method.equals("tryCommit") ? commitOn(copy, call) : call.get())));
+        (method, any, call) -> method.equals("tryCommit") ? commitOn(copy, current, call) : call.get())));
   }
 
-  private Object commitOn(MemoryStore copy, Supplier<Object> commit) {
+  private Object commitOn(MemoryStore copy, MemorySnapshot current, Supplier<Object> commit) {
     copy.run(latest -> {
-      stale.getRange(KeyRange.ALL).stream().map(KeyValue::key).filter(key -> contents.get(key) == null)
+      stale.getRange(KeyRange.ALL).stream().map(KeyValue::key).filter(key -> current.get(key) == null)
           .forEach(latest::clear);
-      contents.getRange(KeyRange.ALL).stream().filter(entry -> !entry.value().equals(stale.get(entry.key())))
+      current.getRange(KeyRange.ALL).stream().filter(entry -> !entry.value().equals(stale.get(entry.key())))
           .forEach(entry -> latest.set(entry.key(), entry.value()));
     });
     MemorySnapshot before = copy.snapshot();
@@ -74,12 +75,8 @@ public final class SharedStore {
     return outcome;
   }
 
-  /** Returns what the embedded store held before the latest call of production that wrote. */
+  /** Returns what the embedded store held before the change that {@link #contents} found last. */
   MemorySnapshot stale() {
-    if (embedded != null && embedded.snapshot() != contents) {
-      stale = contents;
-      contents = embedded.snapshot();
-    }
     return stale;
   }
 
@@ -121,7 +118,9 @@ public final class SharedStore {
   /** Returns all that the store holds; the same object until something changes. */
   MemorySnapshot contents() {
     if (embedded != null) {
-      return embedded.snapshot();
+      MemorySnapshot now = embedded.snapshot();
+      stale = now == contents ? stale : contents;
+      contents = now;
     } else if (!isCurrent) {
       MemorySnapshot read = copy(read());
       contents = read.equals(contents) ? contents : read;
@@ -150,7 +149,6 @@ public final class SharedStore {
   /** Call this after each call of production that may have changed something. */
   void stepped() {
     isCurrent = false;
-    stale();
   }
 
   /** Lets the store hold what it held before, with the {@link #stale} contents of that time. */

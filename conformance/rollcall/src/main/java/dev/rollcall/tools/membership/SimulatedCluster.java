@@ -190,14 +190,14 @@ public final class SimulatedCluster {
     snapshot = earlier;
   }
 
-  /** A stale snapshot doubles the cost of most steps, so larger models try one in a fixed 32nd of their states. */
+  /** A stale snapshot doubles the cost of most steps, so larger models try one in a fixed 64th of their states. */
   boolean speculates(int process) {
-    long hash = 31L * (31L * clocks.hashCode() + shared.contents().size()) + process;
-    for (ProcessState each : processes) {
-      hash = 31 * (31 * hash + each.heartbeat()) + each.view().number();
+    long hash = 31L * shared.stale().size() + process;
+    for (int i = 0; i < processes.size(); i++) {
+      hash = 31 * (31 * hash + process(i).heartbeat()) + clocks.get(i) + process(i).view().number();
     }
     return !shared.isEmbedded() || names.size() == 1 || constants.clones()
-        || (hash * 0x9E3779B97F4A7C15L) >>> 59 == 0;
+        || (hash * 0x9E3779B97F4A7C15L) >>> 58 == 0;
   }
 
   SharedStore shared() {

@@ -58,7 +58,7 @@ public final class MigrationMutants {
                 state.lease(), state.heartbeat(), state.history(), before.lapses());
           }
         }), standard, Journal.OFF), Set.of("SendHeartbeat"), Check.TRANSITION, Check.REFUSAL));
-    mutants.add(stale("TakeDueActor.stale-refusal", new MigrationFactory(standard), Check.TRANSITION));
+    mutants.add(stale("ActivateActor.stale-refusal", new MigrationFactory(standard), Check.TRANSITION));
     return mutants;
   }
 }

@@ -47,7 +47,7 @@ class StaleSnapshotsTest {
 
   private void step(Consumer<Transaction> work) {
     shared.store().run(work);
-    shared.stepped();
+    assertThat(shared.contents()).isNotEmpty();
   }
 
   private Transaction speculative() {
