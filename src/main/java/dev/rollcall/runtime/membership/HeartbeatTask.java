@@ -51,7 +51,8 @@ public final class HeartbeatTask extends MemberTask {
     }
     if (!deadline.isSet()) {
       // The first lease counts from before the join, which may have taken long.
-      Duration age = member.config.leaseDuration().minusNanos(member.process().lease().leftNanos(member.node.reading()));
+      Duration age =
+          member.config.leaseDuration().minusNanos(member.process().lease().leftNanos(member.node.reading()));
       deadline.in(clock.upTo(settings.heartbeatInterval()).minus(age));
     }
     boolean hasLease = member.hasLease();

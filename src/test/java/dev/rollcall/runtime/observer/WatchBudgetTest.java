@@ -107,7 +107,7 @@ class WatchBudgetTest {
     Supplier<String> leader = () -> Router.node(router.leaders.locate(ActorId.of("reports")));
     assertThat(NAMES.subList(0, 10)).allMatch(name -> router.leaders.locate(name).isPresent());
     assertThat(List.of(leader.get(), leader.get())).containsOnly("n1");
-    assertThat(router.transactionsOf(leader::get)).isZero();
+    assertThat(router.transactionsOf(() -> assertThat(leader.get()).isEqualTo("n1"))).isZero();
     assertThat(router.openWatches()).as("the budget, and the first watch of a group").isEqualTo(3);
 
     n1.awaits(reports.resign());

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
 /**
@@ -110,12 +111,15 @@ public final class ProductionMutants {
   }
 
   private static Store trustingStale(Store store) {
-    Object[] outcome = {null};
+    AtomicBoolean hasConflicted = new AtomicBoolean();
     Store noting = new InterceptedStore(store, begun -> InterceptedStore.proxy(Transaction.class, begun,
-        (method, any, call) -> method.equals("tryCommit") ? (outcome[0] = call.get()) : call.get()));
+        (method, any, call) -> {
+          Object result = call.get();
+          hasConflicted.compareAndSet(false, result instanceof CommitOutcome.Conflict);
+          return result;
+        }));
     return InterceptedStore.proxy(Store.class, noting, (method, any, call) -> {
-      boolean trusts = method.equals("begin") && !(outcome[0] instanceof CommitOutcome.Conflict);
-      outcome[0] = null;
+      boolean trusts = !hasConflicted.getAndSet(false) && method.equals("begin");
       return trusts ? noting.beginSpeculative(Duration.ofSeconds(1)).orElseGet(noting::begin) : call.get();
     });
   }

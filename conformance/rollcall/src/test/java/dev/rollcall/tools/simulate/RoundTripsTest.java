@@ -147,7 +147,8 @@ class RoundTripsTest {
     }
 
     cluster.until(() -> cluster.living().mapToInt(member -> member.open.size()).sum() == 10_000);
-    holds("placing 10,000 actors on 10 members at once, in transactions", cluster.transactions - before, 1_000);
+    holds("placing 10,000 actors on 10 members at once, in transactions", (double) (cluster.transactions - before),
+        1_000);
   }
 
   @Test
