@@ -8,7 +8,7 @@ import dev.rollcall.store.ReadSet;
 /** Declares the reads behind votes and quorums, so that they take one round trip. Stateless. */
 public final class Reads {
   /** Up to this many members, reading all records and heartbeats costs less than a round trip to find out which. */
-  private static final int SMALL_CLUSTER = 16;
+  private static final int SMALL_CLUSTER = 8;
 
   private Reads() {}
 
