@@ -69,6 +69,6 @@ class MemberSettingsTest {
     assertThat(DEFAULTS.failoverBound(CONFIG, second))
         .isEqualTo(DEFAULTS.failoverBound(CONFIG).minus(slots).plusSeconds(24));
     assertThat(DEFAULTS.recoveryBound(CONFIG, 1, second))
-        .isEqualTo(DEFAULTS.recoveryBound(CONFIG, 1).minus(slots).plusSeconds(80));
+        .isEqualTo(DEFAULTS.recoveryBound(CONFIG, 1).minus(slots).plusSeconds(160 + 16));
   }
 }

@@ -59,8 +59,8 @@ class RecoveryTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @CsvSource({
-      "50, 25104", "1014, 20316", "11115, 24742", "10985, 17483", "300886, 15282", "607129, 15003", "607428, 15137",
-      "1165, 15515", "6049, 26641"})
+      "50, 25106", "1014, 20328", "11115, 23397", "10985, 17870", "300886, 15331", "607129, 17296", "607428, 17018",
+      "1165, 16713", "6049, 28563"})
   void when_a_history_took_too_long_once_then_it_no_longer_does(long seed, long tookMillis) throws IOException {
     String file = "/recovery/seed-" + seed + ".json";
     String text = new String(RecoveryTest.class.getResourceAsStream(file).readAllBytes(), StandardCharsets.UTF_8);

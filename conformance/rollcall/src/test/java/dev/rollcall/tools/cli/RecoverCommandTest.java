@@ -22,7 +22,7 @@ class RecoverCommandTest {
 
   @Test
   void times_are_told_by_kind_of_cluster_with_their_bound_and_seed() throws IOException {
-    CommandRun done = CommandRun.into(temp, "recover --histories 24 --nodes 3..5 --seed 5");
+    CommandRun done = CommandRun.into(temp, "recover --histories 24 --nodes 3..5 --seed 5 --round-trip 0s");
     assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.VERIFIED);
     assertThat(done.out()).contains("24 histories", "nodes 3..5, probes both, votes 1,2", "lease 10,000 ms", "seed 5",
         "ok   0 of 24 took longer than the bound; 0 were not safe");

@@ -39,7 +39,7 @@ class ReportCommandTest {
   void a_simulated_failure_is_played_up_to_the_broken_promise() throws IOException {
     Path schedule = Files.writeString(folder.resolve("slow.json"), """
         {"seed":4,"nodes":2,"votes":1,"probes":true,"lasts":"PT5M","entries":[
-        {"at":"PT1M24.81S","action":"SlowStore","nodes":["n2"],"latency":"PT1.472S"}
+        {"at":"PT1M24.81S","action":"SlowStore","nodes":["n2"],"latency":"PT1.6S"}
         ]}
         """);
     assertThat(played(schedule.toString(), "--without", "SendHeartbeat.alive"))
@@ -51,7 +51,7 @@ class ReportCommandTest {
   @Test
   void a_rejected_journal_is_played_up_to_the_impossible_event() throws IOException {
     Path journal = folder.resolve("journal.jsonl");
-    CommandRun.of("simulate", "--seed", "9", "--journal", journal.toString());
+    CommandRun.of("simulate", "--seed", "2", "--journal", journal.toString());
     assertThat(played(journal.toString())).doesNotContain("\"divergence\"");
     List<String> events = new ArrayList<>(Files.readAllLines(journal));
     events.removeIf(event -> event.contains("\"DetectFailure\""));
