@@ -108,9 +108,9 @@ class DemoTest {
   @Example
   void a_missing_rule_is_seen_and_told() {
     assertThat(demo(WITHOUT_ALIVE, 1, Theme.PLAIN, Speed.FAST).story()).isFalse();
-    assertThat(shown()).containsPattern("(?m)^00:40!.*\\*v.*\\*v").contains("SPLIT BRAIN: n3, n5")
+    assertThat(shown()).containsPattern("(?m)^00:42!.*\\*v.*\\*v").contains("SPLIT BRAIN: n2, n5")
         .containsPattern("FAIL NoSplitBrain +[\\d,]+ of [\\d,]+ times")
-        .contains("00:39 NoSplitBrain: n3 and n5 both claim")
+        .contains("00:41 NoSplitBrain: n2 and n5 both claim")
         .doesNotContain("PT", "Record[", "Optional[");
     assertThat(demo(WITHOUT_ALIVE, 1, Theme.COLOURED, Speed.FAST).storm(Duration.ofMinutes(60))).isFalse();
     assertThat(shown()).contains("\u001b[1;31mFAIL \u001b[0mFailedMeansLeaseOver",
