@@ -9,9 +9,9 @@ import java.util.List;
 
 /**
  * Notices problems of the member itself: its heartbeats are late, it was paused, or its store is slow. Other nodes may
- * be silent for the same reason, and would be evicted needlessly. So until several heartbeats in a row were on time, the
- * member waits twice the failure timeout before it marks a node as failed. It still suspects nodes, so roles fail over
- * as usual. Safety does not depend on this class. Only the member's driver writes it; reading is thread-safe.
+ * be silent for the same reason, and would be evicted needlessly. So until several heartbeats in a row were on time,
+ * the member waits twice the failure timeout before it marks a node as failed. It still suspects nodes, so roles fail
+ * over as usual. Safety does not depend on this class. Only the member's driver writes it; reading is thread-safe.
  */
 public final class SelfCheck {
   /** How many heartbeats in a row must be on time after a problem. */
