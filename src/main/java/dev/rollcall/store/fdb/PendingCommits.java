@@ -76,7 +76,7 @@ final class PendingCommits {
         version.isPresent() ? connection.begin(timeout, version.getAsLong()) : connection.begin(timeout)) {
       marksToSettle.forEach(barrier::addWriteConflictKey);
       connection.await(barrier.commit()).join();
-      latest.saw(barrier.getCommittedVersion());
+      latest.committed(barrier.getCommittedVersion());
     } catch (CompletionException e) {
       // A recovery of the cluster makes all earlier versions too old.
       latest.forget();
