@@ -9,11 +9,9 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.PlacementRecord;
-import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.WritablePlacements;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.store.ReadSet;
-import dev.rollcall.store.Transaction;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -46,10 +44,10 @@ public final class ActorAttempt extends Attempt {
     this.epoch = epoch;
   }
 
-  /** Uses this transaction for all reads and writes. */
-  void read(Transaction transaction, WritableRegistry registry) {
+  /** Uses this registry and these placements for all reads and writes. */
+  void read(WritableRegistry registry, WritablePlacements ofStep) {
     read(registry);
-    placements = Placements.writable(transaction, context().keys());
+    placements = ofStep;
   }
 
   @Override

@@ -9,7 +9,9 @@ import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.StepTransaction;
 import dev.rollcall.protocol.StepTransaction.Work;
 import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.WritablePlacements;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.ReadSet;
@@ -63,34 +65,33 @@ public final class StepGroup {
   }
 
   /**
-   * Tries each step once, and never throws. After a conflict or damaged data the group splits, so that one name does
-   * not hold up the others.
+   * Tries each step once, and never throws.
    *
    * @param steps at most {@link #capacity}
-   * @return the results, in the order of the steps
+   * @return the results, in the order of the steps. Empty if several steps met a conflict or damaged data: nothing was
+   *     written, and the caller tries their {@link #halves}, so that the cause delays ever fewer steps
    */
-  public static List<Result> perform(NodeContext context, ProcessState process, List<Step> steps) {
+  public static Optional<List<Result>> perform(NodeContext context, ProcessState process, List<Step> steps) {
     if (steps.isEmpty()) {
-      return List.of();
+      return Optional.of(List.of());
     }
     try {
       StepGroup group = new StepGroup(context, process, steps);
       Optional<CommitOutcome> commit = group.commit();
-      if (steps.size() == 1 || commit.filter(CommitOutcome.Conflict.class::isInstance).isEmpty()) {
-        return group.outcomes(commit).stream().map(outcome -> new Result(outcome, null)).toList();
-      }
+      return steps.size() > 1 && commit.filter(CommitOutcome.Conflict.class::isInstance).isPresent() ? Optional.empty()
+          : Optional.of(group.outcomes(commit).stream().map(outcome -> new Result(outcome, null)).toList());
     } catch (DamagedValueException e) {
       // Thrown by a read, so nothing was written.
-      if (steps.size() == 1) {
-        return List.of(new Result(new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE), e));
-      }
+      return steps.size() > 1 ? Optional.empty()
+          : Optional.of(List.of(new Result(new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE), e)));
     } catch (Throwable e) {
-      return Collections.nCopies(steps.size(), new Result(new ActorOutcome.OutcomeUnknown(new TreeMap<>()), e));
+      return Optional
+          .of(Collections.nCopies(steps.size(), new Result(new ActorOutcome.OutcomeUnknown(new TreeMap<>()), e)));
     }
-    int half = steps.size() / 2;
-    List<Result> results = new ArrayList<>(perform(context, process, steps.subList(0, half)));
-    results.addAll(perform(context, process, steps.subList(half, steps.size())));
-    return results;
+  }
+
+  public static <T> List<List<T>> halves(List<T> group) {
+    return List.of(group.subList(0, group.size() / 2), group.subList(group.size() / 2, group.size()));
   }
 
   /** Returns the outcome of the transaction; empty if the store cannot be reached. */
@@ -106,9 +107,11 @@ public final class StepGroup {
     transaction.prefetch(reads -> tries.forEach(each -> each.declareReads(reads)));
     // These actions do not change the registry, so they can share what it has decoded.
     WritableRegistry registry = Registry.writable(transaction, context.keys());
+    WritablePlacements placements = Placements.writable(transaction, context.keys());
     Work work = Work.NONE;
     for (Try each : tries) {
-      each.take(transaction, registry);
+      each.attempt.read(registry, placements.forNextStep());
+      each.take(transaction);
       if (each.refusal == null && work != Work.WRITES) {
         work = each.attempt.hasWrites() ? Work.WRITES : Work.READS;
       }
@@ -154,8 +157,7 @@ public final class StepGroup {
       }
     }
 
-    void take(Transaction transaction, WritableRegistry registry) {
-      attempt.read(transaction, registry);
+    void take(Transaction transaction) {
       action = step.action;
       refusal = action.apply(attempt, transaction);
       if (refusal == Refusal.PLACED_ELSEWHERE && step.otherwise != null) {

@@ -14,6 +14,7 @@ import dev.rollcall.Refusal;
 import dev.rollcall.Tags;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.protocol.schema.WritablePlacements;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
@@ -130,9 +131,15 @@ class LimitsTest {
         }
       } else {
         Transaction transaction = store.begin();
-        long more = 1L + random.nextInt(3);
-        boolean hasRoom = Placements.writable(transaction, keys).reserve(host, more, 8, random.nextBoolean());
-        transaction.add(counter, hasRoom ? more : 0);
+        WritablePlacements placements = Placements.writable(transaction, keys);
+        for (int steps = 1 + random.nextInt(3); steps > 0; steps--) {
+          WritablePlacements ofStep = placements.forNextStep();
+          int more = 1 + random.nextInt(2);
+          if (ofStep.reserve(host, more, 8, random.nextBoolean())) {
+            random.ints(more).forEach(name -> ofStep.place(ActorId.of("a" + name), host));
+            ofStep.count();
+          }
+        }
         open.add(transaction);
       }
       try (Transaction transaction = store.begin()) {

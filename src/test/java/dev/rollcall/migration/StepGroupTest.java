@@ -60,7 +60,8 @@ class StepGroupTest {
   }
 
   private static List<Result> perform(Host host, List<Step> steps) {
-    return StepGroup.perform(host.process.context, host.process.state, steps);
+    return StepGroup.perform(host.process.context, host.process.state, steps)
+        .orElseGet(() -> StepGroup.halves(steps).stream().flatMap(half -> perform(host, half).stream()).toList());
   }
 
   private List<Step> activateAll() {
@@ -107,7 +108,7 @@ class StepGroupTest {
           expected.add(new Result(alone(step, context.withStore(apart), host, met), null));
         }
         assertThat(StepGroup.perform(context.withStore(clients.get(host)), host.process.state, steps)).as(repeat)
-            .isEqualTo(expected);
+            .hasValue(expected);
         assertThat(together.snapshot()).as(repeat).isEqualTo(apart.snapshot());
       }
     }
@@ -142,12 +143,12 @@ class StepGroupTest {
   void a_group_takes_two_round_trips() {
     NodeContext context = n1.process.through(remote(cluster.cluster.store));
     n1.triesToActivate(A, context);
-    assertThat(timer.time(() -> assertThat(StepGroup.perform(context, n1.process.state, activateAll()))
+    assertThat(timer.time(() -> assertThat(StepGroup.perform(context, n1.process.state, activateAll()).orElseThrow())
         .map(StepGroupTest::kind).containsOnly("Performed"))).isEqualTo(TRIP.multipliedBy(2));
   }
 
   @Test
-  void one_contended_name_does_not_hold_up_the_others() {
+  void a_contended_name_fails_only_its_step() {
     ActorId contended = NAMES.get(5);
     List<Guard<? super ActorAttempt>> guards = new ArrayList<>(new ActivateActor().guards());
     guards.add(new Guard<>("overtaken", Refusal.PLACED_ELSEWHERE, attempt -> {

@@ -8,7 +8,9 @@ import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,11 +25,26 @@ public final class WritablePlacements extends Placements {
   private final List<Change> changes = new ArrayList<>(1);
   private final SortedMap<ActorHost, Long> loadDeltas = new TreeMap<>();
   private final SortedMap<NodeId, Long> arrivedDeltas = new TreeMap<>();
+  /** The hosts at which any step of the transaction has asked for room. */
+  private final Map<ActorHost, Load> loads;
+
+  /** The number of actors at a host: as the transaction has read it, and what its steps have added since. */
+  private record Load(long read, long added) {}
 
   WritablePlacements(Transaction transaction, Keys keys) {
+    this(transaction, keys, new HashMap<>());
+  }
+
+  private WritablePlacements(Transaction transaction, Keys keys, Map<ActorHost, Load> loads) {
     super(transaction, keys);
     this.transaction = transaction;
     this.allKeys = keys;
+    this.loads = loads;
+  }
+
+  /** Returns the placements for another step of the same transaction, which has its own changes. */
+  public WritablePlacements forNextStep() {
+    return new WritablePlacements(transaction, allKeys, loads);
   }
 
   /** Places an actor at the process that starts to run it. The new epoch is above all its earlier ones. */
@@ -58,18 +75,21 @@ public final class WritablePlacements extends Placements {
    * value. It conflicts with those that have declared too high a bound since it began. So the commit before it is
    * either in the load that it read, or has left room below its bound.
    *
-   * @param more how many actors the transaction adds, at least 1
+   * @param more how many actors this step adds, at least 1
    * @param goesFirst whether to declare the limit, and not the load that results. Then it conflicts with few that
    *     commit before it, and all that are under way when it commits conflict with it
    */
   public boolean reserve(ActorHost host, long more, long limit, boolean goesFirst) {
-    long load = new Placements(transaction.snapshot(), allKeys).load(host);
-    if (load > limit - more) {
+    Load load =
+        loads.computeIfAbsent(host, any -> new Load(new Placements(transaction.snapshot(), allKeys).load(host), 0));
+    long added = load.added + more;
+    if (load.read + added > limit) {
       return false;
     }
-    long bound = goesFirst ? limit : load + more;
+    long bound = goesFirst ? limit : load.read + added;
+    long mostOfOthers = bound - Math.max(added, more);
     transaction.addReadConflict(
-        new KeyRange(boundKey(host, bound - more + 1), boundKey(host, Long.MAX_VALUE).successor()));
+        new KeyRange(boundKey(host, mostOfOthers + 1), boundKey(host, Long.MAX_VALUE).successor()));
     transaction.addWriteConflict(boundKey(host, bound));
     return true;
   }
@@ -138,7 +158,10 @@ public final class WritablePlacements extends Placements {
 
   /** Updates the counters, each with one write. Call this once, before the commit. */
   public void count() {
-    loadDeltas.forEach((host, delta) -> transaction.add(keys().host(host), delta));
+    loadDeltas.forEach((host, delta) -> {
+      transaction.add(keys().host(host), delta);
+      loads.computeIfPresent(host, (any, load) -> new Load(load.read, load.added + delta));
+    });
     arrivedDeltas.forEach((node, delta) -> transaction.add(keys().arrived(node), delta));
   }
 

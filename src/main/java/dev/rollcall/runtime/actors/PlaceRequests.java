@@ -36,6 +36,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -189,19 +190,28 @@ final class PlaceRequests {
   private CompletableFuture<?>[] write(Map<Request, StepGroup.Step> steps) {
     List<Request> requests = List.copyOf(steps.keySet());
     int capacity = StepGroup.capacity(member.node);
+    return write(steps, IntStream.iterate(0, from -> from < requests.size(), from -> from + capacity)
+        .mapToObj(from -> requests.subList(from, Math.min(requests.size(), from + capacity))).toList());
+  }
+
+  private CompletableFuture<?>[] write(Map<Request, StepGroup.Step> steps, List<List<Request>> groups) {
     // Placements at a node with a limit conflict with each other, so each transaction waits for the one before it.
     Map<Object, CompletableFuture<?>> latest = new HashMap<>();
-    for (int from = 0; from < requests.size(); from += capacity) {
-      List<Request> group = requests.subList(from, Math.min(requests.size(), from + capacity));
+    for (List<Request> group : groups) {
       List<StepGroup.Step> ofGroup = group.stream().map(steps::get).toList();
       Request first = group.get(0);
       Object chain = first.contested == null ? first : List.copyOf(ofGroup.get(0).targets().values());
-      latest.put(chain, latest.getOrDefault(chain, AT_ONCE).thenRunAsync(() -> {
-        Iterator<StepGroup.Result> results = StepGroup.perform(member.node, process.get(), ofGroup).iterator();
+      latest.put(chain, latest.getOrDefault(chain, AT_ONCE).thenComposeAsync(any -> {
+        Optional<List<StepGroup.Result>> performed = StepGroup.perform(member.node, process.get(), ofGroup);
+        if (performed.isEmpty()) {
+          return CompletableFuture.allOf(write(steps, StepGroup.halves(group)));
+        }
+        Iterator<StepGroup.Result> results = performed.get().iterator();
         for (Request request : group) {
           StepGroup.Result result = results.next();
           onWorker(request, () -> conclude(request, result));
         }
+        return CompletableFuture.allOf();
       }, context.dispatcher.workers::add));
     }
     return latest.values().toArray(CompletableFuture<?>[]::new);

@@ -9,7 +9,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -19,12 +19,15 @@ import java.util.stream.Stream;
 public final class ReadyTries {
   private final Owner owner;
   private final ReliableExecutor executor;
-  private final Consumer<List<Table.Try>> perform;
+  private final Predicate<List<Table.Try>> perform;
   private final int capacity;
   private final Queue<Table.Try> ready = new ArrayDeque<>();
 
-  /** @param perform performs a group on a thread of the executor, not in a change */
-  public ReadyTries(NodeContext node, Owner owner, ReliableExecutor executor, Consumer<List<Table.Try>> perform) {
+  /**
+   * @param perform performs a group on a thread of the executor, not in a change, and returns false if the group must
+   *     be split
+   */
+  public ReadyTries(NodeContext node, Owner owner, ReliableExecutor executor, Predicate<List<Table.Try>> perform) {
     this.owner = owner;
     this.executor = executor;
     this.perform = perform;
@@ -35,9 +38,15 @@ public final class ReadyTries {
   public void add(Table.Try attempt) {
     // The executor has one task for each group that has begun to gather.
     if (ready.size() % capacity == 0) {
-      owner.later(() -> executor.add(() -> perform.accept(owner.decide(this::takeGroup))));
+      owner.later(() -> executor.add(() -> run(owner.decide(this::takeGroup))));
     }
     ready.add(attempt);
+  }
+
+  private void run(List<Table.Try> group) {
+    if (!perform.test(group)) {
+      StepGroup.halves(group).forEach(half -> executor.add(() -> run(half)));
+    }
   }
 
   private List<Table.Try> takeGroup() {

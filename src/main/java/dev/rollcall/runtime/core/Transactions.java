@@ -77,14 +77,18 @@ public final class Transactions {
     return node.keys().actors().areOfElections();
   }
 
-  /** Performs the steps of these tries as a group, and returns the result of each. Never throws. */
-  public Map<Table.Try, Table.Result> perform(Map<Table.Try, StepGroup.Step> steps) {
+  /** Performs the steps of these tries as a group, and returns the result of each, as {@link StepGroup#perform}. */
+  public Optional<Map<Table.Try, Table.Result>> perform(Map<Table.Try, StepGroup.Step> steps) {
     ProcessState process = member.steps.shown();
     Map<Table.Try, Table.Result> results = new LinkedHashMap<>();
     steps.keySet().forEach(attempt -> results.put(attempt, OF_OTHER_INCARNATION));
     List<Table.Try> current =
         steps.keySet().stream().filter(attempt -> attempt.incarnation() == process.incarnation()).toList();
-    List<StepGroup.Result> performed = StepGroup.perform(node, process, current.stream().map(steps::get).toList());
+    List<StepGroup.Result> performed =
+        StepGroup.perform(node, process, current.stream().map(steps::get).toList()).orElse(null);
+    if (performed == null) {
+      return Optional.empty();
+    }
     for (int i = 0; i < current.size(); i++) {
       Throwable thrown = performed.get(i).thrown();
       if (thrown instanceof DamagedValueException damaged) {
@@ -95,7 +99,7 @@ public final class Transactions {
       }
       results.put(current.get(i), new Table.Result(performed.get(i).outcome(), thrown));
     }
-    return results;
+    return Optional.of(results);
   }
 
   /** Returns the fence of a name that runs here now. Reads nothing from the store. */

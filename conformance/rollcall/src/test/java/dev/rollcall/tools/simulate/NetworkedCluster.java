@@ -19,6 +19,7 @@ import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.MemberDriver;
 import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
@@ -69,6 +70,14 @@ final class NetworkedCluster implements AutoCloseable {
   NetworkedCluster(long seed) {
     this.random = new SplittableRandom(seed);
     time.allowSleep();
+  }
+
+  /** Makes the placement of an actor unreadable. */
+  void damage(ActorId actor) {
+    try (Transaction transaction = store.begin()) {
+      transaction.set(new Keys("test").actors().placement(actor), Bytes.utf8("?"));
+      transaction.tryCommit();
+    }
   }
 
   /** Starts members one after another, and waits until they are idle. */

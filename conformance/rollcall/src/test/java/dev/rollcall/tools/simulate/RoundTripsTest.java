@@ -153,6 +153,18 @@ class RoundTripsTest {
   }
 
   @Test
+  void the_other_half_of_a_group_does_not_wait_for_a_name_that_fails() {
+    start(3);
+    cluster.damage(ActorId.of("a100"));
+    Member member = cluster.members.get(0);
+
+    IntStream.range(0, 400).forEach(i -> member.driver.actors().activate(ActorId.of("a" + i)));
+
+    assertThat(cluster.roundTrips(cluster.until(() -> member.open.size() >= 200))).isLessThan(10);
+    cluster.until(() -> member.open.size() == 399);
+  }
+
+  @Test
   void two_thousand_elections_fail_over_together() throws IOException {
     start(5);
     List<String> names = IntStream.range(0, 2_000).mapToObj(i -> "e" + i).toList();
