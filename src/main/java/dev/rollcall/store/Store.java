@@ -38,10 +38,11 @@ public interface Store extends AutoCloseable {
    * Begins a transaction that reads at the latest version this object has seen, and so saves the round trip for a read
    * version. It sees every commit that this object has confirmed or read, but may miss later commits of other clients.
    * Its reads are known to be current only if it writes and commits. In any other case, repeat the work in a
-   * transaction from {@link #begin(Duration)}. The default implementation returns empty.
+   * transaction from {@link #begin(Duration)}. If the version is older than {@link StoreLimits#SPECULATION_AGE}, the
+   * store first gets a newer one, in a way that is not throttled. The default implementation returns empty.
    *
    * @param timeout as for {@link #begin(Duration)}
-   * @return empty if this object has seen no version within {@link StoreLimits#SPECULATION_AGE}
+   * @return empty if this object has seen no version yet
    */
   default Optional<Transaction> beginSpeculative(Duration timeout) {
     return Optional.empty();

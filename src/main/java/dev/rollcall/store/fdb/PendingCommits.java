@@ -5,7 +5,6 @@ import dev.rollcall.store.Bytes;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -65,23 +64,24 @@ final class PendingCommits {
    * @throws dev.rollcall.store.StoreUnavailableException if this did not succeed in time
    */
   Duration settle(Duration timeout) {
-    if (pending.isEmpty()) {
-      return timeout;
-    }
+    return pending.isEmpty() ? timeout : commitBarrier(timeout);
+  }
+
+  /** As {@link #settle}, but commits even if nothing is pending, so that the store sees a recent version. */
+  Duration commitBarrier(Duration timeout) {
     long began = System.nanoTime();
     List<byte[]> marksToSettle = List.copyOf(pending);
-    // It reads nothing, so a recent version will do, and throttled read versions do not delay it.
-    OptionalLong version = latest.get();
-    try (Transaction barrier =
-        version.isPresent() ? connection.begin(timeout, version.getAsLong()) : connection.begin(timeout)) {
-      marksToSettle.forEach(barrier::addWriteConflictKey);
+    // Without reads, no version is too old. So throttled read versions do not delay it.
+    try (Transaction barrier = connection.begin(timeout, 1)) {
+      // Otherwise the client adds a read conflict, which only matters for commits that must not be applied twice.
+      barrier.options().setCausalWriteRisky();
+      // A transaction that counts nothing as written is not sent.
+      (marksToSettle.isEmpty() ? List.of(newMark()) : marksToSettle).forEach(barrier::addWriteConflictKey);
       connection.await(barrier.commit()).join();
-      latest.committed(barrier.getCommittedVersion());
+      latest.saw(barrier.getCommittedVersion(), began);
     } catch (CompletionException e) {
-      // A recovery of the cluster makes all earlier versions too old.
-      latest.forget();
-      throw FdbErrors.exception(FdbErrors.Meaning.NOTHING, FdbErrors.cause(e),
-          "settling " + marksToSettle.size() + " commits of unknown outcome");
+      throw FdbErrors.exception(FdbErrors.Meaning.NOTHING, FdbErrors.cause(e), marksToSettle.isEmpty()
+          ? "getting a recent version" : "settling " + marksToSettle.size() + " commits of unknown outcome");
     }
     pending.removeAll(marksToSettle);
     Duration left = timeout.minusNanos(System.nanoTime() - began);

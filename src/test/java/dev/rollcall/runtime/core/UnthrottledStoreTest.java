@@ -89,10 +89,10 @@ class UnthrottledStoreTest {
   }
 
   @Test
-  void without_a_recent_version_it_waits_for_a_read_version() {
+  void without_a_recent_version_it_still_needs_no_read_version() {
     store.wasSlow();
     timer.sleep(StoreLimits.SPECULATION_AGE.toNanos());
-    assertThat(timeToBegin()).isEqualTo(TRIP.plus(THROTTLE));
+    assertThat(timeToBegin()).isEqualTo(TRIP.multipliedBy(2));
   }
 
   @Test

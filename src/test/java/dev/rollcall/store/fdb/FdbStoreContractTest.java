@@ -1,8 +1,17 @@
 package dev.rollcall.store.fdb;
 
+import static dev.rollcall.store.StoreFixture.A;
+import static dev.rollcall.store.StoreFixture.ONE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreContract;
+import dev.rollcall.store.StoreLimits;
+import dev.rollcall.store.Transaction;
+import java.time.Duration;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Test;
 
 /** What every store must do, on a live FoundationDB. */
 @FdbCluster.Needed
@@ -23,6 +32,20 @@ class FdbStoreContractTest extends StoreContract {
     FdbOptions place = FdbCluster.freshPlace();
     try (Store store = FdbStore.open(place); Store other = FdbStore.open(place)) {
       test.accept(store, other);
+    }
+  }
+
+  @Test
+  void when_the_latest_version_is_too_old_to_read_at_then_speculation_gets_another() throws InterruptedException {
+    try (Store store = newStore()) {
+      store.run(transaction -> transaction.set(A, ONE));
+      Thread.sleep(StoreLimits.TRANSACTION_AGE.plusSeconds(2).toMillis());
+
+      try (Transaction transaction = store.beginSpeculative(Duration.ofSeconds(5)).orElseThrow()) {
+        assertThat(transaction.get(A)).isEqualTo(ONE);
+        transaction.clear(A);
+        assertThat(transaction.tryCommit()).isInstanceOf(CommitOutcome.Committed.class);
+      }
     }
   }
 }

@@ -10,17 +10,15 @@ class LatestVersionTest {
 
   @Test
   void a_late_reply_never_brings_back_a_version_from_before_a_commit() {
-    latest.committed(20);
-    latest.forget();
-    latest.read(10, before);
-    latest.committed(15);
-    assertThat(latest.get()).isEmpty();
+    latest.saw(20, before);
+    latest.saw(10, before);
+    assertThat(latest.get()).hasValue(20);
   }
 
   @Test
   void a_smaller_version_that_was_requested_later_is_of_a_new_cluster() {
-    latest.committed(20);
-    latest.read(10, System.nanoTime() + 1);
+    latest.saw(20, before);
+    latest.saw(10, System.nanoTime() + 1);
     assertThat(latest.get()).hasValue(10);
   }
 }

@@ -137,14 +137,15 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_version_is_offered_until_it_is_too_old_and_speculation_does_not_renew_it() {
+  void a_version_is_offered_until_it_is_too_old_and_is_then_renewed_in_one_round_trip() {
     read(store, A);
     timer.sleep(StoreLimits.SPECULATION_AGE.minus(TRIP.multipliedBy(3)).toNanos());
     try (Transaction t = store.beginSpeculative(TIMEOUT).orElseThrow()) {
       t.get(A);
     }
     timer.sleep(TRIP.toNanos());
-    assertThat(store.beginSpeculative(TIMEOUT)).isEmpty();
+    assertThat(timer.time(() -> store.beginSpeculative(TIMEOUT).orElseThrow().close())).isEqualTo(TRIP);
+    assertThat(timer.time(() -> store.beginSpeculative(TIMEOUT).orElseThrow().close())).isZero();
   }
 
   @Test

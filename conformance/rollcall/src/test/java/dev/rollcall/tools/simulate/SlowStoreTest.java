@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Five members with the default settings, on a store that is slow for all of them. */
 @Timeout(120)
@@ -41,6 +43,22 @@ class SlowStoreTest {
 
     assertThat(primaries).as("the primaries before the crash and 40 s after it").doesNotContainNull();
     assertThat(result.violations()).isEmpty();
+  }
+
+  /** A poll that waits for its timeout delays the next heartbeat, until the latest version is too old to read at. */
+  @ParameterizedTest
+  @CsvSource({"10, 30000", "10, 30600", "10, 31200", "10, 31800", "30, 30000"})
+  void members_keep_their_leases_whenever_read_versions_stop(int leaseSeconds, long fromMillis) {
+    MembershipConfig config = MembershipConfig.builder().leaseDuration(Duration.ofSeconds(leaseSeconds)).build();
+    Latency fast = new Latency(Duration.ofMillis(2), Duration.ZERO);
+    Simulation simulation = new Simulation(new Schedule(1, 5, config, true, LASTS, List.of(), List.of(fast)),
+        MemberActions.STANDARD, true);
+    Fleet fleet = simulation.fleet();
+    fleet.time().at(Duration.ofMillis(fromMillis).toNanos(),
+        () -> fleet.members().forEach(member -> member.latency(new Latency(fast.roundTrip(), Duration.ofMinutes(1)))));
+    fleet.time().at(LASTS.minusSeconds(1).toNanos(), () -> fleet.members().forEach(member -> member.latency(fast)));
+
+    assertThat(simulation.run().violations()).isEmpty();
   }
 
   @Test
