@@ -10,7 +10,7 @@
   </Match>
   <Match>
     <Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/>
-    <Class name="~dev\.rollcall\.migration\.(ActorActions|ActorAttempt|Arrivals\$Seen|MigrationQueue|VacantActors)"/>
+    <Class name="~dev\.rollcall\.migration\.(ActorActions|ActorAttempt|Arrivals\$Seen|MigrationQueue|StepGroup\$\w+|VacantActors)"/>
   </Match>
   <!-- The parts of one member, which share each other. No package of theirs is exported. -->
   <Match>
