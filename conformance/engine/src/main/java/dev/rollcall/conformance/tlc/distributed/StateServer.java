@@ -31,6 +31,7 @@ final class StateServer extends TLCServer {
   private final long[] taken;
   private long generated;
   private long initial;
+  private long atWorkers;
   // Assigned while the superclass is constructed: an initializer here would undo that.
   private FPSet fingerprints;
 
@@ -95,6 +96,17 @@ final class StateServer extends TLCServer {
 
   BitVector unseen(LongVec candidates) throws IOException {
     return fingerprints.containsBlock(candidates);
+  }
+
+  /** Counts states that a worker has received or, if negative, no longer has. */
+  synchronized void addAtWorkers(int states) {
+    atWorkers += states;
+  }
+
+  /** Returns the states left to expand. TLC's own count throws while a worker's thread ends, whose block is then null. */
+  @Override
+  public synchronized long getNewStates() {
+    return stateQueue.size() + atWorkers;
   }
 
   synchronized void count(Block block) {

@@ -140,6 +140,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
         throw new RemoteException(name + " was given up");
       }
       Future<NextStateResult> answer = calls.submit(() -> worker.getNextStates(states));
+      server.addAtWorkers(states.length);
       try {
         Block block = (Block) await(answer);
         server.count(block);
@@ -156,6 +157,8 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
         throw lost(SpecErrors.message(e.getCause()));
       } catch (InterruptedException e) {
         throw lost("interrupted");
+      } finally {
+        server.addAtWorkers(-states.length);
       }
     }
 
