@@ -42,8 +42,8 @@ class ExpressionsTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final int RANDOM = Integer.getInteger("expressions", 200);
   private static final String EXACT = "\\* None of the following may be refused.";
-  /** In Z3's own unit. With the laws of finite sets it may not end otherwise. */
-  private static final int MOST_WORK = 300_000;
+  /** In Z3's own unit, as in a proof's check of its translation. The hardest expression needs about a tenth. */
+  private static final int MAX_WORK = 3_000_000;
   private static final List<String> ELEMENTS =
       List.of("p1", "p2", "p3", "None", "a", "b", "c", "at", "by", "ok", "to", "none");
   private static final Map<String, List<String>> UNIVERSE = Map.of("Nodes", ELEMENTS, Logic.STRINGS, ELEMENTS);
@@ -223,7 +223,7 @@ class ExpressionsTest {
     private boolean isRefuted(List<BoolExpr> facts, BoolExpr formula) {
       Solver limited = logic.z3.mkSolver();
       Params params = logic.z3.mkParams();
-      params.add("rlimit", MOST_WORK);
+      params.add("rlimit", MAX_WORK);
       limited.setParameters(params);
       Stream.of(List.of(solver.getAssertions()), facts, List.of(formula)).flatMap(List::stream)
           .forEach(known -> Comparison.add(limited, known));
