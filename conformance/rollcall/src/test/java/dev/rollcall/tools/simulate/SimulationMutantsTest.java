@@ -33,7 +33,9 @@ class SimulationMutantsTest {
     ScheduleGenerator generator = new ScheduleGenerator(5, Duration.ofMinutes(5), rates);
     SimulationRuns runs = new SimulationRuns(MemberActions.mutants().get(guard), false);
     runs.run(Runtime.getRuntime().availableProcessors(), LongStream.rangeClosed(1, SEEDS)
-        .mapToObj(generator::generate).takeWhile(next -> runs.failures().isEmpty()).iterator(), result -> {});
+        .mapToObj(generator::generate)
+        .takeWhile(next -> runs.failures().stream().noneMatch(failure -> failure.broken().contains(promise)))
+        .iterator(), result -> {});
     assertThat(runs.failures()).as("schedules that fail without %s", guard).isNotEmpty()
         .anySatisfy(failure -> assertThat(failure.broken()).contains(promise));
   }
