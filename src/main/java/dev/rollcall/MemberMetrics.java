@@ -61,6 +61,17 @@ public interface MemberMetrics {
   default void jobFailed(String election) {}
 
   /**
+   * Invoked when the wait for a lock ends, on any thread.
+   *
+   * @param result {@code acquired}; {@code abandoned} after a timeout, an interrupt or a cancellation; {@code busy} or
+   *     {@code unavailable} for {@link ClusterLock#tryAcquire}; or {@code refused}
+   */
+  default void lockRequested(String lock, String result, Duration waited) {}
+
+  /** Invoked when a holder closes its lock, on the thread that closes it. */
+  default void lockReleased(String lock, Duration held) {}
+
+  /**
    * Returns whether {@link #step} and {@link #moved} may be invoked concurrently from any thread. Invoked once, on the
    * thread that starts the member.
    */

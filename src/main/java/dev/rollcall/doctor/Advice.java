@@ -59,9 +59,9 @@ final class Advice {
       case PLACEMENT ->
           "stop the process that lists the actor under placed, and write a vacant placement with an epoch higher "
               + "than any used so far";
-      case PLACED, ARRIVAL, VACATED -> "nothing reads the value: write an empty one";
+      case PLACED, ARRIVAL, VACATED, WAITER, WAKEUP -> "nothing reads the value: write an empty one";
       case HOST -> "no actor can be moved to that process: write the number of actors that are placed there";
-      case ARRIVED -> "only changes of the value matter: write any number";
+      case ARRIVED, WOKEN -> "only changes of the value matter: write any number";
       case EPOCH_FLOOR ->
           "no actor without a placement can be activated: write a number higher than any epoch used so far";
       case VACANCIES -> VACANCIES;

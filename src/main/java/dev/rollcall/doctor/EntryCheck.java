@@ -50,7 +50,7 @@ final class EntryCheck {
   /** Polls and steps read all keys of these kinds, and report a malformed one. So no release writes such a key. */
   private static final Set<StoredKey.Kind> REMOVABLE_IF_MALFORMED = EnumSet.of(StoredKey.Kind.HEARTBEAT,
       StoredKey.Kind.SUSPICION, StoredKey.Kind.PLACED, StoredKey.Kind.HOST, StoredKey.Kind.ARRIVAL,
-      StoredKey.Kind.AVAILABILITY);
+      StoredKey.Kind.AVAILABILITY, StoredKey.Kind.WAITER, StoredKey.Kind.WAKEUP);
 
   private final ReadView reads;
   private final Keys keys;
@@ -182,7 +182,8 @@ final class EntryCheck {
         case PLACED, ARRIVAL -> index();
         case HOST -> host(placements.load(key.host()));
         case ARRIVED -> placements.arrived(key.node());
-        case VACATED -> requireNoValue();
+        case VACATED, WAITER, WAKEUP -> requireNoValue();
+        case WOKEN -> placements.woken(key.node());
         case EPOCH_FLOOR -> placements.epochFloor();
         case VACANCIES -> vacancies(placements.vacanciesInAll());
         case GROUP_VACANCIES -> {

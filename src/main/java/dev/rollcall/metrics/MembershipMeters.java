@@ -125,6 +125,18 @@ public final class MembershipMeters implements MemberMetrics, MeterBinder {
   }
 
   @Override
+  public void lockRequested(String lock, String result, Duration waited) {
+    registries.forEach(registry -> Timer.builder("rollcall.locks.wait").description("Time spent waiting for locks")
+        .tags(tags).tags("result", result).register(registry).record(waited));
+  }
+
+  @Override
+  public void lockReleased(String lock, Duration held) {
+    registries.forEach(registry -> Timer.builder("rollcall.locks.hold")
+        .description("Time from acquiring a lock to closing it").tags(tags).register(registry).record(held));
+  }
+
+  @Override
   public boolean isThreadSafe() {
     return true;
   }

@@ -7,6 +7,7 @@ import dev.rollcall.protocol.Guard;
 import dev.rollcall.protocol.Guards;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.schema.ActorKeys;
 import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
@@ -34,14 +35,18 @@ public final class ActivateActor extends ActorAction {
   @Override
   public void declareReads(ActorAttempt attempt, ReadSet reads) {
     super.declareReads(attempt, reads);
-    reads.key(attempt.context().keys().actors().arrival(attempt.host(), attempt.actor()));
+    ActorKeys keys = attempt.context().keys().actors();
+    if (!keys.areOfElections()) {
+      reads.key(keys.arrival(attempt.host(), attempt.actor()));
+    }
   }
 
   @Override
   void effect(ActorAttempt attempt) {
     if (!attempt.placement().isAt(attempt.host())) {
       attempt.placements().place(attempt.actor(), attempt.host());
-    } else if (attempt.placements().isArriving(attempt.host(), attempt.actor())) {
+    } else if (!attempt.context().keys().actors().areOfElections()
+        && attempt.placements().isArriving(attempt.host(), attempt.actor())) {
       attempt.placements().arrive(attempt.actor(), attempt.host());
     }
   }

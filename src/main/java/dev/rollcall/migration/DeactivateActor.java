@@ -8,6 +8,7 @@ import dev.rollcall.protocol.Guards;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.PlacementRecord;
+import java.time.Duration;
 import java.util.Map;
 
 /**
@@ -18,11 +19,19 @@ import java.util.Map;
  * <p>TLA+: {@code DeactivateActor}.
  */
 public final class DeactivateActor extends ActorAction {
+  private final long stepMillis;
+
   public DeactivateActor() {
+    this(Duration.ZERO);
+  }
+
+  /** @param step the time of a vacancy is rounded up to a multiple of this, so that those of a busy name share a key */
+  public DeactivateActor(Duration step) {
     super("DeactivateActor",
         Guards.HAS_INCARNATION,
         Guards.state("alive", NodeState.JOINING, NodeState.ACTIVE, NodeState.LEAVING),
         new Guard<>("placed", Refusal.NOT_PLACED_HERE, DeactivateActor::isOrWasPlacedHere));
+    this.stepMillis = Math.max(1, step.toMillis());
   }
 
   /**
@@ -37,7 +46,8 @@ public final class DeactivateActor extends ActorAction {
   @Override
   void effect(ActorAttempt attempt) {
     if (!attempt.placement().isVacant()) {
-      attempt.placements().vacate(attempt.actor(), attempt.context().wallClock().millis());
+      long now = attempt.context().wallClock().millis();
+      attempt.placements().vacate(attempt.actor(), now + Math.floorMod(-now, stepMillis));
     }
   }
 

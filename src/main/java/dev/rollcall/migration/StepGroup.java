@@ -35,15 +35,22 @@ public final class StepGroup {
 
   private final NodeContext context;
   private final List<Try> tries = new ArrayList<>();
+  private final List<QueueVisit> visits = new ArrayList<>(0);
 
   /**
    * An action with the parameters of {@link ActorAttempt}.
    *
    * @param otherwise the action to take in its place if the name is placed elsewhere; null if there is none
+   * @param visit the visit to the queue of an election, which may turn the step away; null for actors
    */
-  public record Step(ActorAction action, Map<ActorId, NodeId> targets, long epoch, @Nullable ActorAction otherwise) {
+  public record Step(ActorAction action, Map<ActorId, NodeId> targets, long epoch, @Nullable ActorAction otherwise,
+      @Nullable QueueVisit visit) {
     public Step(ActorAction action, Map<ActorId, NodeId> targets, long epoch) {
-      this(action, targets, epoch, null);
+      this(action, targets, epoch, null, null);
+    }
+
+    public Step with(QueueVisit toQueue) {
+      return new Step(action, targets, epoch, otherwise, toQueue);
     }
   }
 
@@ -56,7 +63,12 @@ public final class StepGroup {
 
   StepGroup(NodeContext context, ProcessState process, List<Step> steps) {
     this.context = context;
-    steps.forEach(step -> tries.add(new Try(step, new ActorAttempt(context, process, step.targets, step.epoch))));
+    for (Step step : steps) {
+      tries.add(new Try(step, new ActorAttempt(context, process, step.targets, step.epoch)));
+      if (step.visit != null) {
+        visits.add(step.visit);
+      }
+    }
   }
 
   /** Returns how many steps may share a transaction. The journal's format has one event for each transaction. */
@@ -97,7 +109,11 @@ public final class StepGroup {
   /** Returns the outcome of the transaction; empty if the store cannot be reached. */
   Optional<CommitOutcome> commit() {
     try {
-      return Optional.of(StepTransaction.speculate(context, tries.get(0).attempt.now().nanos(), this::take));
+      CommitOutcome outcome = visits.stream().anyMatch(QueueVisit::isFresh)
+          ? StepTransaction.run(context.begin(), this::take)
+          : StepTransaction.speculate(context, tries.get(0).attempt.now().nanos(), this::take);
+      visits.forEach(visit -> visit.ended(context.keys().actors(), outcome));
+      return Optional.of(outcome);
     } catch (StoreUnavailableException e) {
       return Optional.empty();
     }
@@ -108,15 +124,17 @@ public final class StepGroup {
     // These actions do not change the registry, so they can share what it has decoded.
     WritableRegistry registry = Registry.writable(transaction, context.keys());
     WritablePlacements placements = Placements.writable(transaction, context.keys());
+    WaitQueues queues =
+        visits.isEmpty() ? null : new WaitQueues(context, tries.get(0).attempt.process(), transaction, visits);
     Work work = Work.NONE;
     for (Try each : tries) {
       each.attempt.read(registry, placements.forNextStep());
-      each.take(transaction);
+      each.take(transaction, queues);
       if (each.refusal == null && work != Work.WRITES) {
         work = each.attempt.hasWrites() ? Work.WRITES : Work.READS;
       }
     }
-    return work;
+    return queues != null && queues.hasWrites() ? Work.WRITES : work;
   }
 
   /** Returns the outcome of each step, and reports it to the context's listener. */
@@ -128,8 +146,10 @@ public final class StepGroup {
       // Without a commit, a refusal may rest on a stale version, or on a step that never took effect.
       Refusal refusal = isCommitted || (isUnknown && each.refusal == null) ? each.refusal
           : commit.isPresent() ? Refusal.CONFLICT : Refusal.STORE_UNAVAILABLE;
-      context.actorSteps().tried(
-          each.action, refusal, refusal != null || isCommitted, each.step.targets.size(), each.attempt.now().nanos());
+      if (each.isAdmitted) {
+        context.actorSteps().tried(
+            each.action, refusal, refusal != null || isCommitted, each.step.targets.size(), each.attempt.now().nanos());
+      }
       outcomes.add(refusal != null ? new ActorOutcome.Refused(refusal)
           : isCommitted ? new ActorOutcome.Performed(each.attempt.placed())
               : new ActorOutcome.OutcomeUnknown(each.attempt.placed()));
@@ -143,6 +163,7 @@ public final class StepGroup {
     private final ActorAttempt attempt;
     private ActorAction action;
     private @Nullable Refusal refusal;
+    private boolean isAdmitted = true;
 
     Try(Step step, ActorAttempt attempt) {
       this.step = step;
@@ -155,9 +176,27 @@ public final class StepGroup {
       if (step.otherwise != null) {
         step.otherwise.declareReads(attempt, reads);
       }
+      if (step.visit != null) {
+        step.visit.declareReads(attempt.context().keys(), reads);
+      }
     }
 
-    void take(Transaction transaction) {
+    void take(Transaction transaction, @Nullable WaitQueues queues) {
+      if (step.visit == null || queues == null) {
+        apply(transaction);
+        return;
+      }
+      isAdmitted = step.visit.admits(queues);
+      refusal = Refusal.PLACED_ELSEWHERE;
+      if (isAdmitted) {
+        apply(transaction);
+      }
+      if (refusal == null) {
+        step.visit.performed(queues);
+      }
+    }
+
+    private void apply(Transaction transaction) {
       action = step.action;
       refusal = action.apply(attempt, transaction);
       if (refusal == Refusal.PLACED_ELSEWHERE && step.otherwise != null) {

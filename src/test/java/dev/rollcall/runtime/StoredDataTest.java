@@ -151,8 +151,8 @@ class StoredDataTest {
       return () -> opened.remove(actor);
     });
     n2.driver().join();
-    CompletableFuture<Long> invoices = n2.driver().lock("invoices").request().thenApply(Held::term);
-    CompletableFuture<Long> imports = n2.driver().lock("import").request().thenApply(Held::term);
+    CompletableFuture<Long> invoices = n2.driver().lock("invoices").acquireAsync().thenApply(Held::term);
+    CompletableFuture<Long> imports = n2.driver().lock("import").acquireAsync().thenApply(Held::term);
     CompletableFuture<Long> reports = n2.driver().election("reports").campaign();
     n2.pass(ManualMember.SETTINGS.recoveryBound(ManualMember.CONFIG, 1));
 

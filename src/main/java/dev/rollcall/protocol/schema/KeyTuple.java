@@ -27,6 +27,16 @@ final class KeyTuple {
   /** The type code of a versionstamp. Its 12 bytes follow. */
   static final Bytes VERSIONSTAMP = Bytes.of((byte) 0x33);
 
+  private static final int VERSIONSTAMP_BYTES = 12;
+
+  /** A versionstamp among the elements of a key. */
+  record Stamp(Bytes bytes) {
+    @Override
+    public String toString() {
+      return HexFormat.of().formatHex(bytes.toByteArray());
+    }
+  }
+
   private KeyTuple() {}
 
   /** Returns the encoded names. Two encodings one after the other are the encoding of both. */
@@ -52,7 +62,7 @@ final class KeyTuple {
     return Bytes.of((byte) (ZERO + length)).concat(digits.slice(Long.BYTES - length, Long.BYTES));
   }
 
-  /** Returns the names and numbers in these bytes, as strings and longs; empty if the bytes encode anything else. */
+  /** Returns the elements in these bytes, as strings, longs and stamps; empty if the bytes encode anything else. */
   static Optional<List<Object>> elements(Bytes key) {
     List<Object> elements = new ArrayList<>();
     return read(key, elements) == key.length() ? Optional.of(elements) : Optional.empty();
@@ -87,7 +97,8 @@ final class KeyTuple {
     int begin = 0;
     int end = begin;
     while (begin < key.length() && (end = endOfElement(key, begin)) > begin) {
-      elements.add(key.get(begin) == STRING ? key.slice(begin + 1, end - 1).toUtf8() : number(key, begin + 1, end));
+      elements.add(key.get(begin) == STRING ? key.slice(begin + 1, end - 1).toUtf8()
+          : key.get(begin) == VERSIONSTAMP.get(0) ? new Stamp(key.slice(begin + 1, end)) : number(key, begin + 1, end));
       begin = end;
     }
     return begin;
@@ -102,6 +113,8 @@ final class KeyTuple {
         end++;
       }
       return end == key.length() ? begin : end + 1;
+    } else if (code == VERSIONSTAMP.get(0)) {
+      return end + VERSIONSTAMP_BYTES <= key.length() ? end + VERSIONSTAMP_BYTES : begin;
     }
     end += code - ZERO;
     boolean isNumber = code >= ZERO && code <= ZERO + Long.BYTES && end <= key.length();

@@ -15,11 +15,11 @@ import java.util.Optional;
  * The purpose of one key of a cluster, found from the key alone; docs/reference/formats.md lists the kinds. Immutable.
  */
 public final class StoredKey {
-  private enum Part { NODE, INCARNATION, VIEW_NUMBER, TIME, ACTOR, GROUP }
+  private enum Part { NODE, INCARNATION, VIEW_NUMBER, TIME, ACTOR, GROUP, STAMP }
 
   /**
    * The kinds of keys, and the elements that follow the name of each kind. An election has the kinds of an actor,
-   * except for those of moves, and vacancies.
+   * except for those of moves, and those of vacancies and queues.
    */
   public enum Kind {
     FORMAT("format"),
@@ -43,6 +43,9 @@ public final class StoredKey {
     EPOCH_FLOOR("epoch_floor"),
     VACANCIES("vacancies"),
     GROUP_VACANCIES("vacancies", Part.GROUP),
+    WAITER("waiters", Part.ACTOR, Part.STAMP, Part.NODE, Part.INCARNATION),
+    WAKEUP("wakeups", Part.NODE, Part.INCARNATION, Part.STAMP, Part.ACTOR),
+    WOKEN("woken", Part.NODE),
     /** A versionstamp follows the name; the reader of the journal checks it. */
     JOURNAL("journal");
 
@@ -58,7 +61,7 @@ public final class StoredKey {
       boolean ofElections = keys.actors().areOfElections();
       return switch (this) {
         case PLACEMENT, PLACED, HOST, VACATED, EPOCH_FLOOR -> true;
-        case VACANCIES, GROUP_VACANCIES -> ofElections;
+        case VACANCIES, GROUP_VACANCIES, WAITER, WAKEUP, WOKEN -> ofElections;
         default -> !ofElections;
       };
     }
@@ -140,7 +143,7 @@ public final class StoredKey {
       case PLACED, ARRIVAL -> {
         return placements.placement(actor()).isAt(host());
       }
-      case VACATED, JOURNAL -> {
+      case VACATED, WAITER, WAKEUP, WOKEN, JOURNAL -> {
         // No step reads the value.
       }
     }
@@ -173,8 +176,10 @@ public final class StoredKey {
         case TIME -> true;
         case GROUP -> number < ActorKeys.GROUPS;
         case INCARNATION, VIEW_NUMBER -> number > 0;
-        case NODE, ACTOR -> false;
+        case NODE, ACTOR, STAMP -> false;
       };
+    } else if (found instanceof KeyTuple.Stamp) {
+      return part == Part.STAMP;
     } else if (part != Part.NODE && part != Part.ACTOR) {
       return false;
     }
@@ -198,7 +203,7 @@ public final class StoredKey {
 
   /** Returns the node of the key; for a suspicion, its target. Only for kinds that have a node. */
   public NodeId node() {
-    return NodeId.of((String) parts.get(0));
+    return NodeId.of((String) part(Part.NODE));
   }
 
   /** Returns the voter of a suspicion. Only for suspicions. */
@@ -213,7 +218,7 @@ public final class StoredKey {
 
   /** Returns the process in the key. Only for kinds that have one. */
   public ActorHost host() {
-    return new ActorHost(node(), (Long) parts.get(1));
+    return new ActorHost(node(), (Long) part(Part.INCARNATION));
   }
 
   /** Returns the group of elections in the key. Only for kinds that have one. */
@@ -223,6 +228,10 @@ public final class StoredKey {
 
   /** Returns the actor or election in the key. Only for kinds that have one. */
   public ActorId actor() {
-    return ActorId.of((String) parts.get(parts.size() - 1));
+    return ActorId.of((String) part(Part.ACTOR));
+  }
+
+  private Object part(Part part) {
+    return parts.get(kind.parts.indexOf(part));
   }
 }

@@ -4,7 +4,6 @@ import dev.rollcall.migration.StepGroup;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.runtime.dispatch.ReliableExecutor;
 import dev.rollcall.runtime.ownership.Owner;
-import dev.rollcall.runtime.ownership.Table;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -16,18 +15,19 @@ import java.util.stream.Stream;
  * The tries that wait for a thread of one executor. A thread takes all that have gathered, as far as they fit into one
  * transaction. So a single try starts at once, and many share the cost of a commit. Guarded by the owner.
  */
-public final class ReadyTries {
+public final class ReadyTries<T> {
   private final Owner owner;
   private final ReliableExecutor executor;
-  private final Predicate<List<Table.Try>> perform;
+  private final Predicate<List<T>> perform;
   private final int capacity;
-  private final Queue<Table.Try> ready = new ArrayDeque<>();
+  private final Queue<T> ready = new ArrayDeque<>();
+  private final Queue<T> urgent = new ArrayDeque<>();
 
   /**
    * @param perform performs a group on a thread of the executor, not in a change, and returns false if the group must
    *     be split
    */
-  public ReadyTries(NodeContext node, Owner owner, ReliableExecutor executor, Predicate<List<Table.Try>> perform) {
+  public ReadyTries(NodeContext node, Owner owner, ReliableExecutor executor, Predicate<List<T>> perform) {
     this.owner = owner;
     this.executor = executor;
     this.perform = perform;
@@ -35,21 +35,27 @@ public final class ReadyTries {
   }
 
   /** In a change. */
-  public void add(Table.Try attempt) {
-    // The executor has one task for each group that has begun to gather.
-    if (ready.size() % capacity == 0) {
-      owner.later(() -> executor.add(() -> run(owner.decide(this::takeGroup))));
-    }
-    ready.add(attempt);
+  public void add(T attempt) {
+    add(attempt, false);
   }
 
-  private void run(List<Table.Try> group) {
+  /** In a change. An urgent try goes before all that are not. */
+  public void add(T attempt, boolean isUrgent) {
+    // The executor has one task for each group that has begun to gather.
+    if ((ready.size() + urgent.size()) % capacity == 0) {
+      owner.later(() -> executor.add(() -> run(owner.decide(this::takeGroup))));
+    }
+    (isUrgent ? urgent : ready).add(attempt);
+  }
+
+  private void run(List<T> group) {
     if (!perform.test(group)) {
       StepGroup.halves(group).forEach(half -> executor.add(() -> run(half)));
     }
   }
 
-  private List<Table.Try> takeGroup() {
-    return Stream.generate(ready::poll).limit(capacity).takeWhile(Objects::nonNull).toList();
+  private List<T> takeGroup() {
+    return Stream.generate(() -> (urgent.isEmpty() ? ready : urgent).poll()).limit(capacity)
+        .takeWhile(Objects::nonNull).toList();
   }
 }

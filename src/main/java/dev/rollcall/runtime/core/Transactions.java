@@ -59,8 +59,8 @@ public final class Transactions {
     long epoch = attempt.entry().held();
     return switch (attempt.entry().txn()) {
       // Only an election is taken from a holder that is gone; the primary moves an actor.
-      case ACQUIRE -> new StepGroup.Step(
-          actions.action(ActivateActor.class), here, 0, areOfElections() ? actions.action(TakeDueActor.class) : null);
+      case ACQUIRE -> new StepGroup.Step(actions.action(ActivateActor.class), here, 0,
+          areOfElections() ? actions.action(TakeDueActor.class) : null, null);
       case ADOPT -> new StepGroup.Step(adopt, here, 0);
       case VACATE -> new StepGroup.Step(actions.action(DeactivateActor.class), here, epoch);
       case ABANDON -> new StepGroup.Step(actions.action(ReleaseActor.class), here, epoch);

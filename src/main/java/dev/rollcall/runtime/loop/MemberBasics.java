@@ -92,6 +92,16 @@ public class MemberBasics {
     }
 
     @Override
+    public void lockRequested(String lock, String result, Duration waited) {
+      guarded(() -> metrics.lockRequested(lock, result, waited));
+    }
+
+    @Override
+    public void lockReleased(String lock, Duration held) {
+      guarded(() -> metrics.lockReleased(lock, held));
+    }
+
+    @Override
     public boolean isThreadSafe() {
       return metrics.isThreadSafe();
     }

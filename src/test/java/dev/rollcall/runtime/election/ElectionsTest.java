@@ -137,7 +137,7 @@ class ElectionsTest {
   @Test
   void when_the_leader_dies_then_all_its_elections_are_led_again_within_the_failover_bound_and_a_second() {
     ManualMember[] members = joined(4);
-    List<String> names = IntStream.range(0, 2 * ElectionTask.BATCH).mapToObj(i -> "job-" + i).toList();
+    List<String> names = IntStream.range(0, 1_000).mapToObj(i -> "job-" + i).toList();
     for (ManualMember member : members) {
       names.forEach(name -> member.driver().election(name).campaign());
       ManualMember.passInSteps(STEP, SOON, members);

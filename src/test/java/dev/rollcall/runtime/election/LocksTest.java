@@ -43,7 +43,7 @@ class LocksTest {
   }
 
   private CompletableFuture<Held> request(ManualMember member) {
-    CompletableFuture<Held> request = member.driver().lock("stock").request();
+    CompletableFuture<Held> request = member.driver().lock("stock").acquireAsync();
     settle();
     return request;
   }
@@ -111,7 +111,7 @@ class LocksTest {
 
   @Test
   void when_a_waiter_gives_up_while_the_lock_is_taken_in_the_store_then_it_is_released() {
-    CompletableFuture<Held> request = n1.driver().lock("stock").request();
+    CompletableFuture<Held> request = n1.driver().lock("stock").acquireAsync();
     AtomicInteger commits = new AtomicInteger();
     // The first commit sets the watch.
     way.onCall(call -> {
@@ -179,7 +179,7 @@ class LocksTest {
 
     assertThat(left).isNotDone();
     assertThatThrownBy(() -> waiter.getNow(null)).hasMessageContaining("n1 is leaving");
-    assertThat(n1.driver().lock("free").request()).isCompletedExceptionally();
+    assertThat(n1.driver().lock("free").acquireAsync()).isCompletedExceptionally();
   }
 
   @Test
@@ -252,8 +252,8 @@ class LocksTest {
 
   /** Returns the name that the member uses. */
   private WeakReference<String> useOnce(String name, boolean givesUp) {
-    Held other = n2.awaits(n2.driver().lock(name).request());
-    CompletableFuture<Held> request = n1.driver().lock(name).request();
+    Held other = n2.awaits(n2.driver().lock(name).acquireAsync());
+    CompletableFuture<Held> request = n1.driver().lock(name).acquireAsync();
     settle();
     if (givesUp) {
       request.cancel(false);

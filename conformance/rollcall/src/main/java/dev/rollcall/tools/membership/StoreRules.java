@@ -28,7 +28,7 @@ final class StoreRules {
   /** A step makes the writes that go with each of its writes. */
   static final String COMPLETE = "WritesAreComplete";
 
-  private static final Set<Kind> OF_ACTORS = EnumSet.range(Kind.PLACEMENT, Kind.GROUP_VACANCIES);
+  private static final Set<Kind> OF_ACTORS = EnumSet.range(Kind.PLACEMENT, Kind.WOKEN);
   private static final Set<Kind> NEED_RECEIPT = EnumSet.of(Kind.NODE, Kind.PRIMARY, Kind.SUSPICION);
 
   private final SimulatedCluster cluster;
@@ -140,7 +140,7 @@ final class StoreRules {
           "a vacant actor must be listed as vacated, or it is never forgotten");
       require(!entry.isOfElections()
           || isWritten(Kind.VACANCIES, any -> true) && isWritten(Kind.GROUP_VACANCIES, any -> true), entry,
-          "the counters of vacancies must change, or the watches of candidates do not fire");
+          "the counters of vacancies must change, or the watches of observers do not fire");
     }
     for (Entry arrival : entries) {
       if (arrival.kind() == Kind.ARRIVAL && arrival.change() == Change.NONE

@@ -1,0 +1,171 @@
+package dev.rollcall.migration;
+
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.ProcessState;
+import dev.rollcall.protocol.Reads;
+import dev.rollcall.protocol.schema.ActorKeys;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.protocol.schema.Placements;
+import dev.rollcall.protocol.schema.Registry;
+import dev.rollcall.protocol.schema.StoredKey;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.KeyRange;
+import dev.rollcall.store.KeyValue;
+import dev.rollcall.store.ReadSet;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The queues of locks and elections, as one transaction sees them. Its reads add no conflicts, because a queue is only
+ * advice. Not thread-safe.
+ */
+public final class WaitQueues {
+  /** How many entries at the front of a queue are read, so that a visit costs the same in a queue of any length. */
+  static final int FRONT = 16;
+  private static final int CLEANED_AT_ONCE = 1_000;
+
+  final NodeContext context;
+  final ActorKeys keys;
+  final ActorHost self;
+  final MembershipView view;
+  final Transaction transaction;
+  final Registry registry;
+  final Placements placements;
+  private final Map<ActorId, List<KeyValue>> fronts = new HashMap<>();
+  private final Map<ActorHost, Boolean> leadsSeveral = new HashMap<>();
+  private @Nullable Set<NodeId> doomed;
+  private boolean hasWrites;
+
+  /** One entry of a queue. */
+  public record Waiter(ActorHost process, Bytes key) {}
+
+  /** The caller has prefetched what the visits declare. This fetches what depends on it, in one more round trip. */
+  WaitQueues(NodeContext context, ProcessState process, Transaction transaction, List<QueueVisit> visits) {
+    this.context = context;
+    this.keys = context.keys().actors();
+    this.self = new ActorHost(context.self(), process.incarnation());
+    this.view = process.view();
+    this.transaction = transaction;
+    // The failure detector and the clean-up report damaged records.
+    this.registry = new Registry(transaction.snapshot(), context.keys(), damaged -> {});
+    this.placements = new Placements(transaction.snapshot(), context.keys());
+    List<Consumer<ReadSet>> more = visits.stream().map(visit -> visit.dependentReads(this)).toList();
+    transaction.prefetch(reads -> more.forEach(each -> each.accept(reads)));
+  }
+
+  /**
+   * Makes visits that go with no step, in one transaction.
+   *
+   * @throws StoreUnavailableException if the store cannot be reached
+   */
+  public static void visit(NodeContext context, ProcessState process, List<QueueVisit> visits) {
+    try (Transaction transaction = context.begin()) {
+      transaction.prefetch(reads -> {
+        Reads.accusers(reads, context.keys(), process);
+        visits.forEach(visit -> visit.declareReads(context.keys(), reads));
+      });
+      WaitQueues queues = new WaitQueues(context, process, transaction, visits);
+      visits.forEach(visit -> visit.admits(queues));
+      CommitOutcome outcome = transaction.tryCommit();
+      visits.forEach(visit -> visit.ended(queues.keys, outcome));
+    }
+  }
+
+  /**
+   * Removes the entries or wake-ups of ended processes at the beginning of a range. Visits remove most entries sooner.
+   *
+   * @return the rest of the range; empty if there is none
+   */
+  public static Optional<KeyRange> removeEnded(NodeContext context, KeyRange range) {
+    try (Transaction transaction = context.begin()) {
+      Registry registry = new Registry(transaction.snapshot(), context.keys(), damaged -> {});
+      List<KeyValue> entries = transaction.snapshot().getRange(range, CLEANED_AT_ONCE, false);
+      List<Waiter> waiters = decode(context.keys(), entries);
+      transaction.prefetch(reads -> waiters.forEach(each -> reads.key(context.keys().node(each.process.node()))));
+      waiters.stream().filter(each -> !registry.readable(() -> registry.isActive(each.process), true))
+          .forEach(each -> transaction.clear(each.key));
+      transaction.tryCommit();
+      return entries.size() < CLEANED_AT_ONCE ? Optional.empty()
+          : Optional.of(new KeyRange(entries.get(entries.size() - 1).key().successor(), range.end()));
+    }
+  }
+
+  /** Leaves out malformed keys, which the doctor reports. */
+  private static List<Waiter> decode(Keys keys, List<KeyValue> entries) {
+    return entries.stream()
+        .flatMap(entry -> StoredKey.of(keys, entry.key()).map(key -> new Waiter(key.host(), entry.key())).stream())
+        .toList();
+  }
+
+  private List<KeyValue> frontEntries(ActorId name) {
+    return fronts.computeIfAbsent(name, any -> transaction.snapshot().getRange(keys.waiters(name), FRONT, false));
+  }
+
+  /** Returns the first waiters, as they were before this transaction. */
+  List<Waiter> front(ActorId name) {
+    return decode(context.keys(), frontEntries(name));
+  }
+
+  /** Returns whether there may be waiters behind the front. */
+  boolean isLong(ActorId name) {
+    return frontEntries(name).size() == FRONT;
+  }
+
+  List<Waiter> waiters(KeyRange range) {
+    return decode(context.keys(), transaction.snapshot().getRange(range));
+  }
+
+  boolean isInView(ActorHost process) {
+    return view.incarnation(process.node()) == process.incarnation();
+  }
+
+  /** Returns whether a waiter has ended or lost its lease. The view saves reading most records. */
+  boolean isGone(ActorHost waiter) {
+    return isDoomed(waiter) || (!isInView(waiter) && !registry.readable(() -> registry.isActive(waiter), true));
+  }
+
+  boolean isDoomed(ActorHost process) {
+    if (doomed == null) {
+      doomed = registry.hasSuspicions() ? Set.copyOf(registry.accusers(context.config().votes()).doomed()) : Set.of();
+    }
+    return !process.node().equals(self.node()) && doomed.contains(process.node());
+  }
+
+  boolean leadsSeveral(ActorHost leader) {
+    return leadsSeveral.computeIfAbsent(leader, any -> registry.readable(() -> placements.load(leader) > 1, false));
+  }
+
+  void join(ActorId name) {
+    write().setVersionstampedKey(keys.waiters(name).begin(), ActorKeys.encoded(self), Bytes.EMPTY);
+  }
+
+  void wake(ActorId name, ActorHost waiter) {
+    write().setVersionstampedKey(keys.wakeups(waiter).begin(), ActorKeys.encoded(name), Bytes.EMPTY);
+    write().add(keys.woken(waiter.node()), 1);
+  }
+
+  void remove(Waiter waiter) {
+    write().clear(waiter.key);
+  }
+
+  Transaction write() {
+    hasWrites = true;
+    return transaction;
+  }
+
+  boolean hasWrites() {
+    return hasWrites;
+  }
+}

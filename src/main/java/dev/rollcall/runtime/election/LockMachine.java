@@ -1,0 +1,130 @@
+package dev.rollcall.runtime.election;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The callers of one lock at one member, as a pure machine: no store, no clock, no thread. Each method named after an
+ * action of {@code Locks.tla} returns whether its guards held, and changes nothing if not. Not thread-safe.
+ *
+ * @param <C> identifies a caller, which has at most one request
+ */
+public final class LockMachine<C> {
+  private final BiConsumer<C, Effect> effects;
+  private final Set<C> queue = new LinkedHashSet<>();
+  private final Set<C> trying = new LinkedHashSet<>();
+  private final Set<C> asked = new LinkedHashSet<>();
+  private @Nullable C holder;
+  private boolean isLost;
+
+  /** What happens to a request. All but {@link #GRANTED} and {@link #LOST} end it. */
+  public enum Effect {
+    GRANTED, BUSY, UNAVAILABLE, STOPPED, WITHDRAWN, LOST,
+    /** The term must end, so that no other caller gets its fence. */
+    CLOSED
+  }
+
+  /** @param effects must not call this machine */
+  public LockMachine(BiConsumer<C, Effect> effects) {
+    this.effects = effects;
+  }
+
+  public boolean request(C caller) {
+    return !caller.equals(holder) && queue.add(caller);
+  }
+
+  /** TLA+: {@code Try}. */
+  public boolean tryOnce(C caller) {
+    return holder == null && request(caller) && trying.add(caller);
+  }
+
+  public boolean ask() {
+    asked.addAll(trying);
+    return !trying.isEmpty();
+  }
+
+  public boolean busy() {
+    return remove(asked, Effect.BUSY);
+  }
+
+  public boolean unavailable() {
+    return remove(trying, Effect.UNAVAILABLE);
+  }
+
+  /** The member must have a term that no caller has had. */
+  public boolean grant() {
+    if (holder != null || queue.isEmpty()) {
+      return false;
+    }
+    holder = queue.iterator().next();
+    remove(List.of(holder), Effect.GRANTED);
+    remove(trying, Effect.BUSY);
+    return true;
+  }
+
+  public boolean withdraw(C caller) {
+    return queue.contains(caller) && remove(List.of(caller), Effect.WITHDRAWN);
+  }
+
+  public boolean close(C caller) {
+    if (!caller.equals(holder)) {
+      return false;
+    }
+    holder = null;
+    isLost = false;
+    effects.accept(caller, Effect.CLOSED);
+    return true;
+  }
+
+  public void lose() {
+    if (holder != null && !isLost) {
+      isLost = true;
+      effects.accept(holder, Effect.LOST);
+    }
+  }
+
+  public void stop() {
+    remove(queue, Effect.STOPPED);
+  }
+
+  private boolean remove(Collection<C> callers, Effect why) {
+    List<C> removed = List.copyOf(callers);
+    for (C caller : removed) {
+      queue.remove(caller);
+      trying.remove(caller);
+      asked.remove(caller);
+      effects.accept(caller, why);
+    }
+    return !removed.isEmpty();
+  }
+
+  /** Returns whether the member must campaign. */
+  public boolean isCandidate() {
+    return holder != null || !queue.isEmpty();
+  }
+
+  public Optional<C> holder() {
+    return Optional.ofNullable(holder);
+  }
+
+  /** Returns the waiters in their order. */
+  public Set<C> queue() {
+    return Collections.unmodifiableSet(queue);
+  }
+
+  /** Returns the waiters that wait only for one decision of the store. */
+  public Set<C> trying() {
+    return Collections.unmodifiableSet(trying);
+  }
+
+  /** Returns those among them for which the latest transaction decides. */
+  public Set<C> asked() {
+    return Collections.unmodifiableSet(asked);
+  }
+}
