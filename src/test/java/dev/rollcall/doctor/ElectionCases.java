@@ -1,7 +1,7 @@
 package dev.rollcall.doctor;
 
-import static dev.rollcall.doctor.DoctorTest.ACTORS;
 import static dev.rollcall.doctor.DoctorTest.A;
+import static dev.rollcall.doctor.DoctorTest.ACTORS;
 import static dev.rollcall.doctor.DoctorTest.AT_A;
 import static dev.rollcall.doctor.DoctorTest.AT_GONE;
 import static dev.rollcall.doctor.DoctorTest.CART;
@@ -56,6 +56,9 @@ final class ElectionCases {
         damaged(ELECTIONS.host(new ActorHost(GONE, 2)), negative, "the counter is -1", true),
         damaged(ELECTIONS.epochFloor(), JUNK, "has encoding version 9", false),
         damaged(ELECTIONS.vacancies(), negative, "the counter is -1", false),
+        damaged(ELECTIONS.woken(A), JUNK, "has 1 bytes, but a counter has 8", false),
+        unknown(ELECTIONS.waiters(REPORTS).begin(), true),
+        unknown(ELECTIONS.wakeups(AT_A).begin(), true),
         damaged(ELECTIONS.vacancies(0), JUNK, "has 1 bytes, but a counter has 8", false),
         set(ELECTIONS.placed(AT_GONE, CART), Bytes.EMPTY, Kind.ORPHANED, "cart is not placed there", true)
             .and(tx -> tx.add(ELECTIONS.host(AT_GONE), 1)),

@@ -3,14 +3,17 @@ package dev.rollcall.example;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
 import dev.rollcall.NodeId;
+import dev.rollcall.runtime.Await;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -19,6 +22,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -108,6 +112,34 @@ class PatternExamplesTest {
         ClusterMember gateway = PatternExamples.gateway(store, NodeId.of("gateway"))) {
       assertThat(PatternExamples.hostOf(gateway, "cart-7")).isEqualTo(n1.node());
       assertThat(gateway.actors().count()).isZero();
+    }
+  }
+
+  @Test
+  void a_job_runs_once_per_tick_even_if_a_node_is_late() throws Exception {
+    try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
+      List<Long> runs = new CopyOnWriteArrayList<>();
+      for (long tick : List.of(1L, 2L)) {
+        for (ClusterMember member : List.of(n1, n2)) {
+          PatternExamples.oncePerTick(member, store, tick, fence -> runs.add(tick));
+          Await.until("it is free", () -> member.election("lock-nightly").leader().join().isEmpty());
+        }
+      }
+      assertThat(runs).containsExactly(1L, 2L);
+    }
+  }
+
+  @Test
+  void asynchronous_work_of_one_thread_takes_turns_and_a_failure_releases_the_lock() throws Exception {
+    try (ClusterMember n1 = Members.join(store, "n1")) {
+      ClusterLock lock = n1.lock("a@example.org");
+      PatternExamples.withLockAsync(lock, fence -> {
+        throw new IllegalStateException("a test's failure");
+      });
+      List<CompletableFuture<Long>> terms = IntStream.range(0, 3)
+          .mapToObj(i -> PatternExamples.withLockAsync(lock, fence -> CompletableFuture.supplyAsync(fence::token)))
+          .toList();
+      assertThat(terms).map(CompletableFuture::join).containsExactly(2L, 3L, 4L);
     }
   }
 }

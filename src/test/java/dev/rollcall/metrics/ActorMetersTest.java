@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ActorListener;
+import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
@@ -13,6 +14,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +90,19 @@ class ActorMetersTest {
       throw new IllegalStateException("a test's failure");
     });
     Await.until("it is counted", () -> registry.get("rollcall.elections.job.failures").counter().count() > 0);
+  }
+
+  @Test
+  void waits_for_a_lock_are_timed_by_their_result_and_so_is_the_hold() throws Exception {
+    ClusterLock lock = measured(builder -> builder).lock("stock");
+    ClusterLock.Held held = lock.acquire();
+    assertThat(lock.tryAcquire()).isEmpty();
+    lock.acquireAsync().cancel(false);
+    held.close();
+
+    assertThat(registry.get("rollcall.locks.wait").timers()).allMatch(timer -> timer.count() == 1)
+        .map(timer -> timer.getId().getTag("result")).containsExactlyInAnyOrder("acquired", "busy", "abandoned");
+    assertThat(registry.get("rollcall.locks.hold").timer().totalTime(TimeUnit.NANOSECONDS)).isPositive();
   }
 
   @Test

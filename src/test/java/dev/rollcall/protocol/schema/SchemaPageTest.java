@@ -10,6 +10,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.Tags;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Versionstamp;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -28,6 +29,7 @@ class SchemaPageTest {
   private static final ActorId A1 = ActorId.of("a1");
   private static final ActorId E1 = ActorId.of("e1");
   private static final ActorHost HOST = new ActorHost(N1, 7);
+  private static final Bytes STAMP = new Versionstamp(9, 0).toBytes().concat(Bytes.of(new byte[2]));
 
   private final SchemaPage page = SchemaPage.read();
   private final Keys keys = new Keys("orders");
@@ -47,7 +49,9 @@ class SchemaPageTest {
         keys.actors().placed(HOST, A1), keys.actors().host(HOST), keys.actors().arrival(HOST, A1),
         keys.actors().arrived(N1), keys.actors().vacated(1000, A1), keys.actors().epochFloor(),
         elections.placement(E1), elections.placed(HOST, E1), elections.host(HOST), elections.vacated(1000, E1),
-        elections.epochFloor(), elections.vacancies(), elections.vacancies(ActorKeys.groupOf(E1)))
+        elections.epochFloor(), elections.vacancies(), elections.vacancies(ActorKeys.groupOf(E1)),
+        waiter(elections, E1, HOST), elections.wakeups(HOST).begin().concat(STAMP).concat(ActorKeys.encoded(E1)),
+        elections.woken(N1))
         .collect(Collectors.toMap(Keys::describe, SchemaPageTest::hex));
     assertThat(actual).isEqualTo(shown);
   }
@@ -88,8 +92,8 @@ class SchemaPageTest {
   void theLongestKeyIsSoLong() {
     NodeId longest = NodeId.of("n".repeat(128));
     Keys longestKeys = new Keys("c".repeat(128));
-    int length = longestKeys.elections().actors().placed(
-        new ActorHost(longest, Long.MAX_VALUE), ActorId.of(longest.value())).length();
+    int length = waiter(longestKeys.elections().actors(), ActorId.of(longest.value()),
+        new ActorHost(longest, Long.MAX_VALUE)).length();
     assertThat(length).isGreaterThan(longestKeys.suspicion(longest, longest).length())
         .isGreaterThan(longestKeys.actors().arrival(
             new ActorHost(longest, Long.MAX_VALUE), ActorId.of(longest.value())).length());
@@ -103,5 +107,9 @@ class SchemaPageTest {
 
   private static String hex(Bytes bytes) {
     return java.util.HexFormat.of().formatHex(bytes.toByteArray());
+  }
+
+  private static Bytes waiter(ActorKeys keys, ActorId election, ActorHost process) {
+    return keys.waiters(election).begin().concat(STAMP).concat(ActorKeys.encoded(process));
   }
 }

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.ActorId;
 import dev.rollcall.Complaint;
 import dev.rollcall.LeastLoaded;
+import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 class ElectionFaultsTest {
   private static final Bytes RECORD = new Keys("test").elections().actors().placement(ActorId.of("reports"));
-  private static final Bytes VACANCIES = new Keys("test").elections().actors().vacancies();
+  private static final Bytes WOKEN = new Keys("test").elections().actors().woken(NodeId.of("n1"));
 
   private final MemoryStore store = new MemoryStore();
   private final WayToStore way = new WayToStore(store);
@@ -296,7 +297,7 @@ class ElectionFaultsTest {
     ManualMember.pass(LEASE, n1, n2);
     AtomicBoolean hasFailed = new AtomicBoolean();
     way.onCall(call -> {
-      if (call.name().equals("watch") && call.arguments().contains(VACANCIES) && !hasFailed.getAndSet(true)) {
+      if (call.name().equals("watch") && call.arguments().contains(WOKEN) && !hasFailed.getAndSet(true)) {
         throw new StoreUnavailableException("a test's failure");
       }
     });

@@ -153,7 +153,7 @@ class ElectionsTest {
   }
 
   @Test
-  void when_members_stand_for_many_elections_at_the_same_time_then_they_share_them_and_hardly_any_try_is_in_vain() {
+  void many_simultaneous_campaigns_share_their_transactions_and_none_is_refused() {
     AtomicInteger commits = new AtomicInteger();
     ManualMember[] members = IntStream.rangeClosed(1, 4).mapToObj(i -> {
       WayToStore way = new WayToStore(store);
@@ -167,11 +167,10 @@ class ElectionsTest {
       names.forEach(name -> member.driver().election(name).campaign());
     }
     ManualMember.passInSteps(Duration.ofMillis(1), SOON, members);
-    assertThat(members).allMatch(
-        member -> names.stream().filter(name -> member.driver().election(name).isLeader()).count() > 50);
+    assertThat(members).allMatch(member -> member.triedInVain().stream().noneMatch(step -> step.contains("Actor")));
     assertThat(names).allMatch(
         name -> List.of(members).stream().anyMatch(member -> member.driver().election(name).isLeader()));
-    assertThat(commits).hasValueLessThan(names.size() * 11 / 10);
+    assertThat(commits).hasValueLessThan(names.size() / 10);
   }
 
   @Test

@@ -112,26 +112,26 @@ class FairTurnsTest {
   void when_four_members_contend_for_a_lock_then_each_gets_its_share_within_milliseconds(int size, int holdTicks) {
     join(size);
     IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
-    assertThat(run(TURNS, holdTicks) - holdTicks).as("ms for a hand-over").isLessThan(size == 4 ? 5 : 15);
-    assertThat(shares()).allMatch(turns -> turns >= 20);
+    assertThat(run(TURNS, holdTicks) - holdTicks).as("ms for a hand-over").isLessThan(3);
+    assertThat(shares()).allMatch(turns -> turns == TURNS / 4);
   }
 
   @ParameterizedTest
   @CsvSource({"4, 0", "4, 40", "10, 0", "10, 40"})
-  void when_four_members_campaign_again_at_once_then_each_gets_half_its_share(int size, int holdTicks) {
+  void when_four_members_campaign_again_at_once_then_each_gets_its_share(int size, int holdTicks) {
     join(size);
     IntStream.range(0, 4).forEach(i -> campaign(i, "stock"));
     run(TURNS, holdTicks);
-    assertThat(shares()).allMatch(turns -> turns >= 13);
+    assertThat(shares()).allMatch(turns -> turns == TURNS / 4);
   }
 
   @Test
-  void when_a_member_is_slower_than_the_others_then_it_gets_half_its_share() {
+  void when_a_member_is_slower_than_the_others_then_it_gets_its_share() {
     join(4);
     IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
     lag = 8;
     run(TURNS, 40);
-    assertThat(shares()).allMatch(turns -> turns >= 13);
+    assertThat(shares()).allMatch(turns -> turns == TURNS / 4);
   }
 
   @Test
@@ -144,7 +144,7 @@ class FairTurnsTest {
   }
 
   @Test
-  void when_only_one_member_uses_a_lock_then_it_rarely_waits_and_a_newcomer_is_served() {
+  void when_only_one_member_uses_a_lock_then_it_never_waits_and_a_newcomer_is_served() {
     join(10);
     lock(1, "stock");
     assertThat(run(TURNS, 0)).isLessThan(5);
@@ -155,12 +155,12 @@ class FairTurnsTest {
   }
 
   @Test
-  void when_a_member_is_slower_by_most_of_a_slot_then_it_does_not_starve() {
+  void when_a_member_is_slower_by_most_of_a_slot_then_it_gets_its_share() {
     join(4);
     IntStream.range(0, 4).forEach(i -> lock(i, "stock"));
     lag = 35;
     run(140, 150);
-    assertThat(shares().get(0)).isPositive();
+    assertThat(shares().get(0)).isEqualTo(35);
   }
 
   @ParameterizedTest
@@ -170,7 +170,7 @@ class FairTurnsTest {
     IntStream.range(0, 10 * locks).forEach(i -> lock(i % 10, "stock-" + i / 10));
     transactions.set(0);
     run(30 * locks, 5);
-    assertThat(transactions.get() / (30 * locks)).isLessThan(locks == 1 ? 35 : 10);
+    assertThat(transactions.get() / (30 * locks)).isLessThan(locks == 1 ? 8 : 3);
     assertThat(shares()).allMatch(turns -> turns > 0);
   }
 }

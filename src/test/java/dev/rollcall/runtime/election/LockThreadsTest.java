@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterLock.Held;
 import dev.rollcall.ClusterMember;
+import dev.rollcall.MemberMetrics;
 import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.ThreadedCluster;
+import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -17,12 +21,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -96,7 +103,7 @@ class LockThreadsTest {
   void when_a_wait_times_out_or_is_interrupted_then_the_member_does_not_take_the_lock_later() throws Exception {
     Held held = n1.lock("stock").acquire();
     assertThatThrownBy(() -> n2.lock("stock").acquire(Duration.ofMillis(20))).isInstanceOf(TimeoutException.class)
-        .hasMessage("the lock stock was not acquired within PT0.02S");
+        .hasMessageStartingWith("the lock stock was not acquired within PT0.02S: ");
     CompletableFuture<Exception> thrown = new CompletableFuture<>();
     waiting(n2, thrown).interrupt();
     assertThat(thrown.get()).isInstanceOf(InterruptedException.class);
@@ -141,5 +148,52 @@ class LockThreadsTest {
         held.lost().toCompletableFuture().get();
       }
     }
+  }
+
+  @Test
+  void a_timeout_names_a_holding_thread_that_has_ended() throws Exception {
+    Thread holder = new Thread(new FutureTask<>(() -> n1.lock("stock").acquire()), "importer");
+    holder.start();
+    holder.join();
+
+    assertThatThrownBy(() -> n1.lock("stock").acquire(Duration.ZERO))
+        .hasMessageContainingAll("n1 holds it", "by the thread \"importer\", which has ended");
+  }
+
+  @Test
+  void a_thread_that_gave_up_while_the_grant_was_on_its_way_may_ask_again() throws Exception {
+    CountDownLatch askedAgain = new CountDownLatch(1);
+    Thread caller = Thread.currentThread();
+    MemberMetrics delaysGrant = new MemberMetrics() {
+      @Override
+      public void lockRequested(String lock, String result, Duration waited) {
+        if (result.equals("acquired") && askedAgain.getCount() > 0) {
+          caller.interrupt();
+          Await.opened(askedAgain);
+        }
+      }
+    };
+    try (ClusterMember member =
+        ClusterMember.builder("other", NodeId.of("n3"), cluster.store()).metrics(delaysGrant).start()) {
+      member.join().join();
+      assertThatThrownBy(member.lock("stock")::acquire).isInstanceOf(InterruptedException.class);
+
+      assertThatThrownBy(() -> member.lock("stock").acquire(Duration.ZERO)).isInstanceOf(TimeoutException.class);
+      askedAgain.countDown();
+      member.lock("stock").acquire().close();
+    }
+  }
+
+  @Test
+  void a_member_that_is_closed_leaves_the_queue() throws Exception {
+    KeyRange queues = new Keys(n1.cluster()).elections().actors().waiters();
+    BooleanSupplier isQueued = () -> !cluster.store().call(transaction -> transaction.getRange(queues)).isEmpty();
+    n1.election("reports").campaign().get();
+    n2.election("reports").campaign();
+    Await.until("it has queued", isQueued);
+
+    n2.close();
+
+    assertThat(isQueued.getAsBoolean()).isFalse();
   }
 }

@@ -6,16 +6,19 @@ import static dev.rollcall.runtime.election.ElectionsTest.STEP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.ActorId;
 import dev.rollcall.ClusterLock.Held;
 import dev.rollcall.Fence;
 import dev.rollcall.LeaderInfo;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.migration.ActorFence;
+import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.WayToStore;
 import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
 import java.lang.ref.WeakReference;
@@ -24,7 +27,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -112,10 +116,8 @@ class LocksTest {
   @Test
   void when_a_waiter_gives_up_while_the_lock_is_taken_in_the_store_then_it_is_released() {
     CompletableFuture<Held> request = n1.driver().lock("stock").acquireAsync();
-    AtomicInteger commits = new AtomicInteger();
-    // The first commit sets the watch.
     way.onCall(call -> {
-      if (call.name().equals("tryCommit") && commits.incrementAndGet() == 2) {
+      if (call.isWriteOf(new Keys("test").elections().actors().placement(ActorId.of("lock-stock")))) {
         request.cancel(false);
       }
     });
@@ -163,8 +165,11 @@ class LocksTest {
     ManualMember.pass(DRAIN.dividedBy(2), n1, n2);
     assertThat(held.lost().toCompletableFuture()).isCompleted();
     assertThat(List.of(left, other)).noneMatch(CompletableFuture::isDone);
+    assertThat(n1.driver().health().complaints()).singleElement().asString()
+        .startsWith("LOCK_BLOCKS_LEAVE: leave() waits for the lock stock, acquired 30");
     check(held.fence());
     held.close();
+    assertThat(n1.driver().health().complaints()).isEmpty();
     settle();
     assertThat(List.of(left, other)).allMatch(CompletableFuture::isDone);
   }
@@ -266,11 +271,74 @@ class LocksTest {
   }
 
   @Test
-  void when_a_name_is_not_allowed_then_the_error_says_what_is() {
-    assertThat(n1.driver().lock("x".repeat(123)).name()).hasSize(123);
-    for (String name : List.of("", "a b", "x".repeat(124))) {
+  void an_empty_or_overlong_name_is_refused() {
+    for (String name : List.of("", "x".repeat(1025))) {
       assertThatThrownBy(() -> n1.driver().lock(name)).isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("1 to 123");
+          .hasMessageContaining("1 to 1024");
     }
+  }
+
+  @Test
+  void any_other_string_names_a_lock_of_its_own() {
+    for (String name : List.of("a@example.org", "/var/a b", "YQ+/==", "\0", "?", "\ud800", "\udc00", "x".repeat(123),
+        "x".repeat(124), "x".repeat(1024))) {
+      assertThat(n1.awaits(n1.driver().lock(name).tryAcquireAsync())).isPresent();
+      assertThat(n2.awaits(n2.driver().lock(name).tryAcquireAsync())).isEmpty();
+    }
+    assertThat(List.of("lock-" + "x".repeat(123), "lock:89d0c8d17b7bd13e58b56f683b2a15a1f9421a7384dd0587c23595345747aa02"))
+        .allMatch(election -> n2.driver().election(election).leader().join().isPresent());
+  }
+
+  @Test
+  void an_election_with_the_prefix_of_locks_is_listed_but_no_lock() {
+    n1.driver().election("lock-cleanup").campaign();
+    n1.driver().lock("a b").acquireAsync();
+    granted(request(n1));
+
+    assertThat(n1.driver().ledElections()).containsExactly("lock-cleanup");
+  }
+
+  @Test
+  void of_simultaneous_tries_one_succeeds_and_none_stays_queued() {
+    List<CompletableFuture<Optional<Held>>> tries =
+        Stream.of(n1, n1, n2, n2).map(member -> member.driver().lock("stock").tryAcquireAsync()).toList();
+    settle();
+
+    List<Held> held = tries.stream().flatMap(each -> each.getNow(null).stream()).toList();
+    assertThat(held).hasSize(1);
+    held.get(0).close();
+    settle();
+    assertThat(holder()).isEmpty();
+  }
+
+  @Test
+  void a_try_tells_a_holder_from_an_outage_and_leaves_other_waiters_alone() {
+    Held held = granted(request(n2));
+    CompletableFuture<Held> waiter = request(n1);
+    MemberLock lock = n1.driver().lock("stock");
+    assertThat(n1.awaits(lock.tryAcquireAsync())).isEmpty();
+
+    way.cut();
+    assertThatThrownBy(() -> n1.awaits(lock.tryAcquireAsync())).hasCauseInstanceOf(StoreUnavailableException.class)
+        .hasMessageContaining("the store did not answer");
+    way.heal();
+    held.close();
+    settle();
+    granted(waiter);
+  }
+
+  @Test
+  void a_try_before_the_join_fails_at_once() {
+    assertThatThrownBy(new ManualMember("n3", store).driver().lock("stock")::tryAcquire)
+        .isInstanceOf(StoreUnavailableException.class).hasMessageContaining("n3 has not joined");
+  }
+
+  @Test
+  void a_timeout_names_the_node_of_the_holder() {
+    granted(request(n1));
+    request(n2);
+
+    assertThatThrownBy(() -> n2.driver().lock("stock").acquire(Duration.ZERO)).isInstanceOf(TimeoutException.class)
+        .hasMessage("the lock stock was not acquired within PT0S: n1 held it when it was last read");
   }
 }

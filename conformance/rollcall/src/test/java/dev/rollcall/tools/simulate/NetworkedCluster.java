@@ -136,6 +136,7 @@ final class NetworkedCluster implements AutoCloseable {
     final List<Duration> heartbeats = new ArrayList<>();
     int leasesLost;
     int elected;
+    int begun;
 
     private final NodeContext context;
     private final DelayedStore link = new DelayedStore(store, () -> latency, this);
@@ -220,15 +221,19 @@ final class NetworkedCluster implements AutoCloseable {
     public Transaction begin(Duration timeout) {
       requireAlive();
       transactions++;
+      begun++;
       return link.begin(timeout);
     }
 
     @Override
     public Optional<Transaction> beginSpeculative(Duration timeout) {
       requireAlive();
-      Optional<Transaction> begun = link.beginSpeculative(timeout);
-      transactions += begun.stream().count();
-      return begun;
+      Optional<Transaction> speculative = link.beginSpeculative(timeout);
+      if (speculative.isPresent()) {
+        transactions++;
+        begun++;
+      }
+      return speculative;
     }
 
     private void requireAlive() {

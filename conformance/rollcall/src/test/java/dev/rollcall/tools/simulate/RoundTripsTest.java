@@ -4,6 +4,8 @@ import static dev.rollcall.tools.simulate.NetworkedCluster.LEASE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ClusterLock;
+import dev.rollcall.Election;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.protocol.journal.Journal;
 import dev.rollcall.tools.simulate.NetworkedCluster.Member;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -181,5 +184,73 @@ class RoundTripsTest {
     cluster.until(() -> led.getAsInt() > 0);
     holds("from the first to the last of 2,000 elections that fail over, at 2 ms",
         cluster.roundTrips(cluster.until(() -> led.getAsInt() == names.size())), 50);
+  }
+
+  /** Returns the median, which leaves out the operations that meet a heartbeat. */
+  private double median(IntFunction<CompletableFuture<?>> operation) {
+    return IntStream.range(0, 5).mapToDouble(i -> await(operation.apply(i))).sorted().toArray()[2];
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {6, 20})
+  void a_free_lock_takes_two_and_a_hand_over_seven(int members) throws IOException {
+    start(members);
+    List<CompletableFuture<ClusterLock.Held>> requests = new ArrayList<>();
+    List<CompletableFuture<Long>> campaigns = new ArrayList<>();
+    for (Member member : cluster.members) {
+      requests.add(member.driver.lock("stock").acquireAsync());
+      campaigns.add(member.driver.election("reports").campaign());
+      cluster.pass(LEASE.dividedBy(10));
+    }
+
+    holds("acquiring a free lock",
+        median(i -> cluster.members.get(0).driver.lock("free").acquireAsync().thenAccept(ClusterLock.Held::close)), 2);
+    holds("hand-over of a lock, from `close()` to the next holder", median(i -> {
+      requests.get(i).join().close();
+      return requests.get(i + 1);
+    }), 7);
+    holds("hand-over of an election, from `resign()` to the next leader", median(i -> {
+      cluster.members.get(i).driver.election("reports").resign();
+      return campaigns.get(i + 1);
+    }), 7);
+  }
+
+  @Test
+  void a_member_runs_no_transaction_for_the_locks_of_others() {
+    start(3);
+    cluster.members.forEach(member -> member.driver.election("reports").campaign());
+    cluster.pass(LEASE);
+    Member standby = cluster.members.get(2);
+    standby.begun = 0;
+    cluster.pass(LEASE);
+    int idle = standby.begun;
+
+    for (int i = 0; i < 100; i++) {
+      cluster.members.subList(0, 2)
+          .forEach(member -> member.driver.lock("stock").acquireAsync().thenAccept(ClusterLock.Held::close));
+      cluster.pass(LEASE.dividedBy(100));
+    }
+
+    assertThat(cluster.steps.get("DeactivateActor performed")).hasSize(200);
+    assertThat(standby.begun - idle).isEqualTo(idle);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_election_does_not_wait_for_the_release_of_many_locks(boolean hasJournal) {
+    cluster.journal = hasJournal ? Journal.keeping(Duration.ofDays(1)) : Journal.OFF;
+    start(2);
+    Election led = cluster.members.get(0).driver.election("reports");
+    await(led.campaign());
+    Member standby = cluster.members.get(1);
+    CompletableFuture<Long> campaign = standby.driver.election("reports").campaign();
+    List<CompletableFuture<ClusterLock.Held>> rows =
+        IntStream.range(0, 1_000).mapToObj(i -> standby.driver.lock("row-" + i).acquireAsync()).toList();
+    cluster.pass(LEASE);
+
+    rows.forEach(row -> row.getNow(null).close());
+    led.resign();
+
+    assertThat(await(campaign)).isLessThan(12);
   }
 }
