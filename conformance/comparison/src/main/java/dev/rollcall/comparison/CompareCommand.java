@@ -29,13 +29,13 @@ import picocli.CommandLine.Option;
 /** The command {@code scripts/compare}. */
 @Command(name = "scripts/compare", sortOptions = false, abbreviateSynopsis = true, showDefaultValues = true,
     usageHelpWidth = 110, exitCodeOnExecutionException = CompareCommand.INCOMPLETE,
-    description = {"Measures leader election with Rollcall, Curator, etcd and a hand-written lease side by side.",
+    description = {"Measures elections and locks with Rollcall, Curator, etcd and a hand-written lease side by side.",
         "Starts its own servers on 127.0.0.1. Prints progress to standard error and a Markdown table to standard "
             + "output. The method is described in docs/reference/comparison.md.",
         ""},
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {"0:Every trial was measured.",
-        "1:A store accepted a stale fenced write, or Rollcall had two leaders at once.",
+        "1:A store accepted a stale fenced write, Rollcall had two leaders at once, or a lock had two holders.",
         "2:An option is invalid, a program is missing, or a trial failed.", "130:Interrupted by Ctrl-C."})
 public final class CompareCommand implements Callable<Integer> {
   static final int VIOLATION = 1;
@@ -46,7 +46,7 @@ public final class CompareCommand implements Callable<Integer> {
   List<Peer> peers = List.of();
 
   @Option(names = "--scenarios", split = ",", paramLabel = "NAME", defaultValue = "idle,failover,handover,pause",
-      description = "What to measure.")
+      description = "What to measure. There is also locks, for the peers election, curator and etcd.")
   List<Scenario> scenarios = List.of();
 
   @Option(names = "--rounds", paramLabel = "N", description = "Trials of each fault for each peer.")
@@ -146,6 +146,9 @@ public final class CompareCommand implements Callable<Integer> {
     if (peers.isEmpty() || scenarios.isEmpty()) {
       problems.add("--peers and --scenarios must not be empty.");
     }
+    if (scenarios.contains(Scenario.LOCKS) && peers.stream().noneMatch(Peer::hasLocks)) {
+      problems.add("--scenarios locks needs one of the peers election, curator and etcd.");
+    }
     if (rounds < 1) {
       problems.add("--rounds must be at least 1.");
     }
@@ -190,7 +193,7 @@ public final class CompareCommand implements Callable<Integer> {
   static int verdict(List<Results> results, PrintWriter errors) {
     List<Peer> violators = results.stream().flatMap(each -> each.violators().stream()).distinct().toList();
     if (!violators.isEmpty()) {
-      errors.println("Violated a guarantee after a pause: " + violators);
+      errors.println("Violated a guarantee: " + violators);
       return VIOLATION;
     }
     int failed = results.stream().mapToInt(Results::failedTrials).sum();

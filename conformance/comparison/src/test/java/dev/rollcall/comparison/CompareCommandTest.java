@@ -3,6 +3,7 @@ package dev.rollcall.comparison;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.comparison.candidate.Peer;
+import dev.rollcall.comparison.result.LockOutcome;
 import dev.rollcall.comparison.result.PauseOutcome;
 import dev.rollcall.comparison.result.PeerResult;
 import dev.rollcall.comparison.result.Results;
@@ -94,5 +95,20 @@ class CompareCommandTest {
   @Test
   void when_a_trial_failed_then_the_run_is_incomplete() {
     assertThat(verdict(Peer.ETCD, result -> result.addFailure("timed out"))).isEqualTo(2);
+  }
+
+  @Test
+  void two_holders_of_a_lock_are_a_violation_for_any_peer() {
+    List<Long> counts = List.of(5L, 5L);
+    assertThat(verdict(Peer.ETCD, result -> result.setLocks(new LockOutcome(6, List.of(), counts, counts, 0))))
+        .isZero();
+    assertThat(verdict(Peer.ETCD, result -> result.setLocks(new LockOutcome(6, List.of(), counts, counts, 1))))
+        .isEqualTo(1);
+  }
+
+  @Test
+  void locks_are_refused_if_no_peer_has_them() {
+    assertThat(compare("--scenarios", "locks", "--peers", "rollcall,lease", "--fdbserver", "/missing")).isEqualTo(2);
+    assertThat(errors.toString()).startsWith("--scenarios locks needs one of the peers election");
   }
 }

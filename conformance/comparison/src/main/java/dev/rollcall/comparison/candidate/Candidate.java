@@ -34,11 +34,7 @@ public final class Candidate {
 
   /** Takes the peer, the candidate's id, the store's address and the lease in seconds. */
   public static void main(String[] args) throws Exception {
-    // The client libraries have threads that would keep a failed process alive.
-    Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
-      failure.printStackTrace();
-      Runtime.getRuntime().halt(1);
-    });
+    haltOnFailure();
     String id = args[1];
     String address = args[2];
     Duration lease = Duration.ofSeconds(Long.parseLong(args[3]));
@@ -51,6 +47,14 @@ public final class Candidate {
     };
     new Candidate(id, recipe).serve(new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
     System.exit(0);
+  }
+
+  /** Ends the process if the calling thread fails. The client libraries have threads that would keep it alive. */
+  public static void haltOnFailure() {
+    Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+      failure.printStackTrace();
+      Runtime.getRuntime().halt(1);
+    });
   }
 
   /** Returns after a graceful shutdown, or when the harness has exited. */

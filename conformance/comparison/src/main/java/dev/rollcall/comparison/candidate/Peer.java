@@ -23,6 +23,11 @@ public enum Peer {
     return this == ROLLCALL || this == ELECTION;
   }
 
+  /** Returns whether the peer has locks. Those of Rollcall are named elections. */
+  public boolean hasLocks() {
+    return this != ROLLCALL && this != LEASE;
+  }
+
   /** Returns whether the peer's store is FoundationDB. */
   public boolean usesFoundationDb() {
     return this != CURATOR && this != ETCD;

@@ -20,6 +20,7 @@ public final class JsonReport {
       putTimes(peer.putObject("handoverMillis"), result.handoverMillis);
       peer.set("pauses", JSON.valueToTree(result.pauses));
       peer.set("idle", JSON.valueToTree(result.idle));
+      peer.set("locks", JSON.valueToTree(result.locks));
       peer.set("failures", JSON.valueToTree(result.failures));
     }
     root.set("losses", JSON.valueToTree(MarkdownReport.losses(results)));

@@ -29,7 +29,13 @@ public final class MarkdownReport {
       new Row("Paused leader: stale unfenced writes", peer -> ifPaused(peer, peer.staleUnfenced(), "")),
       new Row("Paused leader: stale fenced writes", peer -> ifPaused(peer, peer.staleFenced(), "")),
       new Row("Idle: store requests per second", peer -> idle(peer, IdleCost::addedRequestsPerSecond, "")),
-      new Row("Idle: CPU of all candidates, of one core", peer -> idle(peer, IdleCost::cpuPercent, " %")));
+      new Row("Idle: CPU of all candidates, of one core", peer -> idle(peer, IdleCost::cpuPercent, " %")),
+      lockRow("Free lock: median time to acquire", locks -> time(locks.freeMillis(), Statistics::median)),
+      lockRow("One lock, 4 clients: turns per second", locks -> higherIsBetter(locks.turnsPerSecond(), "")),
+      lockRow("One lock, 4 clients: least share of turns", locks -> higherIsBetter(locks.leastSharePercent(), " %")),
+      lockRow("One lock, 4 clients: turns with two holders at once",
+          locks -> Optional.of(new Cell((double) locks.overlaps(), Long.toString(locks.overlaps())))),
+      lockRow("64 threads, own locks: cycles per second", locks -> higherIsBetter(locks.cyclesPerSecond(), "")));
 
   private MarkdownReport() {}
 
@@ -76,6 +82,14 @@ public final class MarkdownReport {
 
   private static String line(String title, Stream<String> cells) {
     return (title.isEmpty() ? "|" : "| " + title) + cells.collect(Collectors.joining(" | ", " | ", " |\n"));
+  }
+
+  private static Row lockRow(String title, Function<LockOutcome, Optional<Cell>> cell) {
+    return new Row(title, peer -> Optional.ofNullable(peer.locks).flatMap(cell));
+  }
+
+  private static Optional<Cell> higherIsBetter(double value, String unit) {
+    return Optional.of(new Cell(-value, String.format(Locale.ROOT, value < 9.95 ? "%.1f%s" : "%,.0f%s", value, unit)));
   }
 
   private static Optional<Cell> ifPaused(PeerResult peer, long count, String suffix) {

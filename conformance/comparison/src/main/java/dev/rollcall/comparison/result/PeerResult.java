@@ -15,6 +15,8 @@ public final class PeerResult {
   final List<String> failures = new ArrayList<>();
   @Nullable
   IdleCost idle;
+  @Nullable
+  LockOutcome locks;
 
   /** Creates an empty result for a peer, given the name and version of its store. */
   public PeerResult(Peer peer, String store) {
@@ -43,6 +45,10 @@ public final class PeerResult {
     idle = cost;
   }
 
+  public void setLocks(LockOutcome outcome) {
+    locks = outcome;
+  }
+
   long overlaps() {
     return pauses.stream().filter(PauseOutcome::overlapped).count();
   }
@@ -57,6 +63,6 @@ public final class PeerResult {
 
   /** An unfenced write may be stale with any product, so it violates nothing. */
   boolean violatesGuarantee() {
-    return staleFenced() > 0 || (peer.isRollcall() && overlaps() > 0);
+    return staleFenced() > 0 || (peer.isRollcall() && overlaps() > 0) || (locks != null && locks.overlaps() > 0);
   }
 }

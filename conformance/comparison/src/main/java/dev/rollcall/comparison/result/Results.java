@@ -19,7 +19,7 @@ public record Results(Conditions conditions, List<PeerResult> peers) {
     peers = List.copyOf(peers);
   }
 
-  /** Returns the peers that accepted a stale fenced write, or had two leaders although they rule that out. */
+  /** Returns the peers with a stale fenced write, two holders of a lock, or two leaders although they rule it out. */
   public List<Peer> violators() {
     return peers.stream().filter(PeerResult::violatesGuarantee).map(result -> result.peer).toList();
   }

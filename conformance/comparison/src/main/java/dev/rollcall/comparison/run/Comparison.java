@@ -68,10 +68,13 @@ public final class Comparison {
               baseline.get(i).requestsPerSecond(), usage.get(i).cpuPercent()));
         }
       }
-    } else {
+    } else if (!plan.faults().isEmpty()) {
       startCandidates(teams);
     }
     int rounds = runRounds(teams);
+    if (plan.scenarios().contains(Scenario.LOCKS)) {
+      measureLocks(teams);
+    }
     return plan.roundTrips().stream().map(trip -> new Results(
         new Results.Conditions(plan.seed(), rounds, plan.lease().toSeconds(), trip.toMillis(),
             plan.idleWindow().toSeconds(), Runtime.getRuntime().availableProcessors(), Runtime.version().feature(),
@@ -123,6 +126,28 @@ public final class Comparison {
     return completed;
   }
 
+  /** Measures one peer at a time and without candidates, because the workloads can use every core. */
+  private void measureLocks(List<Team> teams) throws IOException, InterruptedException {
+    for (Team team : teams) {
+      team.removeAll();
+    }
+    for (Duration roundTrip : plan.roundTrips()) {
+      workspace.proxy.setRoundTrip(roundTrip);
+      for (Team team : teams.stream().filter(each -> each.peer.hasLocks()).toList()) {
+        report("Measuring locks" + at(roundTrip) + ": " + team.peer);
+        try {
+          team.result(roundTrip).setLocks(team.measureLocks(roundTrip));
+        } catch (IOException e) {
+          if (workspace.isClosed()) {
+            throw e;
+          }
+          team.result(roundTrip).addFailure("locks: " + e.getMessage());
+          report("FAILED (" + e.getMessage() + ")");
+        }
+      }
+    }
+  }
+
   private List<String> inject(Scenario fault, Duration roundTrip, List<Team> teams)
       throws IOException, InterruptedException {
     inParallel(teams, team -> {
@@ -164,7 +189,7 @@ public final class Comparison {
         result.addPause(outcome);
         yield outcome.overlapped() ? "two leaders" : "one leader";
       }
-      case IDLE -> throw new IllegalStateException("idle is not a fault");
+      case IDLE, LOCKS -> throw new IllegalStateException(fault + " is not a fault");
     };
   }
 

@@ -24,7 +24,7 @@ public record Plan(List<Peer> peers, List<Scenario> scenarios, int rounds, Optio
 
   /** Returns the scenarios that make up a round. */
   List<Scenario> faults() {
-    return scenarios.stream().filter(scenario -> scenario != Scenario.IDLE).toList();
+    return scenarios.stream().filter(scenario -> scenario != Scenario.IDLE && scenario != Scenario.LOCKS).toList();
   }
 
   /** Returns whether to start another round. The first one ignores the time limit, so that every cell is filled. */

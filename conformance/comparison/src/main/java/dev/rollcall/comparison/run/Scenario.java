@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** What a run can measure. */
 public enum Scenario {
-  IDLE, FAILOVER, HANDOVER, PAUSE;
+  IDLE, FAILOVER, HANDOVER, PAUSE, LOCKS;
 
   /** Returns the name in options and progress lines. */
   @Override

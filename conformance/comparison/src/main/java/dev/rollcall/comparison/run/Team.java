@@ -1,10 +1,13 @@
 package dev.rollcall.comparison.run;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.rollcall.comparison.candidate.Candidate;
 import dev.rollcall.comparison.candidate.Event;
 import dev.rollcall.comparison.candidate.Event.Kind;
 import dev.rollcall.comparison.candidate.Instruction;
 import dev.rollcall.comparison.candidate.Peer;
+import dev.rollcall.comparison.lock.LockTrial;
+import dev.rollcall.comparison.result.LockOutcome;
 import dev.rollcall.comparison.result.PeerResult;
 import dev.rollcall.comparison.server.EtcdServer;
 import dev.rollcall.comparison.server.FdbServer;
@@ -18,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** The store and the five candidates of one peer. Only one thread at a time may use it. */
@@ -86,16 +90,33 @@ final class Team {
   private CandidateProcess launch(String archiveOption) throws IOException {
     started++;
     String id = "n" + started;
-    List<String> options = List.of(archiveOption, "-Xlog:disable", "-Xmx64m", "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED",
-        // Native libraries are unpacked there, and a killed process cannot delete them.
-        "-Djava.io.tmpdir=" + workspace.data(peer), "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
-    List<String> command = Processes.java(options, Candidate.class.getName(), peer.name(), id, server.address(),
-        Long.toString(lease.toSeconds()));
+    List<String> command = Processes.java(jvmOptions(archiveOption, "-Xmx64m"), Candidate.class.getName(), peer.name(),
+        id, server.address(), Long.toString(lease.toSeconds()));
     CandidateProcess candidate =
         new CandidateProcess(id, workspace.processes, command, workspace.log(peer, id), events);
     candidates.put(id, candidate);
     return candidate;
+  }
+
+  private List<String> jvmOptions(String archive, String heap) throws IOException {
+    return List.of(archive, heap, "-Xlog:disable", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+        "--enable-native-access=ALL-UNNAMED",
+        // Native libraries are unpacked there, and a killed process cannot delete them.
+        "-Djava.io.tmpdir=" + workspace.data(peer), "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
+  }
+
+  /** Runs a {@link LockTrial} to its end. */
+  LockOutcome measureLocks(Duration roundTrip) throws IOException, InterruptedException {
+    Path log = workspace.log(peer, "locks-" + roundTrip.toMillis() + "ms");
+    Process process = workspace.processes.startPiped(Processes.java(jvmOptions("-Xshare:auto", "-Xmx256m"),
+        LockTrial.class.getName(), peer.name(), server.address(), Long.toString(lease.toSeconds())), log);
+    long seconds = roundTrip.multipliedBy(300).plusMinutes(2).toSeconds();
+    if (!process.waitFor(seconds, TimeUnit.SECONDS) || process.exitValue() != 0) {
+      String problem = process.isAlive() ? "did not finish within " + seconds + " s" : "failed";
+      process.destroyForcibly();
+      throw new IOException("the clients " + problem + "; see " + log);
+    }
+    return new ObjectMapper().readValue(process.getInputStream(), LockOutcome.class);
   }
 
   void instruct(Instruction instruction) throws IOException {
@@ -141,6 +162,12 @@ final class Team {
   void remove(CandidateProcess candidate) throws InterruptedException {
     candidate.kill();
     candidates.remove(candidate.id);
+  }
+
+  void removeAll() throws InterruptedException {
+    for (CandidateProcess candidate : List.copyOf(candidates.values())) {
+      remove(candidate);
+    }
   }
 
   /** Returns the CPU time that the current candidates have used. */

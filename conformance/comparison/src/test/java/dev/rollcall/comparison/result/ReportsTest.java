@@ -122,4 +122,39 @@ class ReportsTest {
     assertThat(MarkdownReport.of(results).lines().filter(line -> line.startsWith("|")))
         .allSatisfy(row -> assertThat(page).contains("\n" + row.substring(0, row.indexOf('|', 1) + 1)));
   }
+
+  @Test
+  void a_lock_loses_with_a_longer_time_a_lower_rate_or_a_lower_share() {
+    PeerResult election = new PeerResult(Peer.ELECTION, "FoundationDB 7");
+    election.setLocks(new LockOutcome(2, List.of(90.0, 20.0, 24.0), List.of(3L, 1L, 3L, 3L), List.of(3000L, 2000L), 0));
+    etcd.setLocks(new LockOutcome(2, List.of(11.0), List.of(20L, 20L, 20L, 20L), List.of(900L, 900L), 2));
+    assertThat(MarkdownReport.of(new Results(results.conditions(), List.of(rollcall, election, etcd)))).contains("""
+        | Free lock: median time to acquire | not measured | 24 ms | 11 ms |
+        | One lock, 4 clients: turns per second | not measured | 5.0 | 40 |
+        | One lock, 4 clients: least share of turns | not measured | 10 % | 25 % |
+        | One lock, 4 clients: turns with two holders at once | not measured | 0 | 2 |
+        | 64 threads, own locks: cycles per second | not measured | 2,500 | 900 |
+
+        Where Rollcall loses:
+
+        - Free lock: median time to acquire. Rollcall election trails etcd
+        - One lock, 4 clients: turns per second. Rollcall election trails etcd
+        - One lock, 4 clients: least share of turns. Rollcall election trails etcd
+
+        Rounds:""");
+  }
+
+  @Test
+  void the_least_share_of_no_turns_is_zero() {
+    assertThat(new LockOutcome(6, List.of(), List.of(0L, 0L), List.of(), 0).leastSharePercent()).isZero();
+  }
+
+  @Test
+  void the_json_has_every_time_and_count_of_the_locks() throws IOException {
+    etcd.setLocks(new LockOutcome(6, List.of(11.5), List.of(3L, 4L), List.of(9L), 1));
+    JsonNode peers = new ObjectMapper().readTree(JsonReport.of(results)).get("peers");
+    assertThat(peers.at("/etcd/locks"))
+        .hasToString("{\"windowSeconds\":6.0,\"freeMillis\":[11.5],\"turns\":[3,4],\"cycles\":[9],\"overlaps\":1}");
+    assertThat(peers.at("/rollcall/locks").isNull()).isTrue();
+  }
 }

@@ -35,4 +35,9 @@ class PlanTest {
   void when_no_fault_is_requested_then_no_round_runs() {
     assertThat(plan(Scenario.IDLE, Optional.empty()).allowsRound(0, Duration.ZERO, Duration.ZERO)).isFalse();
   }
+
+  @Test
+  void locks_are_not_part_of_a_round() {
+    assertThat(plan(Scenario.LOCKS, Optional.empty()).faults()).isEmpty();
+  }
 }
