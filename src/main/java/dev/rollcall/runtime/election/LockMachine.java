@@ -113,6 +113,11 @@ public final class LockMachine<C> {
     return Optional.ofNullable(holder);
   }
 
+  /** Returns whether the holder was notified of a loss. */
+  public boolean isLost() {
+    return isLost;
+  }
+
   /** Returns the waiters in their order. */
   public Set<C> queue() {
     return Collections.unmodifiableSet(queue);

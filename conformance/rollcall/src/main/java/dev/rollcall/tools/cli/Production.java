@@ -8,10 +8,12 @@ import dev.rollcall.migration.ActorActions;
 import dev.rollcall.migration.TakeDueActor;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
+import dev.rollcall.runtime.election.LockMachine;
 import dev.rollcall.runtime.ownership.Transition;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.locks.LockImplementation;
 import dev.rollcall.tools.membership.FdbStores;
 import dev.rollcall.tools.membership.MembershipFactory;
 import dev.rollcall.tools.membership.ProductionMutants;
@@ -29,9 +31,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The systems that are verified: the protocol as shipped, its timing, and actors and elections on it, each with its
- * mutants.
- * Stateless.
+ * The systems that are verified: the protocol as shipped, its timing, and actors, elections and locks on it, each with
+ * its mutants. Stateless.
  */
 final class Production {
   /** Traces at a time on FoundationDB: they mostly wait for it. */
@@ -58,6 +59,7 @@ final class Production {
     byName.put("timing", new Implementation(new TimingFactory(),
         TimingMutants.all()));
     byName.put("ownership", new Implementation(new OwnershipFactory(), OwnershipMutants.all()));
+    byName.put("locks", LockImplementation.withMutants());
     return new Systems(byName);
   }
 
@@ -71,6 +73,7 @@ final class Production {
   static String code(String system, String action) {
     return switch (system) {
       case "ownership" -> Transition.class.getName() + ", at " + action;
+      case "locks" -> LockMachine.class.getName() + ", at " + action;
       case "timing" -> "one of those that the header of HeartbeatLease.tla lists";
       default -> actions().filter(each -> each.name().equals(action)).findFirst()
           .map(each -> each.getClass().getName())

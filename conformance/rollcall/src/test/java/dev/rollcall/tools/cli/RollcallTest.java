@@ -154,7 +154,7 @@ class RollcallTest {
   void aSpecOfASystemThatIsNotThereIsBadInput() {
     assertThat(run("explore", "Small", "--spec", door().directory())).isEqualTo(2);
     assertThat(err).startsWith("error: no implementation is named \"door\"")
-        .contains("[membership, migration, elections, timing, ownership]");
+        .contains("[membership, migration, elections, timing, ownership, locks]");
   }
 
   @Test

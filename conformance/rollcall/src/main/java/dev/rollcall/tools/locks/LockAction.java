@@ -1,0 +1,44 @@
+package dev.rollcall.tools.locks;
+
+import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.runtime.election.LockMachine;
+import dev.rollcall.runtime.election.LockMachine.Effect;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * An action of Locks, as a call of the machine.
+ *
+ * @param effects the kinds that the call may emit
+ * @param delivered maps an emitted effect to those that arrive; only mutants change any
+ */
+record LockAction(String name, Call call, List<Effect> effects, Function<Effect, Stream<Effect>> delivered) {
+  static final List<LockAction> ALL = List.of(
+      of("Request", LockMachine::request),
+      of("Try", LockMachine::tryOnce),
+      of("Ask", (machine, none) -> machine.ask()),
+      of("Busy", (machine, none) -> machine.busy(), Effect.BUSY),
+      of("Unavailable", (machine, none) -> machine.unavailable(), Effect.UNAVAILABLE),
+      of("Grant", (machine, none) -> machine.grant(), Effect.GRANTED, Effect.BUSY),
+      of("Withdraw", LockMachine::withdraw, Effect.WITHDRAWN),
+      of("Close", LockMachine::close, Effect.CLOSED),
+      of("Lose", (machine, none) -> {
+        // The runtime repeats this call until the holder closes.
+        machine.lose();
+        machine.lose();
+        return true;
+      }, Effect.LOST),
+      of("Stop", (machine, none) -> {
+        machine.stop();
+        return true;
+      }, Effect.STOPPED));
+
+  /** Takes the machine and the action's thread, which is null if it has none. */
+  interface Call extends BiPredicate<LockMachine<Value>, Value> {}
+
+  static LockAction of(String name, Call call, Effect... effects) {
+    return new LockAction(name, call, List.of(effects), Stream::of);
+  }
+}

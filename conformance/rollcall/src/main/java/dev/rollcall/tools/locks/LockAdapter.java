@@ -1,0 +1,218 @@
+package dev.rollcall.tools.locks;
+
+import dev.rollcall.conformance.explore.ClosedSystem;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepResult;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.conformance.trace.VariableMap;
+import dev.rollcall.runtime.election.LockMachine;
+import dev.rollcall.runtime.election.LockMachine.Effect;
+import dev.rollcall.tools.membership.TraceConstants;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A {@link LockMachine} under the names of Locks. {@code pc}, {@code told} and {@code fences} follow from its effects;
+ * {@code claim} and {@code stopped} are its environment. A state is restored by replaying its steps. Not thread-safe.
+ */
+final class LockAdapter implements ClosedSystem {
+  private static final VariableMap.Names NAMES = new VariableMap.Names(
+      List.of("pc", "queue", "trying", "asked", "holder", "told", "candidate", "claim", "fences", "stopped"));
+  private static final List<String> ENVIRONMENT = List.of("Elected", "Lose", "Vacate", "Stop", "Resume");
+  private static final Set<String> OF_A_THREAD = Set.of("Request", "Try", "Withdraw", "Close");
+  private static final Value IDLE = Value.of("idle");
+  private static final Value WAITING = Value.of("waiting");
+  private static final Value HOLDING = Value.of("holding");
+
+  private final Map<String, LockAction> actions = new LinkedHashMap<>();
+  private final List<Value> threads;
+  private Run run;
+
+  /** @param mutated replace the actions of their names */
+  record LockFactory(List<LockAction> mutated) implements ExplorableSystem.Factory {
+    @Override
+    public Set<String> variables() {
+      return Set.copyOf(NAMES.list());
+    }
+
+    @Override
+    public ExplorableSystem start(TraceHeader header, TraceState first) {
+      return new LockAdapter(mutated, new TraceConstants(header.constants()).names("Threads"));
+    }
+  }
+
+  private record Step(LockAction action, Value thread) {}
+
+  private record Snapshot(List<Step> steps, VariableMap variables, Object hidden, List<InvariantViolation> wrong) {}
+
+  LockAdapter(List<LockAction> mutated, List<String> threads) {
+    ENVIRONMENT.forEach(name -> actions.put(name, LockAction.of(name, (machine, none) -> true)));
+    Stream.concat(LockAction.ALL.stream(), mutated.stream()).forEach(action -> actions.put(action.name(), action));
+    this.threads = threads.stream().map(Value::of).toList();
+    this.run = new Run(this.threads);
+  }
+
+  /** The machine and its environment after some steps. */
+  private static final class Run {
+    final List<Step> steps = new ArrayList<>();
+    final List<Map.Entry<Value, Effect>> emitted = new ArrayList<>();
+    final LockMachine<Value> machine = new LockMachine<>((thread, effect) -> emitted.add(Map.entry(thread, effect)));
+    final List<InvariantViolation> wrong = new ArrayList<>();
+    final Map<Value, Value> pc = new HashMap<>();
+    final Set<Value> fences = new HashSet<>();
+    String claim = "free";
+    boolean told;
+    boolean stopped;
+
+    Run(List<Value> threads) {
+      threads.forEach(thread -> pc.put(thread, IDLE));
+    }
+
+    /** Returns whether the environment lets a step reach the machine. */
+    boolean allows(String action) {
+      return switch (action) {
+        case "Request", "Try" -> !stopped;
+        // Also without a term, where the machine must refuse by itself.
+        case "Grant" -> claim.equals("held") || machine.holder().isPresent() || machine.queue().isEmpty();
+        case "Elected" -> claim.equals("free") && machine.isCandidate() && machine.holder().isEmpty();
+        case "Lose" -> claim.equals("held");
+        case "Vacate" -> claim.equals("ending");
+        case "Resume" -> stopped;
+        default -> true;
+      };
+    }
+
+    boolean take(Step step) {
+      LockAction action = step.action();
+      boolean isTaken = action.call().test(machine, step.thread());
+      emitted.forEach(each -> action.delivered().apply(each.getValue())
+          .forEach(effect -> deliver(action, each.getKey(), effect)));
+      emitted.clear();
+      if (!isTaken) {
+        return false;
+      }
+      steps.add(step);
+      switch (action.name()) {
+        case "Request", "Try" -> pc.put(step.thread(), WAITING);
+        case "Elected" -> claim = "held";
+        case "Lose" -> endTerm();
+        case "Vacate" -> {
+          claim = "free";
+          fences.clear();
+        }
+        case "Stop" -> stopped = true;
+        case "Resume" -> stopped = false;
+        default -> {}
+      }
+      if (!machine.isCandidate()) {
+        endTerm();
+      }
+      return true;
+    }
+
+    void deliver(LockAction action, Value thread, Effect effect) {
+      Value expected = effect == Effect.LOST || effect == Effect.CLOSED ? HOLDING : WAITING;
+      if (!action.effects().contains(effect) || !expected.equals(pc.get(thread)) || (effect == Effect.LOST && told)) {
+        wrong.add(new InvariantViolation("EffectsMatchTheAction", action.name() + " emitted " + effect + " for "
+            + thread + ", which was " + pc.get(thread) + "; it may emit " + action.effects() + ", once per request"));
+      }
+      pc.put(thread, effect == Effect.GRANTED || effect == Effect.LOST ? HOLDING : IDLE);
+      if (effect == Effect.GRANTED) {
+        fences.add(thread);
+      } else if (effect == Effect.LOST) {
+        told = true;
+      } else if (effect == Effect.CLOSED) {
+        told = false;
+        endTerm();
+      }
+    }
+
+    void endTerm() {
+      claim = claim.equals("held") ? "ending" : claim;
+    }
+  }
+
+  @Override
+  public StepResult perform(String action, Map<String, Value> params) {
+    Value thread = params.get("t");
+    if (!actions.containsKey(action)) {
+      throw new UnknownActionException(action, actions.keySet());
+    } else if (OF_A_THREAD.contains(action) && !run.pc.containsKey(thread)) {
+      throw new BadParameterException(action, "t", "one of " + threads, thread == null ? "nothing" : thread);
+    } else if (!run.allows(action)) {
+      return StepResult.refused("ENVIRONMENT");
+    }
+    return run.take(new Step(actions.get(action), thread)) ? StepResult.performed() : StepResult.refused("MACHINE");
+  }
+
+  @Override
+  public VariableMap project() {
+    LockMachine<Value> machine = run.machine;
+    return new VariableMap(NAMES, new Value[] {Value.funOf(run.pc), Value.seqOf(List.copyOf(machine.queue())),
+        Value.setOf(machine.trying()), Value.setOf(machine.asked()), machine.holder().orElse(Value.of("Nobody")),
+        Value.of(run.told), Value.of(machine.isCandidate()), Value.of(run.claim), Value.setOf(run.fences),
+        Value.of(run.stopped)});
+  }
+
+  @Override
+  public List<InvariantViolation> violatedInvariants() {
+    return List.copyOf(run.wrong);
+  }
+
+  @Override
+  public List<ActionInstance> instances() {
+    return actions.keySet().stream().filter(name -> !ENVIRONMENT.contains(name)).flatMap(this::instancesOf).toList();
+  }
+
+  @Override
+  public List<ActionInstance> environment() {
+    return ENVIRONMENT.stream().flatMap(this::instancesOf).toList();
+  }
+
+  private Stream<ActionInstance> instancesOf(String action) {
+    return OF_A_THREAD.contains(action) ? threads.stream().map(t -> new ActionInstance(action, Map.of("t", t)))
+        : Stream.of(new ActionInstance(action, Map.of()));
+  }
+
+  @Override
+  public boolean isPossible(ActionInstance ofEnvironment) {
+    return run.allows(ofEnvironment.action());
+  }
+
+  @Override
+  public List<String> constraints() {
+    return List.of();
+  }
+
+  @Override
+  public boolean satisfies(String constraint) {
+    throw new IllegalArgumentException("the models of Locks have no constraint, but got " + constraint);
+  }
+
+  @Override
+  public Object hiddenState() {
+    return Map.of("isLost", run.machine.isLost());
+  }
+
+  @Override
+  public Object snapshot() {
+    return new Snapshot(List.copyOf(run.steps), project(), hiddenState(), violatedInvariants());
+  }
+
+  @Override
+  public void restore(Object snapshot) {
+    run = new Run(threads);
+    ((Snapshot) snapshot).steps().forEach(run::take);
+  }
+}

@@ -1,0 +1,46 @@
+package dev.rollcall.tools.locks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.BadParameterException;
+import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.trace.Value;
+import dev.rollcall.conformance.verify.MutantStage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The checks of locks can fail. */
+class LockAdapterTest {
+  private static final Path SPECS = Path.of("..", "..", "tla");
+
+  @Test
+  void the_machine_conforms_and_each_of_its_mutants_is_killed() throws IOException, InterruptedException {
+    assertThat(MutantStage.run(SPECS, "locks", LockImplementation.withMutants(), List.of(), 1, Progress.NONE))
+        .isNotEmpty().allMatch(Verdict.MutantRow::killed);
+  }
+
+  @Test
+  void each_property_has_a_mutant_of_the_specification() {
+    Manifest manifest = Manifest.read(SPECS);
+    assertThat(manifest.models().stream().filter(model -> model.system().equals("locks"))
+        .flatMap(model -> model.config(SPECS).properties().stream()))
+        .isNotEmpty().isSubsetOf(manifest.mutants().stream().map(Manifest.Mutant::violates).toList());
+  }
+
+  @Test
+  void an_unknown_action_or_thread_is_rejected() {
+    try (LockAdapter lock = new LockAdapter(List.of(), List.of("t1"))) {
+      assertThatThrownBy(() -> lock.perform("Unlock", Map.of())).isInstanceOf(UnknownActionException.class);
+      assertThatThrownBy(() -> lock.perform("Try", Map.of())).isInstanceOf(BadParameterException.class);
+      assertThatThrownBy(() -> lock.perform("Try", Map.of("t", Value.of("t2"))))
+          .isInstanceOf(BadParameterException.class);
+    }
+  }
+}
