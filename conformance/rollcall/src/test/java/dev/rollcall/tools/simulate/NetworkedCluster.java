@@ -142,6 +142,7 @@ final class NetworkedCluster implements AutoCloseable {
     private final DelayedStore link = new DelayedStore(store, () -> latency, this);
     private final Executor own = pool(1);
     private long appointment;
+    private long timerAppointment;
     private boolean isDead;
 
     Member(NodeId node) {
@@ -159,7 +160,7 @@ final class NetworkedCluster implements AutoCloseable {
       MemberEnvironment environment = new MemberEnvironment(listener, ActorListener.SILENT, this, pool(1),
           Optional.empty(), callbacks, workers, pool(THREADS_OF_A_POOL), pool(THREADS_OF_A_POOL), workers,
           tries -> tries < 10, PeerProbes.NONE, placement, true, () -> CompletableFuture.completedFuture(null),
-          random::nextDouble, () -> runIn(0), () -> runIn(0)).withFactory((actor, fence) -> {
+          random::nextDouble, () -> runIn(0), () -> runTimersIn(0)).withFactory((actor, fence) -> {
             open.add(actor);
             return () -> open.remove(actor);
           }, callbacks, callbacks);
@@ -191,6 +192,16 @@ final class NetworkedCluster implements AutoCloseable {
           runIn(wait);
         }
       }));
+    }
+
+    private void runTimersIn(long nanos) {
+      long mine = ++timerAppointment;
+      after(nanos, () -> {
+        long wait = mine == timerAppointment && !isDead ? driver.runTimers() : Long.MAX_VALUE;
+        if (mine == timerAppointment && wait != Long.MAX_VALUE) {
+          runTimersIn(wait);
+        }
+      });
     }
 
     /** Makes a request on the member's thread. */

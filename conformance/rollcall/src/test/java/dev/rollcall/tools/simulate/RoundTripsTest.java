@@ -216,6 +216,21 @@ class RoundTripsTest {
   }
 
   @Test
+  void a_member_that_waits_for_many_names_reads_which_one_is_free() throws IOException {
+    start(2);
+    List<CompletableFuture<ClusterLock.Held>> requests = new ArrayList<>();
+    for (Member member : cluster.members) {
+      IntStream.range(0, 100).forEach(i -> requests.add(member.driver.lock("row-" + i).acquireAsync()));
+      cluster.pass(LEASE);
+    }
+
+    holds("hand-over to a member that waits for more than eight names", median(i -> {
+      requests.get(i).join().close();
+      return requests.get(100 + i);
+    }), 7);
+  }
+
+  @Test
   void a_member_runs_no_transaction_for_the_locks_of_others() {
     start(3);
     cluster.members.forEach(member -> member.driver.election("reports").campaign());
