@@ -60,6 +60,7 @@ final class Torture implements AutoCloseable {
       () -> members.stream().map(TortureMember::member).toList(), actors, TortureElections.ALL, log::wrong);
   private final WholeCluster whole = new WholeCluster(members, actors, store, new Keys(NAME));
   private final TortureUsers users = new TortureUsers(members, actors, store, log);
+  private final TortureLocks locks = new TortureLocks(members, log);
   private final ClusterObserver observer;
   private volatile boolean calm;
   private int started;
@@ -92,6 +93,14 @@ final class Torture implements AutoCloseable {
     await(whole::missing);
   }
 
+  String locksInUse() {
+    return locks.missing(store, new Keys(NAME));
+  }
+
+  List<TortureMember> members() {
+    return List.copyOf(members);
+  }
+
   TortureMember primary() {
     return members.stream().filter(member -> member.member().isPrimary()).findFirst().orElseThrow();
   }
@@ -99,7 +108,9 @@ final class Torture implements AutoCloseable {
   /** Makes trouble for so long, and longer where some kind of it has not come up; or until something is wrong. */
   void run(Duration time) {
     nodes().forEach(this::start);
-    users.start(new Random(random.nextLong()));
+    Random ofUsers = new Random(random.nextLong());
+    users.start(ofUsers);
+    locks.start(ofUsers);
     long began = System.nanoTime();
     for (long past = 0; past < time.toNanos() || !log.missing().isEmpty() && past < time.plus(LONGER).toNanos(); past =
         System.nanoTime() - began) {
@@ -145,7 +156,7 @@ final class Torture implements AutoCloseable {
         log.count(Trouble.RESIGNED);
         member.asked("resign", member.member().resign());
       });
-      default -> {}
+      default -> locks.interrupt(steps);
     }
   }
 
@@ -234,6 +245,7 @@ final class Torture implements AutoCloseable {
     calm = true;
     members.forEach(TortureMember::heal);
     users.close();
+    locks.stop();
     List.copyOf(members).stream().filter(TortureMember::isVanishing).forEach(member -> close(member, Trouble.CRASHED));
     for (TortureMember member : members) {
       if (processesOf(member.node()) > 1) {
@@ -252,6 +264,7 @@ final class Torture implements AutoCloseable {
       return whole.missing();
     });
     await(() -> TortureElections.missing(members));
+    await(this::locksInUse);
     await(() -> whole.unknownTo(observer));
     recovery = Duration.ofNanos(System.nanoTime() - began);
     members.forEach(member -> await(() -> whole.complaints(member)));
@@ -281,6 +294,7 @@ final class Torture implements AutoCloseable {
     calm = true;
     members.forEach(TortureMember::heal);
     users.close();
+    locks.close();
     members.forEach(member -> close(member, Trouble.CRASHED));
     observer.close();
     sampler.close();

@@ -3,6 +3,7 @@ package dev.rollcall.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ClusterLock;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.PrimaryInfo;
@@ -10,13 +11,16 @@ import dev.rollcall.runtime.FencedWrites.Write;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
+import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** {@link TortureTest} would notice: each of its checks is shown what it must not let pass. */
@@ -53,6 +57,36 @@ class TortureControlTest {
       torture.primary().asked("join", unknown);
       assertThat(torture.log().findings()).singleElement().asString().contains("join ended with");
     }
+  }
+
+  @Test
+  void a_lock_or_a_queue_entry_that_is_left_behind_is_found() {
+    try (Torture torture = new Torture(1)) {
+      torture.startCalmly(3);
+      assertThat(torture.locksInUse()).isEmpty();
+
+      torture.members().forEach(process -> process.member().lock("a").acquireAsync());
+
+      Await.until(torture::locksInUse, () -> torture.locksInUse().matches(".* holds a.* queues for a.*"));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"t1, 2, two unclosed holders", "t2, 2, 1 of the lock a: claimed by t1", "t2, 1, but claimed by t2",
+      "t2, 2, held after it was closed"})
+  void a_lock_that_is_always_held_is_found(String second, long term, String finding) {
+    TortureLog log = new TortureLog();
+    try (TortureLocks locks = new TortureLocks(List.of(), log)) {
+      locks.hold("t1", "a", alwaysHeld(1), () -> locks.hold(second, "a", alwaysHeld(term), () -> {}));
+    }
+
+    assertThat(log.findings()).anyMatch(each -> each.contains(finding));
+  }
+
+  private static ClusterLock.Held alwaysHeld(long term) {
+    Class<ClusterLock.Held> type = ClusterLock.Held.class;
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+        (proxy, method, arguments) -> Map.of("term", term, "isHeld", true).get(method.getName())));
   }
 
   private static boolean isSeen(Torture torture, String what) {
