@@ -14,9 +14,9 @@ import picocli.CommandLine.Option;
     description = {
         "Tests the thread interleavings of two members.",
         "",
-        "Explores the orders in which the threads of two members can run, with one actor or election, and checks "
-            + "what their applications observe. It controls the next task, the application's calls, the outcomes of "
-            + "commits, and delays.",
+        "Explores the orders in which the threads of two members can run, with one actor, election or lock, and "
+            + "checks what their applications observe. It controls the next task, the application's calls, the "
+            + "outcomes of commits, and delays.",
         "",
         "It first tries all runs within the bounds, and then longer random runs. A failing run is minimized and "
             + "printed."},

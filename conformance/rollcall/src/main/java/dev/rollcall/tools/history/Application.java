@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -99,6 +100,10 @@ public final class Application implements ActorListener, MembershipListener {
 
   public NodeId node() {
     return source.node();
+  }
+
+  Source source() {
+    return source;
   }
 
   /** Notices an expiry of the lease or of a drain. Reads nothing from the store. */
@@ -280,6 +285,12 @@ public final class Application implements ActorListener, MembershipListener {
     }
     activated(actor, fence.token());
     return () -> deactivated(actor, fence.token());
+  }
+
+  /** Records work that has no callbacks, as under a lock, and returns what records its end. */
+  Runnable beginWork(Name name, int worker, long epoch) {
+    List.of(Stage.STARTS, Stage.STARTED).forEach(stage -> record(name, worker, stage, epoch));
+    return () -> List.of(Stage.STOPS, Stage.STOPPED).forEach(stage -> record(name, worker, stage, epoch));
   }
 
   private void callback(Name name, int worker, long epoch, Stage begin, Stage returned, Stage thrown) {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The events of all applications of one cluster, in one order, checked as they come. Thread-safe. Its lock also guards
@@ -35,6 +36,15 @@ public final class History {
   /** Has each violation of safety reported with the event that shows it, and again with each later one. */
   public synchronized void onViolation(BiConsumer<Property, String> report) {
     onViolation = report;
+  }
+
+  synchronized void require(boolean holds, Property property, Supplier<String> otherwise) {
+    checker.findings.require(holds, property, otherwise);
+    checker.violations().forEach(onViolation);
+  }
+
+  synchronized void alsoAtRest(BiConsumer<HistoryChecker, HistoryChecker.Findings> check) {
+    checker.checksAtRest.add(check);
   }
 
   synchronized void add(Sampler sampler) {

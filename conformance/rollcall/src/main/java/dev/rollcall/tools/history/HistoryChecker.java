@@ -1,5 +1,6 @@
 package dev.rollcall.tools.history;
 
+import dev.rollcall.NodeId;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.history.Event.Drained;
 import dev.rollcall.tools.history.Event.Fact;
@@ -7,13 +8,16 @@ import dev.rollcall.tools.history.Event.Happened;
 import dev.rollcall.tools.history.Event.Seen;
 import dev.rollcall.tools.history.Event.Source;
 import dev.rollcall.tools.history.Event.Stage;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -24,6 +28,8 @@ import java.util.function.Supplier;
  * late reading cannot cause a false alarm.
  */
 public final class HistoryChecker {
+  final Findings findings = new Findings();
+  final List<BiConsumer<HistoryChecker, Findings>> checksAtRest = new ArrayList<>();
   private final Map<Source, Member> members = new LinkedHashMap<>();
   private final Map<Name, PlacementRecord> stored = new LinkedHashMap<>();
   private final Map<Worker, Work> works = new LinkedHashMap<>();
@@ -33,7 +39,6 @@ public final class HistoryChecker {
   private final Map<Term, Source> starters = new HashMap<>();
   private final Set<Drained> drained = new HashSet<>();
   private final RequestChecker requests = new RequestChecker(this);
-  private final Findings findings = new Findings();
   private int position;
 
   /** The first violation of each property. */
@@ -247,6 +252,7 @@ public final class HistoryChecker {
           () -> name + " is " + Event.describe(placement) + ", but does not run");
     });
     requests.atRest(atRest);
+    checksAtRest.forEach(check -> check.accept(this, atRest));
     return atRest.found;
   }
 
@@ -257,6 +263,10 @@ public final class HistoryChecker {
 
   Member member(Source source) {
     return members.computeIfAbsent(source, any -> new Member());
+  }
+
+  boolean isActive(NodeId node) {
+    return members.keySet().stream().anyMatch(source -> source.node().equals(node) && member(source).isActive());
   }
 
   long runs(Source source, Name name) {

@@ -24,7 +24,9 @@ public enum Property {
   LAST_REQUEST_WINS,
   FUTURES_COMPLETE,
   /** By {@code leaseLost}, which alternates with {@code leaseRegained}. */
-  EVERY_EXPIRY_IS_REPORTED;
+  EVERY_EXPIRY_IS_REPORTED,
+  /** A lock has at most one holder with {@code isHeld}, and at each member at most one that is not closed. */
+  SINGLE_HOLDER;
 
   @Override
   public String toString() {

@@ -18,6 +18,7 @@ import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.History;
 import dev.rollcall.tools.history.Host;
+import dev.rollcall.tools.history.LockHistory;
 import dev.rollcall.tools.history.Name;
 import dev.rollcall.tools.history.Property;
 import dev.rollcall.tools.interleave.Chooser.Point;
@@ -41,8 +42,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * One run: two real members, one actor or election, and the calls and faults that can be chosen. Afterwards the members
- * come to rest, and the history must have all properties. Runs once; not thread-safe.
+ * One run: two real members, one actor, election or lock, and the calls and faults that can be chosen. Afterwards the
+ * members come to rest, and the history must have all properties. Runs once; not thread-safe.
  */
 final class Interleaving {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
@@ -51,6 +52,8 @@ final class Interleaving {
   private static final Duration STEP = Duration.ofSeconds(2);
   private static final Duration LONGEST_REST = Duration.ofMinutes(3);
   private static final int MOST_TRIES = 2;
+  /** This setup has a free lock. In the next one n1 holds it and n2 waits, and in the last one n1 waits for n2. */
+  private static final int FREE_LOCK = 6;
   private static final String LOOP = "member's thread";
   private static final String TIMER = "timer";
   private static final Keys KEYS = new Keys("interleave");
@@ -64,8 +67,10 @@ final class Interleaving {
   private final boolean tells;
   private final Scheduler scheduler;
   private final History history;
+  private final LockHistory locks;
   private final Map<Name, PlacementRecord> placements = new HashMap<>();
   private MemorySnapshot contents;
+  private boolean isOver;
 
   /** @param tells whether the log is wanted, which takes time */
   Interleaving(Chooser chooser, Build build, boolean tells) {
@@ -73,6 +78,7 @@ final class Interleaving {
     this.build = build;
     this.tells = tells;
     this.history = new History(this::stored, event -> log(() -> "  " + event));
+    this.locks = new LockHistory(history, store::snapshot, KEYS, line -> log(() -> "  " + line));
     this.scheduler = new Scheduler(chooser, this::log, history::look);
   }
 
@@ -97,8 +103,7 @@ final class Interleaving {
 
   /** Returns the violations. */
   Map<Property, String> run() {
-    int setup = chooser.choose(new Point(Kind.SETUP, 0, 0, 5));
-    boolean isHeld = setup % 2 != 0;
+    int setup = chooser.choose(new Point(Kind.SETUP, 0, 0, FREE_LOCK + 2));
     boolean isSerial = setup < 2;
     Name name = setup < 4 ? Name.actor("actor") : Name.election("election");
     Member first = new Member(NodeId.of("n1"), isSerial);
@@ -109,6 +114,31 @@ final class Interleaving {
     }
     lines.clear();
     log(() -> "* n1 and n2 have joined" + (name.isElection() || isSerial ? "" : ", with executors for actors"));
+    if (setup < FREE_LOCK) {
+      prepare(name, setup % 2 != 0, first, second);
+      offerCalls(name, first, second);
+    } else {
+      if (setup > FREE_LOCK) {
+        for (Member member : setup == FREE_LOCK + 1 ? List.of(first, second) : List.of(second, first)) {
+          member.requestLock(false);
+          scheduler.pass(CONFIG.longestBackoff(), task -> false);
+        }
+      }
+      first.offerLock();
+      second.offerLock();
+    }
+    scheduler.offerCall("n1 leaves", () -> first.request(first::leave));
+    scheduler.offerCall("n1 joins", () -> first.request(first::join));
+    scheduler.offerCall("n1 closes", () -> first.request(first::close));
+    offerDelays(first.node);
+    scheduler.explore();
+    log(() -> "* all faults end");
+    isOver = true;
+    locks.open().stream().filter(LockHistory.Request::isGranted).forEach(LockHistory.Request::end);
+    return rest();
+  }
+
+  private void prepare(Name name, boolean isHeld, Member first, Member second) {
     if (name.isElection()) {
       first.application.listen(name);
       second.application.listen(name);
@@ -120,11 +150,6 @@ final class Interleaving {
       second.application.call(name.isElection() ? Method.CAMPAIGN : Method.LOCATE, name, first.node);
       scheduler.pass(CONFIG.longestBackoff(), task -> false);
     }
-    offerCalls(name, first, second);
-    offerDelays(first.node);
-    scheduler.explore();
-    log(() -> "* all faults end");
-    return rest();
   }
 
   private void offerCalls(Name name, Member first, Member second) {
@@ -138,9 +163,6 @@ final class Interleaving {
     }
     scheduler.offerCall("n1 cancels its latest future",
         () -> first.application.latest().ifPresent(request -> request.future().cancel(false)));
-    scheduler.offerCall("n1 leaves", () -> first.request(first::leave));
-    scheduler.offerCall("n1 joins", () -> first.request(first::join));
-    scheduler.offerCall("n1 closes", () -> first.request(first::close));
   }
 
   private void offerDelays(NodeId node) {
@@ -218,6 +240,21 @@ final class Interleaving {
         scheduler.offerCall(node + " calls " + method.name().toLowerCase(Locale.ROOT),
             () -> application.call(method, name, other.node));
       }
+    }
+
+    void offerLock() {
+      scheduler.offerCall(node + " requests the lock", () -> requestLock(false));
+      scheduler.offerCall(node + " tries the lock", () -> requestLock(true));
+      scheduler.offerCall(node + " closes or cancels its oldest request", () -> locks.open().stream()
+          .filter(request -> request.isOf(application)).findFirst().ifPresent(LockHistory.Request::end));
+    }
+
+    void requestLock(boolean onlyTries) {
+      locks.request(application, driver.lock("a"), onlyTries, granted -> {
+        if (isOver) {
+          granted.end();
+        }
+      });
     }
 
     /** Only one thread at a time may use the driver. */

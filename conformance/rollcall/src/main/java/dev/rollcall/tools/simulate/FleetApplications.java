@@ -7,6 +7,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Event.Method;
 import dev.rollcall.tools.history.History;
+import dev.rollcall.tools.history.LockHistory;
 import dev.rollcall.tools.history.Name;
 import dev.rollcall.tools.history.Property;
 import dev.rollcall.tools.simulate.Schedule.Entry;
@@ -40,6 +41,9 @@ final class FleetApplications {
       Method.PLACE, Method.MOVE, Method.LOCATE);
   private static final List<Method> ON_ELECTIONS =
       List.of(Method.CAMPAIGN, Method.SERVE, Method.RESIGN, Method.LEADER);
+  private static final List<String> LOCKS = List.of("a", "a", "a", "b");
+  /** Longer than the default lease. */
+  private static final long LONGEST_HOLD_NANOS = Duration.ofSeconds(30).toNanos();
   private static final int BATCH = 12;
   private static final long LONGEST_GAP_NANOS = Duration.ofSeconds(2).toNanos();
   /** Callbacks that call the member cause more callbacks. Without a pause, virtual time might never pass. */
@@ -48,6 +52,7 @@ final class FleetApplications {
   private final Fleet fleet;
   private final SplittableRandom random;
   private final History history;
+  private final LockHistory locks;
   private final Map<NodeId, Map<ScheduledAction, Entry>> faults = new HashMap<>();
   /** What ends each sleep of a callback. */
   private final Set<Runnable> sleepers = new LinkedHashSet<>();
@@ -59,6 +64,7 @@ final class FleetApplications {
     this.fleet = fleet;
     this.random = new SplittableRandom(seed).split();
     this.history = new History(name -> name.read(fleet.store().snapshot(), fleet.keys()), event -> {});
+    this.locks = new LockHistory(history, fleet.store()::snapshot, fleet.keys(), line -> {});
     history.onViolation(this::violated);
   }
 
@@ -117,6 +123,34 @@ final class FleetApplications {
     isOver = true;
     faults.clear();
     List.copyOf(sleepers).forEach(Runnable::run);
+    locks.open().stream().filter(LockHistory.Request::isGranted).forEach(LockHistory.Request::end);
+  }
+
+  /** Has random processes request locks soon. Some only try, and some give up. */
+  void contend(int requests) {
+    List<FleetMember> running = fleet.members().stream().filter(FleetMember::isRunning).toList();
+    for (int left = requests; left > 0; left--) {
+      SimulatedProcess process = pick(running).simulated();
+      afterAWhile(process, () -> {
+        if (!isOver) {
+          LockHistory.Request request = locks.request(process.application(), process.driver().lock(pick(LOCKS)),
+              random.nextInt(4) == 0, granted -> afterAWhile(process, granted::end));
+          if (random.nextInt(3) == 0) {
+            afterAWhile(process, request::end);
+          }
+        }
+      });
+    }
+  }
+
+  /** The delays span four orders of magnitude, so that they race with round trips as well as with leases. */
+  private void afterAWhile(SimulatedProcess process, Runnable task) {
+    long delay = isOver ? 0 : random.nextLong(LONGEST_HOLD_NANOS >> random.nextInt(14));
+    fleet.time().at(fleet.time().nowNanos() + delay, () -> process.inBackground(task));
+  }
+
+  int openLockRequests() {
+    return locks.open().size();
   }
 
   /** Has a process make calls, half of them right after the one before and about the same name. */

@@ -1,6 +1,7 @@
 package dev.rollcall.tools.simulate;
 
 import dev.rollcall.Actors;
+import dev.rollcall.ClusterLock;
 import dev.rollcall.Election;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.MemberSettings;
@@ -43,6 +44,11 @@ public interface MemberBuild {
     /** @throws UnsupportedOperationException if the build has no elections */
     default Election election(String name) {
       throw new UnsupportedOperationException("a build without elections");
+    }
+
+    /** @throws UnsupportedOperationException if the build has no locks */
+    default ClusterLock lock(String name) {
+      throw new UnsupportedOperationException("a build without locks");
     }
 
     @Override
@@ -93,6 +99,11 @@ public interface MemberBuild {
         @Override
         public Election election(String name) {
           return driver.election(name);
+        }
+
+        @Override
+        public ClusterLock lock(String name) {
+          return driver.lock(name);
         }
 
         @Override

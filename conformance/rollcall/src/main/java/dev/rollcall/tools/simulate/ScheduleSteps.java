@@ -64,6 +64,7 @@ public final class ScheduleSteps {
       case CALL_API -> each(entry, FleetMember::isRunning, member -> {
         SimulatedProcess process = member.simulated();
         process.inBackground(() -> applications().call(process, (int) entry.number()));
+        applications().contend((int) entry.number());
       });
       case SLOW_CALLBACKS, FAIL_CALLBACKS, REENTER_CALLBACKS ->
           each(entry, member -> true, member -> applications().harm(member, entry));

@@ -41,6 +41,7 @@ public final class Simulation {
   private static final int CHECKS_BETWEEN = 500;
   /** The round trips for which actors may be stopped while members move them for balance. */
   private static final int MOVE_TRIPS = 40;
+  private static final int HAND_OVER_TRIPS = 10;
 
   private final Schedule schedule;
   private final MembershipConfig config;
@@ -235,9 +236,10 @@ public final class Simulation {
         : new SimulationResult.Recovery(bound.plus(settings.rejoinDelay()), recovery.took(), recovery.lacked());
   }
 
-  /** A cluster that has recovered may be in the middle of moving an actor for balance. */
+  /** A cluster that has recovered may be in the middle of moving an actor for balance, or of serving a queue. */
   private Collection<Violation> awaitRest(FleetApplications applications) {
-    long most = 4 + schedule.slowestTrip().multipliedBy(MOVE_TRIPS).dividedBy(settings.pollInterval());
+    long trips = MOVE_TRIPS + (long) HAND_OVER_TRIPS * applications.openLockRequests();
+    long most = 4 + schedule.slowestTrip().multipliedBy(trips).dividedBy(settings.pollInterval());
     for (long polls = 0; polls < most && !applications.isAtRest(); polls++) {
       time.pass(settings.pollInterval());
     }

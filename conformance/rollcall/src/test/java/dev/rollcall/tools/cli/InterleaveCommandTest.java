@@ -10,7 +10,7 @@ class InterleaveCommandTest {
     CommandRun run = CommandRun.of("interleave", "--calls", "0", "--deviations", "0", "--seeds", "3");
 
     assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
-    assertThat(run.out()).contains("ok   0 of 9 runs failed; 6 are all with --calls 0 --deviations 0");
+    assertThat(run.out()).contains("ok   0 of 12 runs failed; 9 are all with --calls 0 --deviations 0");
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The interleavings of real members, within bounds that take seconds. {@code rollcall interleave} has larger ones. */
@@ -82,6 +83,16 @@ class InterleavingsTest {
     Choices printed = Choices.parse(run.choices().toString());
     assertThat(new Interleavings(InterleavingsTest::stoppingLater).replay(printed)).isEqualTo(run);
     assertThat(interleavings.replay(printed).violations()).as("without the race").isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0:7, n1, n2", "0:8, n2, n1"})
+  void when_a_run_ends_then_the_holder_closes_the_lock_and_the_waiter_gets_it(String setup, String from, String to) {
+    Interleavings.Replay run = interleavings.replay(Choices.parse(setup));
+
+    assertThat(String.join("\n", run.lines())).containsSubsequence(from + " #", "granted term 1", "all faults end",
+        "closes", to + " #", "granted term 2", "closes");
+    assertThat(run.violations()).isEmpty();
   }
 
   @ParameterizedTest

@@ -15,7 +15,9 @@ import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.MemberEnvironment;
 import dev.rollcall.tools.simulate.Schedule.Entry;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,21 @@ class FleetApplicationsTest {
     simulation.fleet().installed((node, time) -> silent);
 
     assertThat(simulation.run().broken()).containsExactly("EveryExpiryIsReported");
+  }
+
+  @Test
+  void when_a_member_grants_locks_that_the_store_places_elsewhere_then_the_simulation_fails() {
+    Simulation simulation = simulation(at(5, ScheduledAction.CALL_API, 10));
+    List<MemberBuild.Driver> drivers = new ArrayList<>();
+    simulation.fleet().installed((node, time) -> (context, settings, all) -> {
+      MemberBuild.Driver driver = MemberActions.STANDARD.start(context, settings, all);
+      drivers.add(driver);
+      return (MemberBuild.Driver) Proxy.newProxyInstance(getClass().getClassLoader(),
+          new Class<?>[] {MemberBuild.Driver.class}, (proxy, method, arguments) -> method.invoke(
+              method.getName().equals("lock") ? drivers.get(0) : driver, arguments));
+    });
+
+    assertThat(simulation.run().broken()).contains("WorksOnlyWhilePlaced");
   }
 
   /** All members lose their leases for a while, and keep their actors. */

@@ -1,0 +1,141 @@
+package dev.rollcall.tools.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ClusterLock;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.simulate.Fleet;
+import dev.rollcall.tools.simulate.FleetMember;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each check of locks is shown a history that violates it. */
+class LockHistoryTest {
+  private static final Keys KEYS = new Keys(Fleet.CLUSTER);
+  private static final MemberSettings SETTINGS = MemberSettings.of(MembershipConfig.DEFAULT);
+
+  private final MemoryStore store = Fleet.newStore();
+  private final Fleet fleet = new Fleet(store, MembershipConfig.DEFAULT, SETTINGS, Fleet.Listener.SILENT, 1);
+  private final History history = new History(name -> name.read(store.snapshot(), KEYS), event -> {});
+  private final LockHistory locks = new LockHistory(history, store::snapshot, KEYS, line -> {});
+  private final User first = new User();
+  private final User second = new User();
+
+  private final class User {
+    private final FleetMember member = fleet.add();
+    private final Application application = new Application(history, member.node(), true, true, (of, name, is) -> {});
+
+    User() {
+      member.start();
+      application.attach(new Host(member.driver().actors(), member.driver()::election, fleet.time()::nowNanos,
+          () -> member.process().lease().leftNanos(member.reading()), SETTINGS.drainTimeout()));
+      settle();
+    }
+
+    /** The history does not know of this request. */
+    CompletableFuture<ClusterLock.Held> acquire() {
+      CompletableFuture<ClusterLock.Held> future = member.driver().lock("a").acquireAsync();
+      settle();
+      return future;
+    }
+
+    LockHistory.Request receives(CompletableFuture<ClusterLock.Held> answer) {
+      return locks.request(application, stub(ClusterLock.class, Map.of("name", "a", "acquireAsync", answer)), false,
+          granted -> {});
+    }
+
+    LockHistory.Request receives(long term, boolean isHeld) {
+      return receives(
+          CompletableFuture.completedFuture(stub(ClusterLock.Held.class, Map.of("term", term, "isHeld", isHeld))));
+    }
+  }
+
+  private static <T> T stub(Class<T> type, Map<String, Object> answers) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type},
+        (proxy, method, arguments) -> answers.get(method.getName())));
+  }
+
+  private void settle() {
+    fleet.time().pass(Duration.ofSeconds(1));
+  }
+
+  @Test
+  void a_hand_over_violates_nothing() {
+    LockHistory.Request holder = first.receives(first.acquire());
+    LockHistory.Request waiter = second.receives(second.acquire());
+    holder.end();
+    settle();
+    waiter.end();
+    settle();
+
+    assertThat(waiter.isGranted()).isTrue();
+    assertThat(history.violationsAtRest()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true, true", "false, false, false", "true, false, true"})
+  void a_second_holder_is_allowed_only_at_another_member_and_after_the_loss(
+      boolean isSameMember, boolean isFirstHeld, boolean isViolation) {
+    first.receives(1, isFirstHeld);
+    (isSameMember ? first : second).receives(2, true);
+
+    assertThat(history.violations().containsKey(Property.SINGLE_HOLDER)).isEqualTo(isViolation);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void a_term_that_does_not_increase_is_found(long term) {
+    first.receives(2, false).end();
+    second.receives(term, false);
+
+    assertThat(history.violations()).containsOnlyKeys(Property.EPOCHS_RISE);
+  }
+
+  @Test
+  void a_release_before_the_holder_has_closed_is_found() {
+    CompletableFuture<ClusterLock.Held> held = first.acquire();
+    first.receives(held);
+    held.join().close();
+    settle();
+    history.look();
+
+    assertThat(history.violations()).containsOnlyKeys(Property.WORKS_ONLY_WHILE_PLACED);
+  }
+
+  @Test
+  void a_request_that_never_ends_or_fails_in_an_undocumented_way_is_found() {
+    CompletableFuture<ClusterLock.Held> answer = new CompletableFuture<>();
+    first.receives(answer);
+    assertThat(history.violationsAtRest()).containsOnlyKeys(Property.FUTURES_COMPLETE);
+
+    answer.completeExceptionally(new StoreUnavailableException("only a try may fail so"));
+    assertThat(history.violationsAtRest()).containsOnlyKeys(Property.FUTURES_TELL_THE_TRUTH);
+  }
+
+  @Test
+  void a_lock_that_outlasts_its_cancelled_request_is_found() {
+    first.receives(new CompletableFuture<>()).end();
+    first.acquire();
+
+    assertThat(history.violationsAtRest().get(Property.NOTHING_LEFT_BEHIND)).contains("still placed at n1");
+  }
+
+  @Test
+  void a_queue_entry_that_outlasts_its_cancelled_request_is_found() {
+    first.acquire();
+    first.application.closed();
+    second.receives(second.acquire().copy()).end();
+
+    assertThat(history.violationsAtRest().get(Property.NOTHING_LEFT_BEHIND)).contains("n2", "still in the queue");
+  }
+}
