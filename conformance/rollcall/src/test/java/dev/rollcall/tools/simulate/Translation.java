@@ -31,6 +31,8 @@ import java.util.function.UnaryOperator;
  */
 final class Translation {
   static final String ROOT = "dev.rollcall.";
+  /** The names that methods have in earlier builds. */
+  private static final Map<String, String> RENAMED = Map.of("acquireAsync", "request");
 
   private final ClassLoader target;
   private final Map<String, UnaryOperator<Object>> special;
@@ -179,7 +181,7 @@ final class Translation {
     @Override
     public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
       Optional<Method> found = methods.computeIfAbsent(new Call(object.getClass(), method), call -> Optional.ofNullable(
-          method(call.of, method.getName(), method.getParameterCount())));
+          method(call.of, RENAMED.getOrDefault(method.getName(), method.getName()), method.getParameterCount())));
       if (found.isEmpty()) {
         return InvocationHandler.invokeDefault(proxy, method, arguments);
       }

@@ -13,6 +13,7 @@ import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.NodeStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.memory.MemoryStore;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(600)
 class UpgradeTest {
   private static final int SEEDS = 60;
+  private static final Duration ROUND_TRIP = Duration.ofMillis(2);
   private static final EarlierBuild FIRST = new EarlierBuild("e7b0a50f");
 
   /** The doctor of any build. */
@@ -138,5 +140,42 @@ class UpgradeTest {
     }
     assertThat(cluster.steps).doesNotContainKeys("MarkNodeFailed", "TakeOver");
     cluster.mustHaveBeenSafe();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
+  void when_both_builds_contend_for_a_name_then_one_member_holds_it_and_both_make_progress(
+      String commit, boolean isLock) {
+    MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
+
+    mixed.cluster.members().forEach(mixed::contend);
+    mixed.cluster.mustCome("400 terms have passed", () -> mixed.grants.size() >= 400, Duration.ofMinutes(1));
+
+    assertThat(mixed.violations).isEmpty();
+    assertThat(mixed.grants).map(MixedContention.Grant::term).isSorted().doesNotHaveDuplicates();
+    for (int from = 0; from < 400; from += 100) {
+      assertThat(mixed.grants.subList(from, from + 100)).map(mixed::buildOf).contains("old", "new");
+    }
+    mixed.cluster.mustHaveBeenSafe();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9e963e32, true", "9e963e32, false", "5cb8cbb0, false"})
+  void when_a_name_is_released_then_a_waiter_of_the_other_build_takes_it_without_a_poll(String commit, boolean isLock) {
+    MixedContention mixed = new MixedContention(new EarlierBuild(commit), isLock, ROUND_TRIP);
+    VirtualCluster cluster = mixed.cluster;
+    mixed.request(cluster.node(1), () -> {});
+    cluster.pass(cluster.polls(1));
+
+    for (int next : List.of(3, 2, 4, 1, 3, 1)) {
+      int before = mixed.grants.size();
+      mixed.request(cluster.node(next), () -> {});
+      cluster.pass(cluster.polls(2));
+      assertThat(mixed.grants).hasSize(before);
+      mixed.release(Duration.ZERO, () -> {});
+      cluster.mustCome("n" + next + " holds it", () -> mixed.grants.size() > before, cluster.polls(1).dividedBy(2));
+    }
+
+    assertThat(mixed.violations).isEmpty();
   }
 }

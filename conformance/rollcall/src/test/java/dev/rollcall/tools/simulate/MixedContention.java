@@ -1,0 +1,78 @@
+package dev.rollcall.tools.simulate;
+
+import dev.rollcall.Election;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Two members of an earlier build and two of this one, which use one lock or election. Not thread-safe. */
+final class MixedContention {
+  private static final String NAME = "shared";
+  private static final Duration HOLD = Duration.ofMillis(20);
+
+  final VirtualCluster cluster;
+  /** In the order of the grants. */
+  final List<Grant> grants = new ArrayList<>();
+  final List<String> violations = new ArrayList<>();
+  private final boolean isLock;
+  private Grant holder;
+
+  record Grant(FleetMember member, long term, Runnable release) {}
+
+  MixedContention(EarlierBuild earlier, boolean isLock, Duration roundTrip) {
+    this.isLock = isLock;
+    this.cluster = VirtualCluster.of(MembershipConfig.DEFAULT, MemberSettings.of(MembershipConfig.DEFAULT), false, 1);
+    for (MemberBuild build : List.of(earlier, earlier, MemberActions.STANDARD, MemberActions.STANDARD)) {
+      cluster.fleet.installed((node, time) -> build);
+      cluster.fleet.add().start();
+    }
+    cluster.mustBecomeWhole();
+    cluster.members().forEach(member -> member.latency(new Latency(roundTrip, Duration.ZERO)));
+  }
+
+  String buildOf(Grant grant) {
+    return cluster.members().indexOf(grant.member) < 2 ? "old" : "new";
+  }
+
+  /** Has the member request the name again whenever it has released it. */
+  void contend(FleetMember member) {
+    request(member, () -> release(HOLD, () -> contend(member)));
+  }
+
+  void request(FleetMember member, Runnable onGrant) {
+    after(Duration.ZERO, member, () -> acquire(member).whenComplete((grant, failure) -> {
+      if (failure != null || holder != null) {
+        violations.add(member.node() + (failure != null ? " got " + failure : " is granted beside " + holder));
+        return;
+      }
+      holder = grant;
+      grants.add(grant);
+      onGrant.run();
+    }));
+  }
+
+  private CompletableFuture<Grant> acquire(FleetMember member) {
+    if (isLock) {
+      return member.driver().lock(NAME).acquireAsync().thenApply(held -> new Grant(member, held.term(), held::close));
+    }
+    Election election = member.driver().election(NAME);
+    return election.campaign().thenApply(term -> new Grant(member, term, election::resign));
+  }
+
+  void release(Duration delay, Runnable then) {
+    Grant released = holder;
+    after(delay, released.member, () -> {
+      holder = null;
+      released.release.run();
+      then.run();
+    });
+  }
+
+  private void after(Duration delay, FleetMember member, Runnable call) {
+    cluster.fleet.time().at(cluster.fleet.time().nowNanos() + delay.toNanos(), () -> member.request(call));
+  }
+}
