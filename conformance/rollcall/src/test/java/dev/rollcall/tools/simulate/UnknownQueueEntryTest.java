@@ -1,0 +1,48 @@
+package dev.rollcall.tools.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ClusterLock;
+import dev.rollcall.runtime.election.MemberLock;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** A member joins a queue, and does not learn whether its commit was applied. */
+class UnknownQueueEntryTest {
+  /** Enough that the last one is behind the part of the queue that each visit reads. */
+  private static final int MEMBERS = 18;
+
+  @Test
+  void when_it_gives_up_at_the_end_of_a_long_queue_then_it_leaves_no_entry_that_turns_tries_away() {
+    VirtualCluster cluster = VirtualCluster.of(MEMBERS, false);
+    FleetMember last = cluster.node(MEMBERS);
+    List<CompletableFuture<ClusterLock.Held>> ahead = cluster.members().subList(0, MEMBERS - 1).stream()
+        .map(member -> member.driver().lock("a").acquireAsync()).toList();
+    // The first wait of a member sets its watch, which would give the retry a fresh read version.
+    cluster.node(1).driver().lock("other").acquireAsync();
+    cluster.pass(cluster.polls(1));
+    last.driver().lock("other").acquireAsync();
+    last.latency(new Latency(Duration.ofMillis(2), Duration.ZERO));
+    cluster.pass(cluster.polls(2));
+
+    last.storeFaults().set(ScheduledAction.UNKNOWN_COMMITTED_LATER, 1);
+    CompletableFuture<ClusterLock.Held> request = last.driver().lock("a").acquireAsync();
+    cluster.pass(Duration.ofMillis(10));
+    last.storeFaults().heal();
+    cluster.pass(cluster.polls(1));
+    request.cancel(false);
+    cluster.pass(cluster.polls(1));
+    ahead.forEach(each -> each.thenAccept(ClusterLock.Held::close));
+    cluster.pass(cluster.timeouts(2, 0));
+    CompletableFuture<Optional<ClusterLock.Held>> tried =
+        ((MemberLock) cluster.node(1).driver().lock("a")).tryAcquireAsync();
+    cluster.pass(cluster.polls(1));
+
+    assertThat(cluster.fleet.struck()).containsKey(ScheduledAction.UNKNOWN_COMMITTED_LATER);
+    assertThat(tried).isCompletedWithValueMatching(Optional::isPresent);
+  }
+}
