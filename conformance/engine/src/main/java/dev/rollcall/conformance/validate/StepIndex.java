@@ -49,6 +49,14 @@ final class StepIndex {
     return known.stream().filter(label -> label.action().equals(event.action())).toList();
   }
 
+  /** Returns whether the event has a name that is neither a parameter of its action nor a choice inside it. */
+  boolean hasUnknownParameter(TraceState event, StateHandle state) {
+    read(state);
+    List<ActionLabel> namesakes = byName.getOrDefault(event.action(), List.of());
+    return !namesakes.isEmpty() && event.params().keySet().stream().anyMatch(name -> namesakes.stream()
+        .noneMatch(label -> label.params().containsKey(name) || spec.mayChoose(state, label, name)));
+  }
+
   /** Returns whether a transition of a {@link #named} action can have made the choices that the event gives. */
   boolean chooses(TraceState event, ActionLabel action, StateHandle from, StateHandle to) {
     return action.params().keySet().containsAll(event.params().keySet()) || from.choices(action, Optional.of(to))

@@ -2,6 +2,8 @@ package dev.rollcall.conformance.validate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
@@ -13,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,10 +42,13 @@ class LoggedChoicesTest {
   @TempDir
   Path directory;
 
-  private void with(Consumer<TraceValidator> body) throws IOException {
-    TlcRun run = TlcRun.of(Files.writeString(directory.resolve("Pick.tla"), SPEC),
+  private TlcRun run() throws IOException {
+    return TlcRun.of(Files.writeString(directory.resolve("Pick.tla"), SPEC),
         Files.writeString(directory.resolve("Pick.cfg"), "INIT Init NEXT Next"));
-    TraceValidator.load(run, Set.of(), validator -> {
+  }
+
+  private void with(Consumer<TraceValidator> body) throws IOException {
+    TraceValidator.load(run(), Set.of(), validator -> {
       body.accept(validator);
       return true;
     });
@@ -81,5 +87,18 @@ class LoggedChoicesTest {
       assertThat(verdict(log, "Guarded", Map.of("q", 1), Map.of())).contains("has no parameter q");
       assertThat(verdict(log, "Exists", Map.of("m", 1), Map.of())).contains("has no parameter m");
     });
+  }
+
+  @Test
+  void only_the_names_of_an_actions_own_choices_are_searched_for() throws IOException {
+    List<String> choices = Tlc.evaluate(run(), spec -> {
+      StateHandle state = spec.initialStates().get(0);
+      return spec.actions(state).stream().filter(step -> Set.of("Nested", "Arm", "Exists").contains(step.action()))
+          .flatMap(step -> Stream.of("k", "m", "q").filter(name -> spec.mayChoose(state, step, name))
+              .map(name -> step.action() + "." + name))
+          .toList();
+    });
+
+    assertThat(choices).containsExactlyInAnyOrder("Nested.k", "Nested.m", "Arm.m");
   }
 }

@@ -13,13 +13,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tla2sany.semantic.OpApplNode;
+import tla2sany.semantic.OpArgNode;
+import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SemanticNode;
+import tla2sany.semantic.SymbolNode;
 import tla2sany.st.Location;
 import tlc2.tool.Action;
 import tlc2.tool.BuiltInOPs;
@@ -28,6 +32,7 @@ import tlc2.tool.IContextEnumerator;
 import tlc2.tool.TLCState;
 import tlc2.tool.ToolGlobals;
 import tlc2.tool.impl.FastTool;
+import tlc2.util.Context;
 import tlc2.value.IValue;
 import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
@@ -135,6 +140,23 @@ final class OfferedSteps {
       // The formula stands behind a false guard, needs the next state, or belongs to a way that leads elsewhere.
     }
     return isOffer && ways.isEmpty() ? Stream.of(known) : ways.stream();
+  }
+
+  /** Returns whether a quantifier that may choose has this name, in a formula or in the definitions that it uses. */
+  boolean binds(SemanticNode node, Context names, String name, Set<SemanticNode> seen) {
+    if (node == null || !seen.add(node)) {
+      return false;
+    }
+    if (node instanceof OpApplNode use && BuiltInOPs.getOpCode(use.getOperator().getName()) == ToolGlobals.OPCODE_be
+        && !ActionSplitter.isOfState(use) && Arrays.stream(use.getBdedQuantSymbolLists()).flatMap(Arrays::stream)
+            .anyMatch(bound -> bound.getName().toString().equals(name))) {
+      return true;
+    }
+    SymbolNode used = node instanceof OpApplNode use ? use.getOperator()
+        : node instanceof OpArgNode argument ? argument.getOp() : null;
+    return (used != null && tool.lookup(used, names, false) instanceof OpDefNode called
+        && binds(called.getBody(), names, name, seen))
+        || Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream).anyMatch(part -> binds(part, names, name, seen));
   }
 
   /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#guards}. */
