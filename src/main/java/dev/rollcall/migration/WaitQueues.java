@@ -43,13 +43,15 @@ public final class WaitQueues {
   final Transaction transaction;
   final Registry registry;
   final Placements placements;
-  private final Map<ActorId, List<KeyValue>> fronts = new HashMap<>();
+  private final Map<ActorId, Front> fronts = new HashMap<>();
   private final Map<ActorHost, Boolean> leadsSeveral = new HashMap<>();
   private @Nullable Set<NodeId> doomed;
   private boolean hasWrites;
 
   /** One entry of a queue. */
   public record Waiter(ActorHost process, Bytes key) {}
+
+  private record Front(List<Waiter> waiters, boolean isFull) {}
 
   /** The caller has prefetched what the visits declare. This fetches what depends on it, in one more round trip. */
   WaitQueues(NodeContext context, ProcessState process, Transaction transaction, List<QueueVisit> visits) {
@@ -109,18 +111,21 @@ public final class WaitQueues {
         .toList();
   }
 
-  private List<KeyValue> frontEntries(ActorId name) {
-    return fronts.computeIfAbsent(name, any -> transaction.snapshot().getRange(keys.waiters(name), FRONT, false));
+  private Front read(ActorId name) {
+    return fronts.computeIfAbsent(name, any -> {
+      List<KeyValue> entries = transaction.snapshot().getRange(keys.waiters(name), FRONT, false);
+      return new Front(decode(context.keys(), entries), entries.size() == FRONT);
+    });
   }
 
   /** Returns the first waiters, as they were before this transaction. */
   List<Waiter> front(ActorId name) {
-    return decode(context.keys(), frontEntries(name));
+    return read(name).waiters;
   }
 
   /** Returns whether there may be waiters behind the front. */
   boolean isLong(ActorId name) {
-    return frontEntries(name).size() == FRONT;
+    return read(name).isFull;
   }
 
   List<Waiter> waiters(KeyRange range) {
