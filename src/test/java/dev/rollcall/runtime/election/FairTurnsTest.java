@@ -79,7 +79,8 @@ class FairTurnsTest {
   }
 
   private void lock(int member, String name) {
-    contenders.add(new Contender(() -> members[member].driver().lock(name).acquireAsync().thenApply(held -> held::close)));
+    contenders
+        .add(new Contender(() -> members[member].driver().lock(name).acquireAsync().thenApply(held -> held::close)));
   }
 
   private void campaign(int member, String name) {

@@ -285,7 +285,8 @@ class LocksTest {
       assertThat(n1.awaits(n1.driver().lock(name).tryAcquireAsync())).isPresent();
       assertThat(n2.awaits(n2.driver().lock(name).tryAcquireAsync())).isEmpty();
     }
-    assertThat(List.of("lock-" + "x".repeat(123), "lock:89d0c8d17b7bd13e58b56f683b2a15a1f9421a7384dd0587c23595345747aa02"))
+    assertThat(
+        List.of("lock-" + "x".repeat(123), "lock:89d0c8d17b7bd13e58b56f683b2a15a1f9421a7384dd0587c23595345747aa02"))
         .allMatch(election -> n2.driver().election(election).leader().join().isPresent());
   }
 

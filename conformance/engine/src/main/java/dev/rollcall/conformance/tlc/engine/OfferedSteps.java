@@ -156,7 +156,8 @@ final class OfferedSteps {
         : node instanceof OpArgNode argument ? argument.getOp() : null;
     return (used != null && tool.lookup(used, names, false) instanceof OpDefNode called
         && binds(called.getBody(), names, name, seen))
-        || Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream).anyMatch(part -> binds(part, names, name, seen));
+        || Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream)
+            .anyMatch(part -> binds(part, names, name, seen));
   }
 
   /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#guards}. */
