@@ -103,7 +103,7 @@ final class StateServer extends TLCServer {
     atWorkers += states;
   }
 
-  /** Returns the states left to expand. TLC's own count throws while a worker's thread ends, whose block is then null. */
+  /** Returns the states left to expand. TLC's own count throws while a worker's thread ends. */
   @Override
   public synchronized long getNewStates() {
     return stateQueue.size() + atWorkers;
