@@ -151,6 +151,8 @@ class LocksTest {
     ManualMember.pass(DRAIN.plus(LEASE), n1, n2);
     assertThat(held.lost().toCompletableFuture()).isCompleted();
     assertThat(neighbour).isNotDone();
+    assertThatThrownBy(n1.driver().lock("stock")::tryAcquire).isInstanceOf(StoreUnavailableException.class)
+        .hasMessageContaining("n1 has lost it");
     assertThat(holder()).isEmpty();
     held.close();
     settle();
