@@ -118,14 +118,17 @@ class EndOfComplaintsTest {
 
   @Test
   void of_a_watch_for_elections_once_the_member_stands_for_none() {
-    ManualMember.join(n1);
-    ManualMember.pass(LEASE, n1);
+    ManualMember leader = new ManualMember("n2", store);
+    ManualMember.join(n1, leader);
+    leader.driver().election("reports").campaign();
+    ManualMember.pass(LEASE, n1, leader);
     way.watches(watch -> CompletableFuture.failedFuture(new IllegalStateException("too many watches")));
     Election reports = n1.driver().election("reports");
     reports.campaign();
     passUntilItComplainsOf(Code.WATCH_FAILED);
     reports.resign();
     way.watches(watch -> watch);
+    leader.awaits(leader.driver().leave());
     assertComplaintsEnd();
   }
 

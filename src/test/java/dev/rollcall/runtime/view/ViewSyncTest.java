@@ -216,6 +216,8 @@ class ViewSyncTest {
   @Test
   void when_changes_follow_each_other_then_a_member_sees_each_at_once_and_reads_twice_for_it() {
     ManualMember.join(n1);
+    // The primary's first clean-up is due now.
+    n1.pass(Duration.ofMillis(10));
     AtomicInteger begun = new AtomicInteger();
     way.onCall(call -> begun.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0));
     int changes = 10;
