@@ -50,6 +50,8 @@ class MetricsPageTest {
       meters.moved("MigrateActors", 1);
       meters.elected("reports");
       meters.paused(Duration.ofSeconds(1));
+      meters.lockRequested("stock", "acquired", Duration.ZERO);
+      meters.lockReleased("stock", Duration.ZERO);
       Set<String> rows = registry.getMeters().stream().map(Meter::getId).map(MetricsPageTest::row)
           .collect(Collectors.toCollection(TreeSet::new));
       member.close();
