@@ -29,7 +29,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -105,8 +104,11 @@ class LockThreadsTest {
     assertThatThrownBy(() -> n2.lock("stock").acquire(Duration.ofMillis(20))).isInstanceOf(TimeoutException.class)
         .hasMessageStartingWith("the lock stock was not acquired within PT0.02S: ");
     CompletableFuture<Exception> thrown = new CompletableFuture<>();
-    waiting(n2, thrown).interrupt();
+    Thread waiter = waiting(n2, thrown);
+    Await.until("it has queued", this::isAnyQueued);
+    waiter.interrupt();
     assertThat(thrown.get()).isInstanceOf(InterruptedException.class);
+    Await.until("it has left the queue", () -> !isAnyQueued());
     held.close();
     try (Held next = n2.lock("stock").acquire(ChronoUnit.FOREVER.getDuration())) {
       assertThat(next.term()).isEqualTo(2);
@@ -186,14 +188,17 @@ class LockThreadsTest {
 
   @Test
   void a_member_that_is_closed_leaves_the_queue() throws Exception {
-    KeyRange queues = new Keys(n1.cluster()).elections().actors().waiters();
-    BooleanSupplier isQueued = () -> !cluster.store().call(transaction -> transaction.getRange(queues)).isEmpty();
     n1.election("reports").campaign().get();
     n2.election("reports").campaign();
-    Await.until("it has queued", isQueued);
+    Await.until("it has queued", this::isAnyQueued);
 
     n2.close();
 
-    assertThat(isQueued.getAsBoolean()).isFalse();
+    assertThat(isAnyQueued()).isFalse();
+  }
+
+  private boolean isAnyQueued() {
+    KeyRange queues = new Keys(n1.cluster()).elections().actors().waiters();
+    return !cluster.store().call(transaction -> transaction.getRange(queues)).isEmpty();
   }
 }
