@@ -302,4 +302,22 @@ class LeaveTaskTest {
     assertThat(n2.heard().events()).contains("left n2").doesNotContain("failed n2");
     assertThat(new Registry(store.snapshot(), KEYS).failures(node)).isEmpty();
   }
+
+  @Test
+  void an_actor_whose_start_outlasts_the_drain_timeout_is_deactivated_before_left() {
+    ManualMember slow = new ManualMember("n9", new MemoryStore());
+    ManualMember.join(slow);
+    List<String> events = new ArrayList<>();
+    slow.heard().onEvent(event -> {
+      events.add(event.split(" ")[0]);
+      if (event.startsWith("activated")) {
+        slow.driver().leave();
+        slow.pass(ManualMember.SETTINGS.drainTimeout().multipliedBy(2));
+      }
+    });
+
+    slow.driver().actors().activate(ActorId.of("a"));
+
+    assertThat(events).containsSubsequence("activated", "deactivated", "left");
+  }
 }
