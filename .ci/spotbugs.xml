@@ -53,6 +53,11 @@
     <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
     <Class name="dev.rollcall.conformance.mutate.Baseline$Depth"/>
   </Match>
+  <!-- One thread at a time drives a member of the load; watches set only its volatile flag. -->
+  <Match>
+    <Bug pattern="AT_NONATOMIC_64BIT_PRIMITIVE,AT_NONATOMIC_OPERATIONS_ON_SHARED_VARIABLE"/>
+    <Class name="dev.rollcall.tools.bench.LoadMember"/>
+  </Match>
   <!-- It is called with the class's lock held. -->
   <Match><Bug pattern="LI_LAZY_INIT_STATIC"/><Class name="dev.rollcall.store.fdb.FdbClient"/><Method name="start"/></Match>
   <!-- TLC is to register its beans there. -->
