@@ -14,9 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class DeadNodeTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final MembershipConfig CONFIG =

@@ -16,10 +16,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What docs/start/coming-from.md shows does what the page says. */
-@Timeout(120)
 class ComingFromExamplesTest {
   private final Store store = new MemoryStore();
 

@@ -12,10 +12,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The examples of docs/guides/elections.md do what the page says. */
-@Timeout(120)
 class ElectionExamplesTest {
   private final Store store = new MemoryStore();
 

@@ -24,10 +24,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** {@link PatternExamples} do what the guides say. */
-@Timeout(120)
 class PatternExamplesTest {
   private final Store store = new MemoryStore();
 

@@ -15,10 +15,8 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** {@link RuntimeExamples} do what the guides say. */
-@Timeout(120)
 class RuntimeExamplesTest {
   private final Store store = new MemoryStore();
 

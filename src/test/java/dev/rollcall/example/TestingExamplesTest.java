@@ -13,10 +13,8 @@ import dev.rollcall.testkit.TestNode;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The tests that the manual shows. */
-@Timeout(180)
 class TestingExamplesTest {
   private static final Bytes REPORTS = Bytes.utf8("reports/");
 

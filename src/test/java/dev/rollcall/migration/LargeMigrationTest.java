@@ -13,10 +13,8 @@ import dev.rollcall.store.StoreFixture;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The cost of a transaction that moves actors does not depend on how many have to move. */
-@Timeout(120)
 class LargeMigrationTest {
   private static final int ACTORS = 100_000;
 

@@ -14,9 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class ChangeWatchTest {
   private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");

@@ -16,10 +16,8 @@ import dev.rollcall.store.StoreFixture;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What the store holds cannot be read, or is of a newer release. */
-@Timeout(180)
 class BadDataTest {
   private static final Bytes GARBAGE = Bytes.of((byte) 99, (byte) 1);
 

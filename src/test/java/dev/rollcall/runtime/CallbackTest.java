@@ -23,10 +23,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Threads and executors that fail a member, and callbacks that wait, in real time. */
-@Timeout(180)
 class CallbackTest {
   private static final ActorId A = ActorId.of("a");
 

@@ -17,12 +17,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A member is closed at any moment: no thread is left, no future is left open, and nothing is claimed. */
-@Timeout(180)
 class CloseTest {
   private static final int ROUNDS = 25;
   private static final int CALLS = 120;

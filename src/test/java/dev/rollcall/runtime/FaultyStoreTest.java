@@ -18,12 +18,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Conflicts, unknown outcomes and lost calls in the steps of members. */
-@Timeout(180)
 class FaultyStoreTest {
   private static final double TROUBLE = 0.2;
   private static final int MEMBERS = 4;

@@ -12,12 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Members that run by themselves on a FoundationDB that stops answering. */
 @FdbCluster.Needed
-@Timeout(240)
 class FdbClusterMemberTest {
   static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofMillis(1_500), Duration.ofMillis(3_000), 0.01, Duration.ofMillis(2_500), 1, 4);

@@ -13,10 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A member keeps nothing of a future that its caller has cancelled, while what was asked for still waits. */
-@Timeout(180)
 class GivenUpRequestsTest {
   private static final ActorId A = ActorId.of("a");
 

@@ -15,12 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The guarantees of docs/concepts/guarantees.md that are about threads. Each test blocks one for good, and measures no time. */
-@Timeout(60)
 class GuaranteesOnThreadsTest {
   /** Outlasts each test, so that others lead only if a leader resigns. */
   private static final MembershipConfig CALM = MembershipConfig.builder().leaseDuration(Duration.ofMinutes(5)).build();

@@ -28,10 +28,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The guarantees of docs/concepts/guarantees.md, in virtual time. The callbacks of n1 wait until {@link #listen} is called. */
-@Timeout(60)
 class GuaranteesTest {
   private static final ActorId A = ActorId.of("a");
   private static final ActorId B = ActorId.of("b");

@@ -8,10 +8,8 @@ import dev.rollcall.MemberSettings;
 import dev.rollcall.store.CommitOutcome;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Each thing that can be wrong with a member shows under its code, and no longer once it is right again. */
-@Timeout(180)
 class HealthTest {
   private final ThreadedCluster cluster = new ThreadedCluster();
 

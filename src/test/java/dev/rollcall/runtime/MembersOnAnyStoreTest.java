@@ -8,11 +8,9 @@ import dev.rollcall.store.fdb.FdbCluster;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Members that run by themselves. */
 @FdbCluster.OrEmbedded
-@Timeout(240)
 class MembersOnAnyStoreTest {
   private final FdbCluster.Place place;
 

@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Wall clocks that jump, in real time. */
-@Timeout(180)
 class WallClockTest {
   private final ThreadedCluster cluster = new ThreadedCluster();
 

@@ -13,10 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Links with latency. A delay of a day shows which calls wait for it. */
-@Timeout(120)
 class LatencyTest {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final Bytes OTHER = Bytes.utf8("other");

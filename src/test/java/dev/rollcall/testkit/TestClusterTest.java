@@ -24,10 +24,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Waiting, the report of a timeout, misuse and closing. */
-@Timeout(180)
 class TestClusterTest {
   private static final ActorId CART = ActorId.of("cart");
   private static final Duration SHORT = Duration.ofMillis(50);

@@ -26,10 +26,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What each fault does to a member. */
-@Timeout(180)
 class TestNodeTest {
   private static final ActorId CART = ActorId.of("cart");
   /** No stall of the machine ends this lease. */

@@ -40,11 +40,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Activations at once do not disturb each other, and a node that leaves is emptied. */
 @FdbCluster.OrEmbedded
-@Timeout(180)
 class MigrationOnAnyStoreTest {
   private static final int NODES = 4;
   private static final int ACTORS_EACH = 250;

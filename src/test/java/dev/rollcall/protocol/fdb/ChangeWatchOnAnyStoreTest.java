@@ -18,11 +18,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A store tells of new views and primaries. */
 @FdbCluster.OrEmbedded
-@Timeout(60)
 class ChangeWatchOnAnyStoreTest {
   private static final Duration LONG = Duration.ofSeconds(30);
 

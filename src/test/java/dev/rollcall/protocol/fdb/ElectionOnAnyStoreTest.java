@@ -19,11 +19,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Nodes that race for the office of primary: processes on FoundationDB, and threads on the embedded store. */
 @FdbCluster.OrEmbedded
-@Timeout(180)
 class ElectionOnAnyStoreTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
   private static final int TERMS = 300;

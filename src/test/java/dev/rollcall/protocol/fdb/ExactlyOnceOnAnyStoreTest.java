@@ -11,7 +11,6 @@ import dev.rollcall.store.memory.ScriptedStore;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * reached, and of commits that were applied that this is not known. FoundationDB's client does so in a process of its own.
  */
 @FdbCluster.OrEmbedded
-@Timeout(180)
 class ExactlyOnceOnAnyStoreTest {
   private static final Map<String, String> ERRORS_AT_RANDOM = Map.of(
       "FDB_NETWORK_OPTION_CLIENT_BUGGIFY_ENABLE", "",

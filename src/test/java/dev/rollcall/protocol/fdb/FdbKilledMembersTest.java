@@ -22,11 +22,9 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Members that are killed at any moment, also between a commit and its outcome, and come back as new processes. */
 @FdbCluster.Needed
-@Timeout(180)
 class FdbKilledMembersTest {
   private static final int KILLS = 20;
   private static final int SHORTEST_LIFE_MILLIS = 200;

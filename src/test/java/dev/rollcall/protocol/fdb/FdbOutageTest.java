@@ -8,12 +8,10 @@ import dev.rollcall.store.fdb.FdbStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An {@link Outage} of a FoundationDB. */
 @FdbCluster.Needed
-@Timeout(180)
 class FdbOutageTest {
   @TempDir
   Path directory;

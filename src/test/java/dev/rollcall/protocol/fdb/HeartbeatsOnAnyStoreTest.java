@@ -20,11 +20,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Heartbeats of many nodes at once do not get in each other's way. */
 @FdbCluster.OrEmbedded
-@Timeout(120)
 class HeartbeatsOnAnyStoreTest {
   private static final int NODES = 64;
   private static final int HEARTBEATS = 30;

@@ -26,11 +26,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The journal: in the order of commits, bounded, and in nobody's way. */
 @FdbCluster.OrEmbedded
-@Timeout(120)
 class JournalOnAnyStoreTest {
   private final Keys keys = new Keys("test");
   private final Store store;

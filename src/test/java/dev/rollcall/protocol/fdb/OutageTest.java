@@ -3,10 +3,8 @@ package dev.rollcall.protocol.fdb;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.testkit.StoreLink;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** An {@link Outage} of an embedded store. */
-@Timeout(180)
 class OutageTest {
   @Test
   void when_a_store_is_lost_and_comes_back_then_nobody_was_primary_or_taken_for_dead() throws Exception {

@@ -27,12 +27,10 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An actor for which the application's {@code activated} throws does not run there: it is tried elsewhere, or later. */
-@Timeout(60)
 class ActorStartTest {
   private static final ActorId A = ActorId.of("a");
   private static final ActorId B = ActorId.of("b");

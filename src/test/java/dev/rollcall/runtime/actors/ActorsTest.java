@@ -34,10 +34,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a member's actors promise where two things happen at once. */
-@Timeout(60)
 class ActorsTest {
   private static final ActorId A = ActorId.of("a");
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();

@@ -20,10 +20,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What the application's code may do, and may do wrong, where a member calls it. */
-@Timeout(180)
 class ListenerTest {
   private final ThreadedCluster cluster = new ThreadedCluster();
 

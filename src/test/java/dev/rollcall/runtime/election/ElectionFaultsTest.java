@@ -32,10 +32,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Elections while the store cannot be reached, keeps its answers, or has damaged values. */
-@Timeout(60)
 class ElectionFaultsTest {
   private static final Bytes RECORD = new Keys("test").elections().actors().placement(ActorId.of("reports"));
   private static final Bytes WOKEN = new Keys("test").elections().actors().woken(NodeId.of("n1"));

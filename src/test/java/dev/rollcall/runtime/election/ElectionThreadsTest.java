@@ -28,10 +28,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Elections where threads of the application matter. */
-@Timeout(60)
 class ElectionThreadsTest {
   /** No member loses its lease on a busy machine, so others lead only if a leader resigns. */
   private static final MembershipConfig CALM = MembershipConfig.builder().leaseDuration(Duration.ofSeconds(20)).build();

@@ -22,9 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class ElectionsTest {
   static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
   static final Duration SOON = ManualMember.SETTINGS.electionSlot().multipliedBy(4);

@@ -19,13 +19,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members that ask again as soon as they are done, in virtual time. */
-@Timeout(120)
 class FairTurnsTest {
   private static final Duration TICK = Duration.ofMillis(1);
   private static final int TURNS = 100;

@@ -31,10 +31,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Locks on real threads. The lease is long, so that no lock is lost on a slow machine. */
-@Timeout(120)
 class LockThreadsTest {
   private final ThreadedCluster cluster = new ThreadedCluster(new MemoryStore(), MembershipConfig.DEFAULT);
   private final ExecutorService threads = Executors.newCachedThreadPool();

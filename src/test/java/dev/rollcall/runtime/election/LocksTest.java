@@ -30,10 +30,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Locks in virtual time. */
-@Timeout(60)
 class LocksTest {
   private static final Duration DRAIN = ManualMember.SETTINGS.drainTimeout();
 

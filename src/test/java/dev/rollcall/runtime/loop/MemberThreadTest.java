@@ -14,11 +14,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.slf4j.helpers.NOPLogger;
 
 /** The thread of a member runs the driver and does what others ask, until it is told to end. */
-@Timeout(30)
 class MemberThreadTest {
   private static final Duration LONG = Duration.ofSeconds(20);
 

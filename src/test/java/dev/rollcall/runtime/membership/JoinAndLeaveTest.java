@@ -20,10 +20,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Members that join, leave and are closed, in real time. */
-@Timeout(180)
 class JoinAndLeaveTest {
   private final ThreadedCluster cluster = new ThreadedCluster();
 

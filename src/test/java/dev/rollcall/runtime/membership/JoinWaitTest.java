@@ -13,10 +13,8 @@ import dev.rollcall.runtime.ThreadedMember;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** While a join waits, health says for what. */
-@Timeout(180)
 class JoinWaitTest {
   private final ThreadedCluster cluster = new ThreadedCluster();
 

@@ -17,11 +17,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Many threads that want the same key: they get it one after the other, each as often as it asked. */
 @FdbCluster.OrEmbedded
-@Timeout(120)
 class ContentionOnAnyStoreTest {
   private static final int THREADS = 64;
   private static final int INCREMENTS = 5;

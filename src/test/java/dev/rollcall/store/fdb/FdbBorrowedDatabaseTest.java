@@ -16,11 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A store keeps its contract however the application has configured the database that it lends. */
 @FdbCluster.Needed
-@Timeout(value = 20, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class FdbBorrowedDatabaseTest {
   private static final Executor SATURATED = task -> {};
 

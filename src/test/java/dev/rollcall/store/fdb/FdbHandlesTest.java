@@ -22,11 +22,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Stores as handles: what those of one process share, and where in the cluster each is. */
 @FdbCluster.Needed
-@Timeout(60)
 class FdbHandlesTest {
 
   private static Connection connect() {

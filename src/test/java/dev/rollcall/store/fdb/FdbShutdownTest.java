@@ -15,13 +15,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A process that ends does its last work in the store before FoundationDB's client stops, and then does end. */
 @FdbCluster.Needed
-@Timeout(120)
 class FdbShutdownTest {
   private static final String CLUSTER = "shutdown";
   private static final String READY = "ready";

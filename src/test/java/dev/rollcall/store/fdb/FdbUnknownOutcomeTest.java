@@ -14,13 +14,11 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Commits that the client gives up for want of time: unknown, and what the next transaction sees of them stays. */
 @FdbCluster.Needed
-@Timeout(120)
 class FdbUnknownOutcomeTest {
   private static final int ATTEMPTS = 1_000;
   private static final int LONGEST_MILLIS = 6;

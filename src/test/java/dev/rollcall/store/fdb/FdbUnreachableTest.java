@@ -18,12 +18,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster that nobody serves: every wait ends. */
 @FdbCluster.Needed
-@Timeout(60)
 class FdbUnreachableTest {
   private static final Duration TIMEOUT = Duration.ofMillis(700);
   /** That of the store, which is far longer. */

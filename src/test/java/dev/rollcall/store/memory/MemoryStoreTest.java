@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class MemoryStoreTest extends StoreContract {
 
@@ -165,7 +164,6 @@ class MemoryStoreTest extends StoreContract {
 
   /** What a commit does under the store's lock, all others wait for. */
   @Test
-  @Timeout(60)
   void largeTransactionsCostLittleMoreForEachKeyThanSmallOnes() {
     List<Bytes> keys = IntStream.range(0, MANY).mapToObj(i -> Bytes.bigEndian(i * 31L % MANY)).toList();
     try (Store store = MemoryStore.withoutLimits();

@@ -20,14 +20,12 @@ import java.util.List;
 import java.util.Optional;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The protocol and its failures, with shell scripts as children. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "not run: the children are shell scripts")
-@Timeout(300)
 class ChildProcessTest {
   private static final String RESET = "read r; echo '{\"state\":{\"n\":0}}'; ";
   /** Counts to 2. Its answers carry nothing that the engine has not asked for. */

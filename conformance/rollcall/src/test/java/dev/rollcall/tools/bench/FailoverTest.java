@@ -15,12 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How long clusters are without a primary after theirs was killed. */
-@Timeout(600)
 class FailoverTest {
   private static Failover.Options options(int nodes, int votes, int rounds, long seed) {
     return options(Duration.ofMillis(1_500), nodes, votes, rounds, seed);

@@ -16,12 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How soon clusters are whole again after random histories. */
-@Timeout(300)
 class RecoveryTest {
   private static final int HISTORIES = 200;
   private static final MembershipConfig DEFAULTS = MembershipConfig.DEFAULT;

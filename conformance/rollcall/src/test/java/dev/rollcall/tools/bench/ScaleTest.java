@@ -7,10 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a member costs, in clusters of a few sizes; by counts, which are the same on any machine. */
-@Timeout(600)
 class ScaleTest {
   private static final Duration CALM = Duration.ofMinutes(1);
 

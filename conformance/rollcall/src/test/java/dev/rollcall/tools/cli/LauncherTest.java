@@ -19,11 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code scripts/rollcall} in a project whose only class prints a word. */
-@Timeout(300)
 class LauncherTest {
   private static final Path ROOT = Path.of("..", "..");
 

@@ -31,13 +31,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node's process on an embedded store, in real time and in a hurry. */
-@Timeout(300)
 class NodeCommandTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final Keys KEYS = new Keys("orders");

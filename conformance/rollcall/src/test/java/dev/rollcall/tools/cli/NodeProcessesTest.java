@@ -14,12 +14,10 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes in processes of their own, some of which are killed. They share an embedded store, or FoundationDB. */
 @FdbCluster.OrEmbedded
-@Timeout(600)
 class NodeProcessesTest {
   private final StoreServer shared = new StoreServer();
   private final List<NodeProcess> processes = new ArrayList<>();

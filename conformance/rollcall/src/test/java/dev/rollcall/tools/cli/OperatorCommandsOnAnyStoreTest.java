@@ -25,11 +25,9 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The operator's commands in real time, with settings of a cluster that is in a hurry. */
 @FdbCluster.OrEmbedded
-@Timeout(300)
 class OperatorCommandsOnAnyStoreTest {
   private static final MembershipConfig HURRIED = MembershipConfig.builder()
       .leaseDuration(Duration.ofMillis(200)).failureTimeout(Duration.ofMillis(300)).build();

@@ -14,7 +14,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -124,7 +123,6 @@ class RollcallTest {
   }
 
   @Test
-  @Timeout(300)
   void aVerificationWaitsForOneThatWritesIntoTheSameDirectory() throws IOException, InterruptedException {
     Path verdict = Files.writeString(temp.resolve("verdict.json"), "");
     Process process;

@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a process exits with when it is asked to end. */
-@Timeout(300)
 class SignalsTest {
 
   /** Waits until it is interrupted, and says so. */

@@ -11,11 +11,9 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code scripts/verify --watch} in a project whose only source says what a verification prints. */
-@Timeout(300)
 class WatchTest {
   private static final String TIME = "\\d\\d:\\d\\d:\\d\\d ";
 

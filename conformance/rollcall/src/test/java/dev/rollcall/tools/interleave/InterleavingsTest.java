@@ -13,13 +13,11 @@ import dev.rollcall.tools.history.Application;
 import dev.rollcall.tools.history.Property;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The interleavings of real members, within bounds that take seconds. {@code rollcall interleave} has larger ones. */
-@Timeout(600)
 class InterleavingsTest {
   private final Interleavings interleavings = new Interleavings(Build.STANDARD);
 

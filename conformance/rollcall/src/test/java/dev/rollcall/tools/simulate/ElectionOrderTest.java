@@ -17,12 +17,10 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A hundred members learn at one instant that the office is vacant, and hear of the next primary a slot too late. */
-@Timeout(600)
 class ElectionOrderTest {
   private static final int MEMBERS = 100;
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;

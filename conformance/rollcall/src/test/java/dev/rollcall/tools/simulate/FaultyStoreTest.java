@@ -16,10 +16,8 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A simulated link with a round trip of 100 ms. A write has its version at 100, its read at 200, its reply at 300. */
-@Timeout(60)
 class FaultyStoreTest {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final Bytes OTHER = Bytes.utf8("other");

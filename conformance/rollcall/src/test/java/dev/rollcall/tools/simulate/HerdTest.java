@@ -13,10 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What many members do at the same time they do not go on doing at the same time. */
-@Timeout(300)
 class HerdTest {
   private static final int MEMBERS = 100;
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;

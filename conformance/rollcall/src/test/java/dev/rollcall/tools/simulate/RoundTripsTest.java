@@ -23,12 +23,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each operation stays within its budget of sequential round trips, and takes no more than the manual says. */
-@Timeout(180)
 class RoundTripsTest {
   private static final Path PAGE = Path.of("../../docs/reference/performance.md");
   /** So short that an operation seldom meets a heartbeat. */

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,7 +15,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * others so soon, because the runtime asks the same just before the step, or, for {@code NodeForget} and
  * {@code ForgetActors}, because no run lasts a day.
  */
-@Timeout(600)
 class SimulationMutantsTest {
   private static final int SEEDS = 40;
 

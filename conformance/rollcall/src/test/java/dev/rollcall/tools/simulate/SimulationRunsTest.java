@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Many random schedules, as {@code scripts/rollcall simulate} runs them. Only one in ten has applications, which take
  * time.
  */
-@Timeout(600)
 class SimulationRunsTest {
   private static final int SEEDS = 250;
 

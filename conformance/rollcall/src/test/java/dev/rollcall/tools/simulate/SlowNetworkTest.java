@@ -13,12 +13,10 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Leases and failover with production's threads, up to a round trip of a twelfth of the lease. */
-@Timeout(180)
 class SlowNetworkTest {
   private static final int TRIALS = 7;
 

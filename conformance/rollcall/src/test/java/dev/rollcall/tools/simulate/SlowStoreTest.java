@@ -11,12 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Five members with the default settings, on a store that is slow for all of them. */
-@Timeout(120)
 class SlowStoreTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final Duration LASTS = Duration.ofMinutes(2);

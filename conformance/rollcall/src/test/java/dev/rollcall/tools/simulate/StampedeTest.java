@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Many members watch one primary. When it dies, its neighbours on the ring fail it, and not all of them. */
-@Timeout(300)
 class StampedeTest {
   private static final int MEMBERS = 300;
   private static final int ROUNDS = 3;

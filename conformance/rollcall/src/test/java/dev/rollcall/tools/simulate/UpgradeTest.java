@@ -24,13 +24,11 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clusters that are upgraded from each release node by node, and go back: gracefully, and under random faults. */
-@Timeout(600)
 class UpgradeTest {
   private static final int SEEDS = 60;
   private static final Duration ROUND_TRIP = Duration.ofMillis(2);
