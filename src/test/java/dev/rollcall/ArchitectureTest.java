@@ -39,37 +39,37 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Who may use what in production code, and how large a file may grow. */
+/** Enforces the package dependencies of production code and the maximum file length. */
 @AnalyzeClasses(packages = "dev.rollcall", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String RUNTIME = "dev.rollcall.runtime";
   private static final String TEST_KIT = "dev.rollcall.testkit..";
 
   @ArchTest
-  static final ArchRule productionKnowsNoTestsAndNoConformance = noClasses()
+  static final ArchRule production_code_does_not_depend_on_test_or_conformance_code = noClasses()
       .should().dependOnClassesThat().resideInAnyPackage(
           "dev.rollcall.conformance..", "dev.rollcall.tools..", "org.junit..", "org.assertj..", "net.jqwik..",
           "com.tngtech..", "tlc2..");
 
   @ArchTest
-  static final ArchRule onlyTheRuntimeStartsThreads = noClasses()
+  static final ArchRule only_the_runtime_starts_threads = noClasses()
       .that().resideOutsideOfPackages("..runtime..", TEST_KIT)
-      // These hand on executors that others made; one sleeps on its caller's thread; and the JVM wants one as a thread.
+      // Exceptions: these classes only pass executors on, sleep on the caller's thread, or register a shutdown hook.
       .and().haveNameNotMatching("dev\\.rollcall\\.(ClusterMember\\$Builder|store\\.fdb\\.(FdbStore|OpenWatches)"
           + "|store\\.fdb\\.(Connection|FdbClient)|store\\.Retries|store\\.fdb\\.ShutdownHook)")
       .should().dependOnClassesThat(startsThreads())
       .orShould().callMethodWhere(com.tngtech.archunit.core.domain.JavaCall.Predicates.target(
           com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching(".*Async")))
-      .because("steps are pure: what runs them is handed the threads");
+      .because("protocol steps are pure, and the runtime owns all threads");
 
   @ArchTest
-  static final ArchRule nothingNeedsTheTestKit = noClasses()
+  static final ArchRule no_other_package_depends_on_the_test_kit = noClasses()
       .that().resideOutsideOfPackage(TEST_KIT)
       .should().dependOnClassesThat().resideInAPackage(TEST_KIT);
 
-  /** It may use {@link Thread}, to wait, and to inspect and interrupt the threads of members. */
+  /** The test kit may still use {@link Thread} to wait, and to inspect and interrupt the threads of members. */
   @ArchTest
-  static final ArchRule theTestKitStartsNoThreads = noClasses()
+  static final ArchRule the_test_kit_starts_no_threads = noClasses()
       .that().resideInAPackage(TEST_KIT)
       .should().dependOnClassesThat(startsThreads().and(DescribedPredicate.not(simpleName("Thread"))))
       .orShould().callCodeUnitWhere(DescribedPredicate.describe("creates a thread or runs something on one",
@@ -78,29 +78,29 @@ class ArchitectureTest {
                   && call.getName().matches("<init>|start.*|of.*"))));
 
   @ArchTest
-  static final ArchRule theTestKitUsesOnlyTheApiAndTheRunningMember = classes()
+  static final ArchRule the_test_kit_uses_only_the_api_and_the_running_member = classes()
       .that().resideInAPackage(TEST_KIT)
       .should().onlyDependOnClassesThat(
           resideInAnyPackage("java..", "org.jspecify..", "dev.rollcall", "dev.rollcall.store", "..store.memory",
               "..status", TEST_KIT).or(JavaClass.Predicates.belongToAnyOf(RunningMember.class, MemberActivity.class)));
 
   @ArchTest
-  static final ArchRule onlyOneStoreKnowsFoundationDb = noClasses()
+  static final ArchRule only_the_fdb_store_depends_on_foundationdb = noClasses()
       .that().resideOutsideOfPackage("..store.fdb..")
       .should().dependOnClassesThat().resideInAPackage("com.apple.foundationdb..");
 
   @ArchTest
-  static final ArchRule onlyTheMetersKnowMicrometer = noClasses()
+  static final ArchRule only_the_metrics_package_depends_on_micrometer = noClasses()
       .that().resideOutsideOfPackage("dev.rollcall.metrics..")
       .should().dependOnClassesThat().resideInAPackage("io.micrometer..");
 
   @ArchTest
-  static final ArchRule nothingNeedsTheMeters = noClasses()
+  static final ArchRule no_other_package_depends_on_the_metrics_package = noClasses()
       .that().resideOutsideOfPackage("dev.rollcall.metrics..")
       .should().dependOnClassesThat().resideInAPackage("dev.rollcall.metrics..");
 
   @ArchTest
-  static final ArchRule stepsReadNoClockAndNoRandomnessOfTheirOwn = noClasses()
+  static final ArchRule protocol_steps_use_no_system_clock_or_random_generator = noClasses()
       .that().resideInAnyPackage("dev.rollcall", "..protocol..", "..detector..", "..migration..", "..status..",
           "..doctor..")
       .should().callMethod(System.class, "currentTimeMillis")
@@ -111,18 +111,18 @@ class ArchitectureTest {
       .orShould().dependOnClassesThat().areAssignableTo(java.time.Clock.class);
 
   @ArchTest
-  static final ArchRule storesKnowNothingOfMembership = noClasses()
+  static final ArchRule stores_do_not_depend_on_membership = noClasses()
       .that().resideInAPackage("..store..")
       .should().dependOnClassesThat().resideInAnyPackage(
           "dev.rollcall", "..protocol..", "..detector..", "..migration..", "..runtime..");
 
   @ArchTest
-  static final ArchRule membershipKnowsNothingOfItsActors = noClasses()
+  static final ArchRule membership_does_not_depend_on_actor_migration = noClasses()
       .that().resideInAnyPackage("dev.rollcall", "..protocol..", "..detector..")
       .should().dependOnClassesThat().resideInAPackage("..migration..");
 
   @ArchTest
-  static final ArchRule membersTakeEachAction = classes()
+  static final ArchRule the_runtime_uses_every_protocol_action = classes()
       .that().areAssignableTo(GuardedAction.class).and().doNotHaveModifier(JavaModifier.ABSTRACT)
       .should(new ArchCondition<>("be taken by a task of a member") {
         @Override
@@ -134,15 +134,15 @@ class ArchitectureTest {
       });
 
   @ArchTest
-  static final ArchRule packagesFormNoCycle =
+  static final ArchRule package_dependencies_have_no_cycles =
       slices().assignedFrom(new EachPackage()).should().beFreeOfCycles()
           .ignoreDependency(ClusterMember.class, MemberBuilder.class)
           .ignoreDependency(ClusterObserver.class, RunningObserver.class)
-          .because("the API knows what is behind it in one place, where a user begins");
+          .because("only the entry points of the API may refer to their implementations");
 
-  /** From the bottom to the top. A new package must be listed. */
+  /** Lists the runtime's layers from bottom to top. Every new runtime package must be added here. */
   @ArchTest
-  static final ArchRule runtimeDependsOnlyDownwards = layers(List.of(
+  static final ArchRule runtime_packages_depend_only_on_lower_layers = layers(List.of(
       List.of(".loop", ".ownership"),
       List.of(".dispatch", ".probe"),
       List.of(".core"),
@@ -151,7 +151,7 @@ class ArchitectureTest {
       List.of(".membership"),
       List.of("")));
 
-  /** A package may use those of lower layers, but not the others of its own layer. */
+  /** Builds a rule that lets a package depend on lower layers only, and not on other packages of its own layer. */
   private static ArchRule layers(List<List<String>> layers) {
     LayeredArchitecture rule = layeredArchitecture().consideringOnlyDependenciesInLayers()
         .ensureAllClassesAreContainedInArchitectureIgnoring(resideOutsideOfPackage(RUNTIME + ".."));
@@ -174,7 +174,7 @@ class ArchitectureTest {
             .and(DescribedPredicate.describe("is an executor", c -> c.getSimpleName().contains("Execut"))));
   }
 
-  /** One slice a package, so that a package and those below it are different slices. */
+  /** Assigns each package its own slice, separate from its subpackages. */
   private static final class EachPackage implements SliceAssignment {
     @Override
     public SliceIdentifier getIdentifierOf(JavaClass javaClass) {
@@ -189,7 +189,7 @@ class ArchitectureTest {
   }
 
   @Test
-  void noFileIsLongerThan500Lines() throws IOException {
+  void no_file_is_longer_than_500_lines() throws IOException {
     Path root = Path.of("").toAbsolutePath().getParent();
     List<Path> files;
     try (Stream<Path> src = Files.walk(root.resolve("src"));

@@ -23,7 +23,7 @@ class ElectorateTest {
   @ParameterizedTest(name = "{0} Active, {1} Joining, {2} votes configured: {3}")
   @CsvSource({"1,0,1,1", "2,0,1,1", "2,0,2,1", "3,0,2,2", "4,0,2,2", "5,0,9,3", "6,0,3,3",
       "0,1,1,1", "1,1,2,1", "1,2,2,2", "0,4,9,2", "2,3,9,3", "0,0,1,0"})
-  void aNodeIsFailedByTheConfiguredVotesOrByHalfOfTheActiveAndJoiningNodes(
+  void the_required_failure_votes_are_capped_at_half_of_the_voters(
       int active, int joining, int configured, int needed) {
     Electorate electorate = new Electorate(nodes(0, active), nodes(active, active + joining), suspicions(), configured);
     assertThat(electorate.voters()).isEqualTo(active + joining);
@@ -31,7 +31,7 @@ class ElectorateTest {
   }
 
   @Test
-  void aNodeIsDoomedOnceEnoughSuspectIt() {
+  void a_node_is_doomed_once_it_has_enough_failure_votes() {
     Electorate electorate = new Electorate(nodes(0, 4), nodes(4, 5), suspicions(0, 1, 1, 2, 1, 4, 3, 0), 2);
     assertThat(electorate.doomed()).containsExactly(node(1));
     assertThat(electorate.isDoomed(node(1))).isTrue();
@@ -44,7 +44,8 @@ class ElectorateTest {
 
   @ParameterizedTest(name = "{0} Active, {1} of them doomed: {2} elect, {3} stay")
   @CsvSource({"1,0,1,1", "2,0,2,1", "3,0,2,2", "4,0,3,2", "5,0,3,3", "3,1,2,1", "3,2,1,1", "5,3,2,1", "7,6,1,1"})
-  void aQuorumIsMoreThanHalfOfTheLivingAndAPrimaryStaysWithHalf(int active, int doomed, int quorum, int stay) {
+  void election_requires_a_majority_but_staying_primary_requires_only_half(
+      int active, int doomed, int quorum, int stay) {
     Electorate electorate = electorate(active, doomed);
     for (int reached = 1; reached <= active - doomed; reached++) {
       Set<NodeId> nodes = new HashSet<>(nodes(0, reached));
@@ -54,14 +55,14 @@ class ElectorateTest {
   }
 
   @Test
-  void aNodeAlwaysReachesItself() {
+  void a_node_always_counts_itself_as_reachable() {
     assertThat(electorate(1, 0).isQuorum(node(0), n -> false)).isTrue();
     assertThat(electorate(2, 0).isQuorum(node(0), n -> false)).isFalse();
     assertThat(electorate(2, 0).mayStay(node(0), n -> false)).isTrue();
   }
 
   @Test
-  void aNodeThatIsNotLivingHasASeatInItsOwnCouncilOnly() {
+  void a_joining_or_doomed_node_counts_only_towards_its_own_quorum() {
     Electorate electorate = electorate(3, 1);
     assertThat(electorate.council(JOINER)).containsExactly(JOINER, node(0), node(1));
     assertThat(electorate.council(node(0))).containsExactly(node(0), node(1));
@@ -71,20 +72,20 @@ class ElectorateTest {
   }
 
   @Test
-  void whereNobodyLivesAJoiningNodeIsItsOwnQuorum() {
+  void a_joining_node_alone_is_a_quorum_if_no_active_node_is_alive() {
     assertThat(electorate(0, 0).isQuorum(JOINER, n -> false)).isTrue();
     assertThat(electorate(1, 1).isQuorum(JOINER, n -> false)).isTrue();
   }
 
   @Test
-  void aNodeIsNotBothActiveAndJoining() {
+  void a_node_cannot_be_both_active_and_joining() {
     assertThatThrownBy(() -> new Electorate(nodes(0, 2), nodes(1, 3), suspicions(), 1))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("n1");
   }
 
-  /** Each of the living is on one side, and reaches those of its own side at most. */
+  /** Tries every split of the live nodes into two sides that cannot reach each other. */
   @Test
-  void when_the_living_are_split_then_one_side_at_most_decides() {
+  void at_most_one_side_of_a_partition_has_a_quorum() {
     for (int active = 2; active <= 9; active++) {
       for (int doomed = 0; doomed <= active - 2; doomed++) {
         Electorate electorate = electorate(active, doomed);
@@ -103,7 +104,7 @@ class ElectorateTest {
   }
 
   @Test
-  void when_a_node_reaches_more_then_it_keeps_its_quorum() {
+  void reaching_an_additional_node_never_loses_a_quorum() {
     for (int active = 1; active <= 7; active++) {
       Electorate electorate = electorate(active, 0);
       for (Set<NodeId> reached : subsets(active)) {
@@ -118,7 +119,7 @@ class ElectorateTest {
   }
 
   @Test
-  void when_a_node_is_doomed_then_it_costs_no_quorum_that_did_not_need_it() {
+  void voting_out_an_unreachable_node_never_loses_a_quorum() {
     for (int active = 2; active <= 7; active++) {
       for (Set<NodeId> reached : subsets(active - 1)) {
         assertThat(electorate(active, 0).isQuorum(node(0), reached::contains)
@@ -127,21 +128,21 @@ class ElectorateTest {
     }
   }
 
-  /** All sets of the nodes below this number. */
+  /** Returns all subsets of the nodes numbered 0 to {@code nodes - 1}. */
   private static List<Set<NodeId>> subsets(int nodes) {
     return IntStream.range(0, 1 << nodes).<Set<NodeId>>mapToObj(bits -> IntStream.range(0, nodes)
         .filter(i -> (bits >> i & 1) > 0).mapToObj(ElectorateTest::node).collect(Collectors.toCollection(TreeSet::new)))
         .toList();
   }
 
-  /** Nodes 0 to active-1 are Active, the last ones of them doomed by one vote of the first. */
+  /** Returns an electorate of Active nodes in which node 0 has voted to fail the last {@code doomed} nodes. */
   private static Electorate electorate(int active, int doomed) {
     SortedMap<NodeId, SortedSet<NodeId>> suspicions = new TreeMap<>();
     nodes(active - doomed, active).forEach(target -> suspicions.put(target, new TreeSet<>(Set.of(node(0)))));
     return new Electorate(nodes(0, active), List.of(), suspicions, 1);
   }
 
-  /** Pairs of target and voter. */
+  /** Builds suspicions from node numbers that alternate between target and voter. */
   private static SortedMap<NodeId, SortedSet<NodeId>> suspicions(int... pairs) {
     SortedMap<NodeId, SortedSet<NodeId>> suspicions = new TreeMap<>();
     for (int i = 0; i < pairs.length; i += 2) {

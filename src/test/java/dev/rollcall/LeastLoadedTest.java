@@ -35,7 +35,7 @@ class LeastLoadedTest {
   }
 
   @Property
-  void noNodeIsFilledBeyondWhatAnEmptierOneHas(
+  void actors_are_placed_on_the_least_loaded_nodes_first(
       @ForAll @Size(min = 1, max = 6) List<@IntRange(max = 20) Integer> actors, @ForAll @IntRange(max = 60) int count) {
     SortedMap<NodeId, Long> loads = loads(actors);
     Map<ActorId, NodeId> chosen = new LeastLoaded().choose(candidates(count), loads);
@@ -50,7 +50,7 @@ class LeastLoadedTest {
   }
 
   @Property
-  void noNodeIsFilledBeyondItsCapacity(
+  void no_node_is_filled_beyond_its_capacity(
       @ForAll @Size(max = 5) List<@IntRange(max = 10) Integer> actors, @ForAll @IntRange(max = 40) int count,
       @ForAll @IntRange(min = 1, max = 12) int capacity) {
     SortedMap<NodeId, Long> loads = loads(actors);
@@ -62,7 +62,7 @@ class LeastLoadedTest {
   }
 
   @Test
-  void whatCouldNotBeStartedGoesToAnotherNodeIfOneHasRoom() {
+  void an_actor_that_failed_to_start_moves_to_another_node_with_spare_capacity() {
     ActorId a = ActorId.of("a0");
     List<MigrationCandidate> failed =
         List.of(new MigrationCandidate(a, GONE, Set.of(NodeId.of("n0"), NodeId.of("n1"))));
@@ -72,12 +72,12 @@ class LeastLoadedTest {
   }
 
   @Test
-  void whereNobodyIsActiveNobodyIsChosen() {
+  void no_actor_is_placed_if_no_node_is_active() {
     assertThat(new LeastLoaded().choose(candidates(3), new TreeMap<>())).isEmpty();
   }
 
   @Test
-  void aCapacityIsAtLeastOne() {
+  void a_capacity_of_zero_is_rejected() {
     assertThatThrownBy(() -> new LeastLoaded(0)).isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("capacity is 0");
   }
@@ -90,7 +90,7 @@ class LeastLoadedTest {
   }
 
   @Test
-  void when_nodes_state_a_capacity_then_each_has_its_share_of_the_actors() {
+  void actors_are_distributed_in_proportion_to_the_capacity_tag() {
     LeastLoaded strategy = LeastLoaded.byCapacity("cores");
     assertThat(counts(strategy, 70, "cores", "4", "2", "0.5", "0.5")).containsExactly(40L, 20L, 5L, 5L);
     assertThat(counts(strategy, 80, "cores", "1", "many", "-3", "NaN")).as("1 if it is no positive number")
@@ -99,14 +99,14 @@ class LeastLoadedTest {
   }
 
   @Test
-  void when_nodes_state_a_zone_then_each_zone_has_the_same_number_of_actors() {
+  void actors_are_distributed_evenly_across_zones() {
     LeastLoaded strategy = LeastLoaded.acrossZones("zone");
     assertThat(counts(strategy, 36, "zone", "a", "b", "b", "c", "c", "c")).containsExactly(12L, 6L, 6L, 4L, 4L, 4L);
     assertThat(counts(strategy, 9, "other", "a", "b", "b")).containsExactly(3L, 3L, 3L);
   }
 
   @Test
-  void when_no_node_has_fewer_actors_then_an_actor_stays_where_it_is() {
+  void an_actor_stays_on_its_host_if_no_node_has_fewer_actors() {
     ActorHost here = new ActorHost(NodeId.of("n2"), 5);
     Map<ActorId, NodeId> chosen =
         new LeastLoaded().choose(List.of(new MigrationCandidate(ActorId.of("a"), here)), loads(List.of(3, 3, 3)));
@@ -114,7 +114,7 @@ class LeastLoadedTest {
   }
 
   @Test
-  void when_the_tag_is_null_then_no_strategy_is_made() {
+  void a_null_tag_name_is_rejected() {
     assertThatThrownBy(() -> LeastLoaded.byCapacity(null)).isInstanceOf(NullPointerException.class);
     assertThatThrownBy(() -> LeastLoaded.acrossZones(null)).isInstanceOf(NullPointerException.class);
   }

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Settings that cannot work are refused, with their name, their value and the bound that they break. */
+/** Tests that an invalid setting is rejected with its name, its value and the violated bound. */
 class MemberSettingsTest {
   private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
   private static final MemberSettings DEFAULTS = MemberSettings.of(CONFIG);
 
   @Test
-  void a_duration_that_is_not_positive_is_refused_by_name() {
+  void a_non_positive_duration_is_rejected_with_the_setting_name() {
     for (Duration bad : List.of(Duration.ZERO, Duration.ofSeconds(-1))) {
       refused(() -> DEFAULTS.withHeartbeatInterval(bad), "heartbeatInterval is " + bad + ", but must be positive");
       refused(() -> DEFAULTS.withPollInterval(bad), "pollInterval is " + bad + ", but must be positive");
@@ -26,14 +26,14 @@ class MemberSettingsTest {
   }
 
   @Test
-  void an_interval_that_nanoseconds_cannot_count_is_refused_by_name() {
+  void an_interval_that_overflows_nanoseconds_is_rejected() {
     Duration endless = Duration.ofSeconds(Long.MAX_VALUE);
     refused(() -> DEFAULTS.withHeartbeatInterval(endless), "heartbeatInterval is " + endless + ", but must be at most");
     refused(() -> DEFAULTS.withPollInterval(endless), "pollInterval is " + endless + ", but must be at most");
   }
 
   @Test
-  void what_is_only_waited_for_may_be_endless() {
+  void the_drain_forget_and_refresh_durations_may_be_unbounded() {
     Duration endless = Duration.ofSeconds(Long.MAX_VALUE);
     UnaryOperator<MemberSettings> all =
         s -> s.withDrainTimeout(endless).withForgetAfter(endless).withRefreshInterval(endless);
@@ -41,7 +41,7 @@ class MemberSettingsTest {
   }
 
   @Test
-  void intervals_that_lose_the_lease_or_the_watch_are_refused_with_the_arithmetic() {
+  void too_long_heartbeat_and_poll_intervals_are_rejected_with_the_computed_limit() {
     refused(() -> DEFAULTS.withHeartbeatInterval(Duration.ofSeconds(6)).checkedAgainst(CONFIG),
         "heartbeatInterval is PT6S, but must be at most leaseDuration / 2 = PT10S / 2 = PT5S");
     refused(() -> DEFAULTS.withPollInterval(Duration.ofSeconds(6)).checkedAgainst(CONFIG),
@@ -49,7 +49,7 @@ class MemberSettingsTest {
   }
 
   @Test
-  void when_a_primary_is_killed_then_the_bound_follows_from_its_lease_and_not_from_the_failure_timeout() {
+  void the_failover_bound_depends_on_the_lease_and_not_on_the_failure_timeout() {
     Duration bound =
         Duration.ofMillis(10_103).plus(DEFAULTS.pollInterval()).plus(DEFAULTS.electionSlot().multipliedBy(4));
     assertThat(DEFAULTS.failoverBound(CONFIG)).isEqualTo(bound);
@@ -61,7 +61,7 @@ class MemberSettingsTest {
   }
 
   @Test
-  void round_trips_lengthen_the_bounds_once_they_exceed_the_slots() {
+  void slow_round_trips_increase_the_failover_and_recovery_bounds() {
     Duration second = Duration.ofSeconds(1);
     Duration slots = DEFAULTS.electionSlot().multipliedBy(4);
     assertThat(DEFAULTS.failoverBound(CONFIG, Duration.ofMillis(2))).isEqualTo(DEFAULTS.failoverBound(CONFIG));

@@ -16,12 +16,12 @@ class MembershipViewTest {
   private static final NodeId N2 = NodeId.of("n2");
 
   @Test
-  void viewsOfOneNumberAndOneSetOfMembersAreEqualHoweverTheyWereMade() {
+  void views_with_the_same_number_and_members_are_equal() {
     assertThat(new MembershipView(3, List.of(N2, N1, N2))).isEqualTo(MembershipView.NONE.with(N1).with(N2).with(N2));
   }
 
   @Test
-  void aViewDoesNotChangeWithTheSetItWasMadeFrom() {
+  void a_view_holds_an_immutable_copy_of_its_members() {
     TreeSet<NodeId> members = new TreeSet<>(Set.of(N1));
     MembershipView view = new MembershipView(1, members);
     members.add(N2);
@@ -30,7 +30,7 @@ class MembershipViewTest {
   }
 
   @Test
-  void when_a_node_has_another_process_then_it_has_restarted_though_the_views_have_the_same_members() {
+  void a_member_with_a_new_incarnation_is_reported_as_restarted() {
     MembershipView view = new MembershipView(3, List.of(N1, N2), node -> 5);
     MembershipView next = new MembershipView(5, List.of(N1, N2), node -> node.equals(N2) ? 6 : 5);
     assertThat(next.restartedSince(view)).containsExactly(N2);
@@ -42,14 +42,14 @@ class MembershipViewTest {
   }
 
   @Test
-  void noViewHasANegativeNumberOrNumberZeroWithMembers() {
+  void a_view_number_must_not_be_negative_and_view_zero_must_be_empty() {
     assertThatThrownBy(() -> new MembershipView(-1, List.of())).hasMessageContaining("-1");
     assertThatThrownBy(() -> new MembershipView(0, List.of(N1))).hasMessageContaining("n1");
     assertThat(new MembershipView(0, List.of())).isEqualTo(MembershipView.NONE);
   }
 
   @Property
-  void eachChangeMakesANewerViewThatDiffersInThatNodeOnly(
+  void adding_or_removing_a_node_creates_a_newer_view_that_differs_only_in_that_node(
       @ForAll Set<@IntRange(max = 9) Integer> before, @ForAll @IntRange(max = 9) int changed) {
     MembershipView view = new MembershipView(7, before.stream().map(MembershipViewTest::node).toList());
     NodeId node = node(changed);

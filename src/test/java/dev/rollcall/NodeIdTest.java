@@ -11,31 +11,31 @@ class NodeIdTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n1", "10.0.0.7:4500", "db-3.eu_west", "-", "A"})
-  void lettersDigitsAndAFewSignsMakeANodeId(String value) {
+  void a_node_id_may_contain_letters_digits_and_some_punctuation(String value) {
     assertThat(NodeId.of(value)).hasToString(value).isEqualTo(new NodeId(value));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a/b", "a b", "a\n", "ä", "a\u0000", "n1/"})
-  void anythingThatCouldBreakAKeyIsRejectedByName(String value) {
+  void an_empty_id_or_one_with_illegal_characters_is_rejected(String value) {
     assertThatThrownBy(() -> NodeId.of(value)).isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("'" + value + "'");
   }
 
   @Test
-  void aMissingIdIsNamed() {
+  void a_null_id_is_rejected() {
     assertThatThrownBy(() -> NodeId.of(null)).isInstanceOf(NullPointerException.class).hasMessage("node id is null");
   }
 
   @Test
-  void anIdIsAtMost128CharactersLong() {
+  void an_id_is_at_most_128_characters_long() {
     assertThat(NodeId.of("x".repeat(128)).value()).hasSize(128);
     assertThatThrownBy(() -> NodeId.of("x".repeat(1000))).isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("node id '" + "x".repeat(128) + "...' is not");
   }
 
   @Test
-  void idsAreOrderedByTheirText() {
+  void ids_are_ordered_lexicographically() {
     assertThat(NodeId.of("n1")).isLessThan(NodeId.of("n10"));
     assertThat(NodeId.of("n10")).isLessThan(NodeId.of("n2"));
   }

@@ -14,7 +14,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
-/** Nodes in an array are the sorted set that a tree would be. */
+/** Compares the array-backed {@link NodeSet} with a {@link TreeSet}. */
 class NodeSetTest {
   private static NodeId node(int number) {
     return NodeId.of("n" + number);
@@ -25,7 +25,7 @@ class NodeSetTest {
   }
 
   @Property
-  void isTheSetThatATreeWouldBe(
+  void a_node_set_behaves_like_a_tree_set(
       @ForAll List<@IntRange(max = 30) Integer> numbers, @ForAll @IntRange(max = 30) int a,
       @ForAll @IntRange(max = 30) int b) {
     SortedSet<NodeId> tree = new TreeSet<>(nodes(numbers));
@@ -54,7 +54,7 @@ class NodeSetTest {
   }
 
   @Property
-  void whatIsInOneAndNotInTheOtherIsTheDifference(
+  void subtracting_a_node_set_returns_the_set_difference(
       @ForAll Set<@IntRange(max = 30) Integer> some, @ForAll Set<@IntRange(max = 30) Integer> others) {
     SortedSet<NodeId> difference = new TreeSet<>(nodes(List.copyOf(some)));
     difference.removeAll(nodes(List.copyOf(others)));
@@ -63,7 +63,7 @@ class NodeSetTest {
   }
 
   @Test
-  void nobodyChangesIt() {
+  void a_node_set_is_immutable() {
     NodeSet set = NodeSet.of(nodes(List.of(1, 2)));
     assertThatThrownBy(() -> set.add(node(3))).isInstanceOf(UnsupportedOperationException.class);
     assertThatThrownBy(() -> set.remove(node(1))).isInstanceOf(UnsupportedOperationException.class);
@@ -73,7 +73,7 @@ class NodeSetTest {
   }
 
   @Test
-  void anEmptySetHasNoFirstAndNoRangeGoesBackwards() {
+  void an_empty_set_has_no_first_or_last_element_and_an_inverted_range_is_rejected() {
     assertThatThrownBy(NodeSet.EMPTY::first).isInstanceOf(NoSuchElementException.class);
     assertThatThrownBy(NodeSet.EMPTY::last).isInstanceOf(NoSuchElementException.class);
     assertThatThrownBy(() -> NodeSet.EMPTY.subSet(node(2), node(1))).isInstanceOf(IllegalArgumentException.class)

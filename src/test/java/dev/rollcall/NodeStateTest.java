@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class NodeStateTest {
-  /** Written down once more, from the design's page, not from the code. */
+  /** The legal state transitions, transcribed from the design documentation independently of the code. */
   private static final Map<NodeState, Set<NodeState>> ALLOWED = Map.of(
       LEFT, Set.of(JOINING, ACTIVE),
       JOINING, Set.of(ACTIVE, LEFT),
@@ -33,7 +33,7 @@ class NodeStateTest {
 
   @ParameterizedTest(name = "{0} to {1}")
   @MethodSource("pairs")
-  void aStateFollowsAnotherOnlyWhereTheDesignSaysSo(NodeState from, NodeState to) {
+  void only_the_documented_state_transitions_are_allowed(NodeState from, NodeState to) {
     if (ALLOWED.get(from).contains(to)) {
       assertThat(from.to(to)).isEqualTo(to);
     } else {
@@ -43,7 +43,7 @@ class NodeStateTest {
   }
 
   @Test
-  void everyStateButLeftHasAWayToLeft() {
+  void the_left_state_is_reachable_from_every_state() {
     for (NodeState state : NodeState.values()) {
       assertThat(reachesLeft(state)).as("%s reaches Left", state).isTrue();
     }
@@ -55,20 +55,20 @@ class NodeStateTest {
   }
 
   @Test
-  void joiningNodesVoteFailedNodesDoNotAndDrainingNodesAreStillMembers() {
+  void the_state_determines_whether_a_node_is_a_voter_a_member_and_alive() {
     assertThat(Arrays.stream(NodeState.values()).filter(NodeState::isVoter)).containsExactly(JOINING, ACTIVE);
     assertThat(Arrays.stream(NodeState.values()).filter(NodeState::isMember)).containsExactly(ACTIVE, LEAVING);
     assertThat(Arrays.stream(NodeState.values()).filter(NodeState::isAlive)).containsExactly(JOINING, ACTIVE, LEAVING);
   }
 
   @Test
-  void statesHaveTheNamesOfTheSpec() {
+  void state_names_match_the_specification() {
     assertThat(Arrays.stream(NodeState.values()).map(NodeState::specName))
         .containsExactly("Left", "Joining", "Active", "Leaving", "Failed");
   }
 
   @Test
-  void callersCannotChangeTheTable() {
+  void callers_cannot_modify_the_transition_table() {
     LEFT.successors().clear();
     assertThat(LEFT.to(JOINING)).isEqualTo(JOINING);
   }

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 class TagsTest {
 
   @Test
-  void theyAreInTheOrderOfTheirNames() {
+  void tags_are_sorted_by_name() {
     Tags tags = Tags.NONE.with("zone", "z1").with("rack", "r6").with("rack", "r7");
     assertThat(tags.values()).containsExactly(Map.entry("rack", "r7"), Map.entry("zone", "z1"));
     assertThat(tags).isEqualTo(Tags.of(Map.of("zone", "z1", "rack", "r7")));
   }
 
   @Test
-  void allTogetherTakeAKilobyteAtMost() {
+  void tags_are_limited_to_one_kilobyte_in_total() {
     String most = "ü".repeat(510);
     assertThat(Tags.of(Map.of("rack", most)).values()).containsEntry("rack", most);
     assertThatThrownBy(() -> Tags.of(Map.of("racks", most))).isInstanceOf(IllegalArgumentException.class)
@@ -27,7 +27,7 @@ class TagsTest {
   }
 
   @Test
-  void namesAndValuesAreText() {
+  void null_or_malformed_tag_names_and_values_are_rejected() {
     assertThatThrownBy(() -> Tags.of(null)).isInstanceOf(IllegalArgumentException.class)
         .hasMessage("tags are null; use Tags.NONE for no tags");
     assertThatThrownBy(() -> Tags.NONE.with(null, "1")).isInstanceOf(IllegalArgumentException.class)
@@ -42,7 +42,7 @@ class TagsTest {
   }
 
   @Test
-  void theyCannotBeChanged() {
+  void tags_are_immutable() {
     Tags tags = Tags.of(Map.of("rack", "r7"));
     assertThatThrownBy(() -> tags.values().put("rack", "r8")).isInstanceOf(UnsupportedOperationException.class);
   }

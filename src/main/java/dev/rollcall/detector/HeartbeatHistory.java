@@ -14,12 +14,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heartbeats that a process has watched, and how long each has been unchanged, on the process's own monotonic
- * clock. A watch that was interrupted starts again, so it never includes a time in which the process did not poll.
- * Immutable.
+ * Tracks how long each watched heartbeat has been unchanged, on the observer's own monotonic clock. A gap in polling
+ * restarts the measurement, so time in which the observer did not poll never counts. Immutable.
  *
- * <p>A node's timeout is longer than its lease can last on any clock. So a heartbeat that was unchanged for the timeout
- * belongs to a lease that has expired. TLA+: {@code silent}.
+ * <p>A node's timeout exceeds its lease duration on any clock, so a heartbeat that stayed unchanged for the timeout
+ * belongs to an expired lease. TLA+: {@code silent}.
  */
 public final class HeartbeatHistory {
   /** The history of a process that does not poll. */
@@ -62,13 +61,13 @@ public final class HeartbeatHistory {
     return new HeartbeatHistory(true, beganNanos, next);
   }
 
-  /** Returns whether a poll at this instant would continue the watch. */
+  /** Returns whether the last poll is at most {@code gap} ago, so that a poll now would continue the measurement. */
   public boolean isUnbroken(long nowNanos, Duration gap) {
     return polling && nowNanos - lastPollNanos <= gap.toNanos();
   }
 
   /**
-   * Returns whether this heartbeat of the node has been watched for the whole timeout.
+   * Returns whether the node's heartbeat has been observed unchanged for its entire timeout.
    *
    * @param current the node's heartbeat, as read by the calling transaction
    */
@@ -81,24 +80,19 @@ public final class HeartbeatHistory {
     return watchedNanos(sighting) >= sighting.observed.timeout().toNanos();
   }
 
-  /**
-   * Returns the timeout of this incarnation of the node, if the latest poll saw one of its heartbeats. The watch may
-   * have been interrupted since.
-   */
+  /** Returns the timeout of this incarnation of the node, if the latest poll, however old, saw its heartbeat. */
   public Optional<Duration> timeout(NodeId node, long incarnation) {
     return Optional.ofNullable(sightings.get(node)).map(Sighting::observed)
         .filter(observed -> observed.heartbeat().incarnation() == incarnation).map(HeartbeatSample::timeout);
   }
 
-  /**
-   * Returns since when the node's heartbeat has been unchanged, by this process's clock; empty if it is not watched.
-   */
+  /** Returns the local time at which the node's heartbeat was first seen; empty if the node is not watched. */
   public OptionalLong unchangedSinceNanos(NodeId node) {
     Sighting sighting = sightings.get(node);
     return sighting == null ? OptionalLong.empty() : OptionalLong.of(sighting.sinceNanos);
   }
 
-  /** Returns how long this heartbeat of the node has been watched, up to the last poll; negative if it has not. */
+  /** Returns how long the given heartbeat had been unchanged at the last poll; negative if that poll did not see it. */
   public long watchedNanos(NodeId node, Heartbeat current) {
     Sighting sighting = sightings.get(node);
     return sighting != null && sighting.observed.heartbeat().equals(current) ? watchedNanos(sighting) : NOT_WATCHED;

@@ -7,9 +7,8 @@ import java.util.NavigableSet;
 import java.util.Set;
 
 /**
- * Chooses the nodes that a member watches on the ring of ids, where the first id follows the last. Settled nodes take
- * no place among them. So members find a run of dead neighbours that is longer than the window, piece by piece.
- * Stateless.
+ * Selects the successors that a member watches on the ring of node ids. Nodes that need no further vote from the member
+ * do not count towards its window, so a run of dead nodes longer than the window is detected in stages. Stateless.
  *
  * <p>TLA+: none; in the spec a node may watch every other node.
  */
@@ -17,19 +16,15 @@ public final class Ring {
   private Ring() {}
 
   /**
-   * Returns the next {@code count} unsettled nodes after {@code self}, and the nodes in between that {@code self}
-   * suspects. It watches the suspected ones until they are failed or send another heartbeat. Other doomed nodes are
-   * left out.
+   * Returns, in ring order, the next {@code count} nodes after {@code self} that are neither doomed nor suspected, plus
+   * the suspected nodes between them. Those stay watched until they are marked Failed or send another heartbeat.
    *
-   * <p>A node that {@code self} suspects is settled for {@code self}, even if it is not doomed, because {@code self}
-   * has already voted. If it took a place, two survivors could be stuck: between runs of dead nodes as long as their
-   * windows, no dead node would ever get a second vote.
+   * <p>A suspected node does not count towards the window, because {@code self} has already voted. Otherwise two
+   * survivors, each followed by a window full of dead nodes, would never give any dead node a second vote.
    *
-   * @param alive nodes that send heartbeats: all of them, or enough nodes after {@code self} to contain {@code count}
-   *     unsettled ones
-   * @param doomed nodes with enough suspicions to be failed
-   * @param suspected nodes that {@code self} suspects, as far as its suspicion counts
-   * @return the nodes in the order of the ring
+   * @param alive the nodes that send heartbeats: all of them, or enough successors of {@code self} to fill the window
+   * @param doomed the nodes with enough votes to be marked Failed
+   * @param suspected the nodes against which {@code self} has a valid vote
    */
   public static List<NodeId> watched(
       NodeId self, int count, NavigableSet<NodeId> alive, Set<NodeId> doomed, Set<NodeId> suspected) {

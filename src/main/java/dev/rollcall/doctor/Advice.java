@@ -25,7 +25,7 @@ final class Advice {
 
   private Advice() {}
 
-  /** Returns the advice for a number that must never decrease. */
+  /** Returns the repair advice for a monotonic counter, such as the view number. */
   static String above(String number) {
     return "stop all processes, and write " + number + " higher than any used so far";
   }

@@ -65,7 +65,7 @@ public final class Doctor {
     Bytes next = keys.all().begin();
     for (KeyRange hosts : List.of(keys.elections().actors().hosts(), keys.actors().hosts())) {
       entries += examine(new KeyRange(next, hosts.begin()), page, defects);
-      // One at a time, because each entry needs a count of the actors or elections at its process.
+      // Host counters get one transaction each, because checking one scans all actors or elections of that host.
       entries += examine(hosts, 1, defects);
       next = hosts.end();
     }
@@ -77,7 +77,7 @@ public final class Doctor {
     try (Transaction transaction = store.begin()) {
       new Registry(transaction.snapshot(), keys).format();
     } catch (DamagedValueException e) {
-      // The examination reports it like any other damage.
+      // The scan that follows reports a damaged format key as a defect.
     }
   }
 
@@ -139,15 +139,12 @@ public final class Doctor {
         && defect.value().equals(judged.value()));
   }
 
-  /** A view that has read some keys in one batch. Not thread-safe; valid for as long as the underlying view. */
+  /** A read view that caches a batch of keys. Not thread-safe; valid for as long as the underlying view. */
   private static final class Prefetched implements ReadView {
     private final ReadView reads;
     private final Map<Bytes, @Nullable Bytes> known = new HashMap<>();
 
-    /**
-     * @param read the entries that are already known
-     * @param wanted the keys to read at once
-     */
+    /** Caches the entries in {@code read}, and fetches the remaining {@code wanted} keys in one batch. */
     Prefetched(ReadView reads, List<KeyValue> read, Collection<Bytes> wanted) {
       this.reads = reads;
       read.forEach(entry -> known.put(entry.key(), entry.value()));

@@ -40,14 +40,12 @@ import java.util.stream.IntStream;
  * thread-safe; valid for as long as its transaction.
  */
 final class EntryCheck {
-  /**
-   * The maximum number of actors or elections to count at one process. More might not be read within one transaction.
-   */
+  /** The maximum number of actors or elections counted per host. A longer scan might outlast its transaction. */
   private static final int MOST_COUNTED = 200_000;
 
   private static final int COUNTED_AT_ONCE = 10_000;
 
-  /** Polls and steps read all keys of these kinds, and report a malformed one. So no release writes such a key. */
+  /** Members scan all keys of these kinds and report malformed ones, so no release can depend on a malformed one. */
   private static final Set<StoredKey.Kind> REMOVABLE_IF_MALFORMED = EnumSet.of(StoredKey.Kind.HEARTBEAT,
       StoredKey.Kind.SUSPICION, StoredKey.Kind.PLACED, StoredKey.Kind.HOST, StoredKey.Kind.ARRIVAL,
       StoredKey.Kind.AVAILABILITY, StoredKey.Kind.WAITER, StoredKey.Kind.WAKEUP);
@@ -66,10 +64,7 @@ final class EntryCheck {
     this.elections = new Placements(reads, keys.elections());
   }
 
-  /**
-   * Returns the keys that the check of this entry will read, as far as its key shows, so that they can be read
-   * together. Some may not exist.
-   */
+  /** Returns the keys to prefetch for checking this entry. The list may be incomplete, and may include absent keys. */
   static List<Bytes> related(Keys cluster, KeyValue entry) {
     Optional<StoredKey> stored = StoredKey.of(cluster, entry.key());
     if (stored.isEmpty()) {
@@ -148,7 +143,7 @@ final class EntryCheck {
     private final StoredKey key;
     private final Keys keys;
     private final Placements placements;
-    /** What is placed: actors or elections. */
+    /** The noun used in messages: "actors" or "elections". */
     private final String placed;
     private final List<Defect> defects = new ArrayList<>(1);
 
@@ -244,7 +239,7 @@ final class EntryCheck {
     private void change(MembershipChange change) {
       long current = registry.viewNumber();
       if (current == 0) {
-        // The number is missing, which is reported for its own key.
+        // The view number is missing, which is reported as a separate defect.
         return;
       }
       if (change.viewNumber() > current) {
@@ -310,12 +305,14 @@ final class EntryCheck {
       }
     }
 
-    /** Checks what the primary checks before it removes a counter: the process is gone and no actor is placed there. */
+    /**
+     * Returns whether the host is gone and has no actors, which is the primary's condition for removing its counter.
+     */
     private boolean isUnused() {
       return !registry.isActive(key.host()) && count(keys.actors().placed(key.host())).equals(OptionalLong.of(0));
     }
 
-    /** An incarnation that was never assigned could be assigned later, to another process. */
+    /** Reports an incarnation above the last one assigned, because another process could receive it later. */
     private void isGiven(String what, long incarnation) {
       if (incarnation > registry.incarnation()) {
         found(Kind.INCONSISTENT, what + " is " + incarnation + ", but the last one assigned is "

@@ -1,6 +1,6 @@
 /**
- * Operator tools: check all stored data of a cluster, remove unneeded entries, evict a live node, and remove a dead
- * one. Members do not use this package, and it starts no threads.
+ * Operator tools that check and repair stored data, evict a live node, and remove a dead one. Start with
+ * {@link dev.rollcall.doctor.Doctor}. Members do not use this package, and it starts no threads.
  */
 @NullMarked
 package dev.rollcall.doctor;

@@ -45,7 +45,7 @@ public final class ClusterJournal {
         event.incarnation(), event.target(), event.changes().stream().map(change -> text("actor ", change)).toList());
   }
 
-  /** @param kind what a placement is about */
+  /** Describes a change. {@code kind} is the prefix for placements: "actor " or "election ". */
   private static String text(String kind, Change change) {
     if (change instanceof Change.OfRecord of) {
       return of.node() + " is " + of.record().map(record -> record.state().specName()).orElse("Left");

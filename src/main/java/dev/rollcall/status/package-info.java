@@ -1,6 +1,6 @@
 /**
- * Read-only access to a cluster for operators and health checks: a consistent snapshot of its state, the age of its
- * heartbeats, and its journal. Nothing in this package writes to the store or starts a thread.
+ * Read-only access to a cluster's state, heartbeat ages and journal, for operators and health checks. Start with
+ * {@link dev.rollcall.status.StatusReader}. Nothing in this package writes to the store or starts a thread.
  */
 @NullMarked
 package dev.rollcall.status;

@@ -21,13 +21,13 @@ class HeartbeatHistoryTest {
   private static final Duration TIMEOUT = Duration.ofNanos(10);
 
   @Test
-  void aNodeThatWasNeverSeenIsNotSilent() {
+  void a_node_that_was_never_seen_is_not_silent() {
     assertThat(HeartbeatHistory.NONE.isSilent(N, new Heartbeat(1, 1))).isFalse();
     assertThat(HeartbeatHistory.NONE.isUnbroken(0, GAP)).isFalse();
   }
 
   @Test
-  void silenceIsAboutTheHeartbeatThatWasWatchedAndNoOther() {
+  void a_node_is_not_silent_if_its_heartbeat_differs_from_the_observed_one() {
     HeartbeatHistory history = poll(poll(poll(HeartbeatHistory.NONE, 0, 1), 4, 1), 8, 1);
     history = poll(history, 12, 1);
     assertThat(history.isSilent(N, new Heartbeat(1, 1))).isTrue();
@@ -36,7 +36,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void anotherIncarnationWithTheSameCounterIsWatchedFromItsFirstSight() {
+  void a_new_incarnation_with_the_same_counter_restarts_the_timeout() {
     HeartbeatHistory history = poll(poll(HeartbeatHistory.NONE, 0, 1), 4, 1).poll(8, 8, GAP, Map.of(N, seen(2, 1)));
     assertThat(history.watchedNanos(N, new Heartbeat(2, 1))).isZero();
     history = history.poll(12, 12, GAP, Map.of(N, seen(2, 1)));
@@ -45,7 +45,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void theTimeWatchedIsUpToTheLastPoll() {
+  void silence_is_measured_only_up_to_the_last_poll() {
     HeartbeatHistory history = poll(poll(HeartbeatHistory.NONE, 0, 1), 3, 1);
     assertThat(history.watchedNanos(N, new Heartbeat(1, 1))).isEqualTo(3);
     assertThat(history.watchedNanos(N, new Heartbeat(1, 2))).isNegative();
@@ -53,7 +53,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void theSilentAreThoseWatchedUnchangedForTheWholeTimeout() {
+  void only_nodes_whose_heartbeat_is_unchanged_for_the_timeout_are_silent() {
     NodeId m = NodeId.of("m");
     HeartbeatHistory history = HeartbeatHistory.NONE;
     for (int now = 0; now <= 12; now += 4) {
@@ -64,7 +64,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void eachNodeHasATimeoutOfItsOwn() {
+  void each_node_has_its_own_timeout() {
     NodeId patient = NodeId.of("a");
     NodeId just = NodeId.of("b");
     HeartbeatHistory history = HeartbeatHistory.NONE;
@@ -82,7 +82,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void theSilentAreInTheOrderOfTheirIds() {
+  void silent_nodes_are_sorted_by_id() {
     Map<NodeId, HeartbeatSample> many = new HashMap<>();
     for (int i = 9; i >= 0; i--) {
       many.put(NodeId.of("n" + i), new HeartbeatSample(new Heartbeat(1, 1), Duration.ZERO));
@@ -91,7 +91,7 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void watchesThatSawTheSameAreEqual() {
+  void histories_with_the_same_observations_are_equal() {
     assertThat(poll(poll(HeartbeatHistory.NONE, 0, 1), 3, 1)).isEqualTo(poll(poll(HeartbeatHistory.NONE, 0, 1), 3, 1))
         .hasSameHashCodeAs(poll(poll(HeartbeatHistory.NONE, 0, 1), 3, 1))
         .isNotEqualTo(poll(HeartbeatHistory.NONE, 3, 1)).isNotEqualTo(poll(poll(HeartbeatHistory.NONE, 0, 1), 3, 2))
@@ -99,21 +99,21 @@ class HeartbeatHistoryTest {
   }
 
   @Test
-  void aNodeThatWasGoneInBetweenIsWatchedFromTheBeginning() {
+  void the_timeout_restarts_for_a_node_that_was_missing_from_a_poll() {
     HeartbeatHistory history = poll(HeartbeatHistory.NONE, 0, 1).poll(3, 3, GAP, Map.of());
     history = poll(poll(poll(history, 6, 1), 9, 1), 12, 1);
     assertThat(history.isSilent(N, new Heartbeat(1, 1))).isFalse();
   }
 
   @Test
-  void whatIsFirstSeenCountsFromTheEndOfThatPollAndUpToTheBeginningOfTheLast() {
+  void silence_is_measured_from_the_end_of_the_first_poll_to_the_start_of_the_last() {
     HeartbeatHistory first = HeartbeatHistory.NONE.poll(0, 3, GAP, Map.of(N, seen(1, 1)));
     HeartbeatHistory last = first.poll(4, 9, GAP, Map.of(N, seen(1, 1)));
     assertThat(last.watchedNanos(N, new Heartbeat(1, 1))).isEqualTo(1);
   }
 
   @Test
-  void theNextToBecomeSilentIsTheOneWhoseTimeoutIsOverFirst() {
+  void the_next_deadline_is_the_earliest_pending_heartbeat_timeout() {
     assertThat(HeartbeatHistory.NONE.nextSilentInNanos(0)).isEqualTo(Long.MAX_VALUE);
     NodeId other = NodeId.of("other");
     HeartbeatSample patient = new HeartbeatSample(new Heartbeat(1, 1), TIMEOUT.multipliedBy(2));
@@ -129,9 +129,9 @@ class HeartbeatHistoryTest {
     assertThat(history.nextSilentInNanos(silentAt)).as("the other is next").isEqualTo(TIMEOUT.toNanos());
   }
 
-  /** Against a plain account of the same looks: silent means an unbroken run of equal sightings of the timeout. */
+  /** Compares the history with a simple reference model over random sequences of polls. */
   @Property
-  void silentMeansWatchedUnchangedWithoutAPauseForTheWholeTimeout(
+  void a_node_is_silent_exactly_if_uninterrupted_polls_saw_no_new_heartbeat_for_the_timeout(
       @ForAll @Size(max = 12) List<@IntRange(min = 1, max = 6) Integer> pauses,
       @ForAll @Size(min = 12, max = 12) List<@IntRange(min = 1, max = 15) Integer> changes) {
     HeartbeatHistory history = HeartbeatHistory.NONE;

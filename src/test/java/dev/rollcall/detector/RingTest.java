@@ -26,9 +26,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Whether each dead node is failed in the end though each node watches only some others. A ring is written as its nodes
- * in the order of their ids: A was Active and lives, J was Joining and lives, d and j are the same, dead. No node is
- * primary, which only takes watchers away.
+ * Tests that every dead node is eventually marked Failed, although each node watches only its successors. A ring is
+ * written with one letter per node in id order: A and J are live Active and Joining nodes, d and j dead ones. There is
+ * no primary, which is the case with the fewest watchers.
  */
 class RingTest {
   private static final Set<NodeId> NONE = Set.of();
@@ -49,10 +49,10 @@ class RingTest {
     return nodes;
   }
 
-  /** What becomes of a ring: how often the failure timeout has to pass, and which dead nodes stay. */
+  /** The number of failure timeouts that detection took, and the dead nodes that were never removed. */
   private record Outcome(int timeouts, Set<NodeId> left) {}
 
-  /** Each survivor suspects those that it watches and that are dead; the doomed are removed, watched or not; and so on. */
+  /** Simulates detection rounds: survivors vote against watched dead nodes, and nodes with enough votes are removed. */
   private static Outcome outcome(String ring, MembershipConfig config) {
     NavigableSet<NodeId> alive = new TreeSet<>(nodes(ring, "AJdj"));
     SortedSet<NodeId> active = nodes(ring, "Ad");
@@ -87,7 +87,7 @@ class RingTest {
   }
 
   @Test
-  void thoseWatchedAreTheNextOnesAndAfterTheLastTheFirst() {
+  void a_node_watches_its_successors_and_wraps_around_the_ring() {
     NavigableSet<NodeId> alive = ids(0, 1, 2, 3, 4);
     assertThat(Ring.watched(id(3), 3, alive, NONE, NONE)).containsExactly(id(4), id(0), id(1));
     assertThat(Ring.watched(id(0), 9, alive, NONE, NONE)).containsExactly(id(1), id(2), id(3), id(4));
@@ -96,19 +96,19 @@ class RingTest {
   }
 
   @Test
-  void doomedNodesAreLeftOut() {
+  void nodes_with_enough_failure_votes_are_not_watched() {
     assertThat(Ring.watched(id(0), 2, ids(0, 1, 2, 3, 4, 5), ids(1, 2, 4), NONE)).containsExactly(id(3), id(5));
   }
 
   @Test
-  void suspectedNodesAreWatchedButTakeNoPlace() {
+  void suspected_nodes_stay_watched_but_do_not_count_towards_the_window() {
     assertThat(Ring.watched(id(0), 2, ids(0, 1, 2, 3, 4, 5), NONE, ids(1, 3, 5)))
         .containsExactly(id(1), id(2), id(3), id(4), id(5));
     assertThat(Ring.watched(id(0), 2, ids(0, 1, 2, 3, 4, 5), ids(1, 3), ids(1, 2)))
         .as("some of them doomed").containsExactly(id(1), id(2), id(4), id(5));
   }
 
-  /** 5 to 500 nodes, in runs of living and dead ones that may be far longer than any window. */
+  /** Generates rings of 5 to 500 nodes, with runs of live and dead nodes that may far exceed the watch window. */
   @Provide
   static Arbitrary<String> rings() {
     Arbitrary<String> runs = Arbitraries.of('A', 'J', 'd', 'j')
@@ -117,7 +117,7 @@ class RingTest {
         .map(ring -> ring.substring(0, Math.min(500, ring.length()))).filter(ring -> ring.length() >= 5);
   }
 
-  /** Survivors are few, and anywhere. */
+  /** Generates rings with one to six survivors at random positions. */
   @Provide
   static Arbitrary<String> massacres() {
     return Arbitraries.integers().between(5, 500)
@@ -129,7 +129,7 @@ class RingTest {
   }
 
   @Property(tries = 150)
-  void everyDeadNodeIsFailedOnceAsManySurviveAsVotesAreWanted(
+  void every_dead_node_is_removed_if_enough_voters_survive(
       @ForAll("rings") String ring, @ForAll @IntRange(min = 1, max = 6) int votes,
       @ForAll @IntRange(max = 4) int more) {
     int survivors = nodes(ring, "AJ").size();
@@ -140,29 +140,29 @@ class RingTest {
   }
 
   @Property(tries = 100)
-  void aFewSurvivorsFailAllOthersWhereverTheyAre(
+  void a_few_survivors_at_any_ring_positions_remove_all_dead_nodes(
       @ForAll("massacres") String ring, @ForAll @IntRange(min = 1, max = 6) int votes,
       @ForAll @IntRange(max = 4) int more) {
     int wanted = Math.min(votes, nodes(ring, "AJ").size());
     assertThat(outcome(ring, config(wanted, wanted + more)).left()).isEmpty();
   }
 
-  /** If suspected nodes took a place, neither survivor would ever look beyond the first run. */
+  /** If suspected nodes counted towards the watch window, neither survivor would look past its own dead successors. */
   @Test
-  void twoSurvivorsFindTheRunsBehindEachOther() {
+  void two_survivors_remove_long_runs_of_dead_nodes_between_them() {
     assertThat(outcome("AddddAdddd", config(2, 4)).left()).isEmpty();
     assertThat(outcome("A" + "d".repeat(200) + "J" + "d".repeat(200), config(2, 2)).left()).isEmpty();
   }
 
   @Test
-  void aloneASurvivorCannotCastTheVotesOfTwoWhileMoreNodesCount() {
+  void a_single_survivor_cannot_remove_nodes_that_require_two_votes() {
     assertThat(outcome("Adddd", config(2, 4)).left()).isEqualTo(nodes("Adddd", "d"));
     assertThat(outcome("Ad", config(2, 4)).left()).as("half of two is one").isEmpty();
   }
 
-  /** With fewer successors than votes some dead node is watched by too few; the settings do not allow that. */
+  /** Shows why the configuration requires at least as many watched successors as failure votes. */
   @Test
-  void withASuccessorLessThanVotesSomeDeadNodeWouldStay() {
+  void a_dead_node_is_watched_only_by_its_nearest_predecessors() {
     String ring = "AAAAAAd";
     for (NodeId self : nodes(ring, "A")) {
       boolean near = self.compareTo(id(4)) >= 0;
@@ -172,7 +172,8 @@ class RingTest {
 
   @ParameterizedTest
   @CsvSource({"1,4,10", "2,4,14", "3,4,20", "1,8,5"})
-  void aRunOfFortyDeadNodesIsFailedAFewAtATime(int votes, int successors, int timeouts) {
+  void forty_adjacent_dead_nodes_are_removed_within_a_bounded_number_of_timeouts(
+      int votes, int successors, int timeouts) {
     String ring = "A".repeat(60) + "d".repeat(40);
     Outcome outcome = outcome(ring, config(votes, successors));
     assertThat(outcome.left()).isEmpty();

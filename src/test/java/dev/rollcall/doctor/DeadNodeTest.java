@@ -36,14 +36,14 @@ class DeadNodeTest {
   }
 
   @Test
-  void when_the_limit_is_negative_then_the_journal_is_not_taken_for_empty() {
+  void reading_the_journal_with_a_negative_limit_is_rejected() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ClusterJournal.read(store, "orders", Versionstamp.NONE, -1, step -> {}))
         .withMessageStartingWith("limit is -1");
   }
 
   @Test
-  void when_a_process_lives_then_its_node_is_not_removed() throws Exception {
+  void a_live_node_is_not_removed() throws Exception {
     try (ClusterMember member = joined()) {
       assertThat(DeadNode.remove(store, "orders", N1, CONFIG)).isFalse();
       assertThat(member.details(N1)).isPresent();
@@ -51,14 +51,14 @@ class DeadNodeTest {
   }
 
   @Test
-  void when_the_name_of_the_cluster_is_mistyped_then_the_node_does_not_seem_removed() {
+  void removing_a_node_from_an_unknown_cluster_is_rejected() {
     joined().close();
     assertThatIllegalArgumentException().isThrownBy(() -> DeadNode.remove(store, "order", N1, CONFIG))
         .withMessageContaining("no cluster order");
   }
 
   @Test
-  void when_a_process_is_gone_then_its_node_is_removed_and_the_journal_tells() throws Exception {
+  void a_dead_node_is_removed_and_the_journal_records_the_removal() throws Exception {
     joined().close();
     Versionstamp before = steps(Versionstamp.NONE).get(0).versionstamp();
     assertThat(DeadNode.remove(store, "orders", N1, CONFIG)).isTrue();

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is wrong is found and named, what may stand is not, and only what nothing needs is removed. */
+/** Tests that the doctor reports every defect, accepts normal leftovers, and removes only unneeded entries. */
 class DoctorTest {
   static final Keys KEYS = new Keys("orders");
   static final ActorKeys ACTORS = KEYS.actors();
@@ -65,8 +65,8 @@ class DoctorTest {
   private final Doctor doctor = new Doctor(store, KEYS.cluster(), 3);
 
   /**
-   * a is Active and primary and hosts the actor cart, b is Leaving, c is Failed, and gone left the actor rest behind.
-   * The actor mail has arrived at a. There are a void suspicion and receipts.
+   * Writes a healthy cluster: node a is primary and hosts the actors "cart" and "mail", b is Leaving, c is Failed, and
+   * the actor "rest" is still placed on a departed node. It includes receipts and an obsolete suspicion.
    */
   private void sound() {
     StoreFixture.commit(store, DoctorTest::write);
@@ -98,7 +98,7 @@ class DoctorTest {
     placements.forget(List.of(ActorId.of("old")));
     placements.count();
     ElectionCases.write(transaction);
-    // Counters of hosts that have none: one may still get some, the other waits for the primary to remove it.
+    // Zero host counters are valid: the host may still receive actors, or the primary has yet to remove the counter.
     transaction.add(ACTORS.host(new ActorHost(B, 2)), 0);
     transaction.add(ACTORS.host(new ActorHost(GONE, 3)), 0);
     Journal.keeping(Duration.ofDays(1)).append(transaction, KEYS, () -> new JournalEvent(
@@ -117,7 +117,7 @@ class DoctorTest {
     return doctor.examine().orElseThrow().defects();
   }
 
-  /** Something that is done to a sound cluster, and what is found then. */
+  /** A corruption to apply to a healthy cluster, and the defect that the doctor must report for it. */
   record Case(String path, Kind kind, String problem, boolean removable, Consumer<Transaction> harm) {
     Case and(Consumer<Transaction> more) {
       return new Case(path, kind, problem, removable, harm.andThen(more));
@@ -221,7 +221,7 @@ class DoctorTest {
             "it counts 0 actors, but 1 are placed there", false));
   }
 
-  /** The change that a process of b has left, in this incarnation. */
+  /** Encodes the change log entry for the departure of the given incarnation of node b. */
   private static Bytes left(long incarnation) {
     return ChangeLog.encode(new MembershipChange(1, B, MembershipChange.Kind.LEFT, incarnation));
   }
@@ -268,7 +268,7 @@ class DoctorTest {
   }
 
   @Test
-  void a_sound_cluster_has_no_defects() {
+  void a_healthy_cluster_has_no_defects() {
     sound();
     assertThat(defects()).isEmpty();
     assertThat(doctor.examine().orElseThrow().entries()).isEqualTo(store.snapshot().getRange(KEYS.all()).size());
@@ -276,7 +276,7 @@ class DoctorTest {
 
   @ParameterizedTest
   @MethodSource("cases")
-  void a_defect_is_found_and_named_and_removed_only_where_nothing_needs_it(Case of) {
+  void each_defect_is_reported_and_only_unneeded_entries_can_be_removed(Case of) {
     sound();
     StoreFixture.commit(store, of.harm);
     Defect defect = defects().get(0);
@@ -299,7 +299,7 @@ class DoctorTest {
   }
 
   @Test
-  void an_incarnation_that_no_process_was_given_is_found_wherever_it_stands() {
+  void an_unassigned_incarnation_is_reported_in_every_entry_that_contains_it() {
     sound();
     ActorHost never = new ActorHost(GONE, 9);
     StoreFixture.commit(store, transaction -> {
@@ -316,7 +316,7 @@ class DoctorTest {
   }
 
   @Test
-  void a_damaged_event_of_the_journal_is_found() {
+  void a_damaged_journal_event_is_reported() {
     sound();
     Bytes event = store.snapshot().getRange(KEYS.journalRange()).get(0).key();
     StoreFixture.commit(store, transaction -> {
@@ -329,9 +329,9 @@ class DoctorTest {
     assertThat(defects()).noneMatch(Defect::removable);
   }
 
-  /** What belongs to a node whose record cannot be read may be needed. */
+  /** If a node's record is unreadable, its other entries may still be needed. */
   @Test
-  void beside_a_damaged_record_nothing_is_taken_for_an_orphan() {
+  void entries_of_a_node_with_a_damaged_record_are_not_removable() {
     sound();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.node(A), JUNK);
@@ -346,14 +346,14 @@ class DoctorTest {
   }
 
   @Test
-  void what_is_missing_for_many_is_named_once() {
+  void a_missing_key_that_several_entries_require_is_reported_once() {
     sound();
     StoreFixture.commit(store, transaction -> transaction.clear(KEYS.format()));
     assertThat(defects()).singleElement().extracting(Defect::path).isEqualTo("cluster/orders/format");
   }
 
   @Test
-  void a_cluster_that_is_not_there_is_told_from_one_that_is_sound() {
+  void examining_an_unknown_cluster_returns_no_result() {
     assertThat(doctor.examine()).isEmpty();
     sound();
     assertThat(new Doctor(store, "order").examine()).isEmpty();
@@ -361,7 +361,7 @@ class DoctorTest {
   }
 
   @Test
-  void a_newer_format_is_not_judged() {
+  void examining_a_newer_storage_format_is_rejected() {
     sound();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(2)));
@@ -371,7 +371,7 @@ class DoctorTest {
   }
 
   @Test
-  void examining_changes_nothing() {
+  void an_examination_does_not_modify_the_store() {
     sound();
     MemorySnapshot before = store.snapshot();
     doctor.examine();
@@ -380,7 +380,7 @@ class DoctorTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 500})
-  void pages_of_any_size_find_the_same(int page) {
+  void the_findings_do_not_depend_on_the_page_size(int page) {
     sound();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.heartbeat(GONE), JUNK);
@@ -393,7 +393,7 @@ class DoctorTest {
     assertThat(found.entries()).isEqualTo(store.snapshot().getRange(KEYS.all()).size());
   }
 
-  /** A page of 500 entries reads some 1,500 more at most; all of a large cluster at once would take too long. */
+  /** Checking 500 entries reads up to 1,500 related keys, so a large cluster would not fit into one transaction. */
   @Test
   void a_large_cluster_is_read_in_many_transactions() {
     sound();
@@ -417,7 +417,7 @@ class DoctorTest {
   }
 
   @Test
-  void what_has_changed_since_it_was_judged_is_left_alone() {
+  void an_entry_that_changed_after_the_examination_is_not_removed() {
     sound();
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.heartbeat(C), new Heartbeat(3, 1).encode()));
     Defect orphan = defects().get(0);
@@ -434,7 +434,7 @@ class DoctorTest {
   }
 
   @Test
-  void a_change_while_it_is_removed_makes_the_removal_judge_again() {
+  void a_removal_rechecks_the_defect_after_a_concurrent_change() {
     sound();
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.heartbeat(C), new Heartbeat(3, 1).encode()));
     Defect orphan = defects().get(0);
@@ -460,7 +460,7 @@ class DoctorTest {
   }
 
   @Test
-  void an_unknown_outcome_is_found_out() {
+  void a_removal_is_retried_after_a_conflict_or_an_unknown_commit_outcome() {
     for (Fault fault : List.of(Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED, Fault.CONFLICT)) {
       StoreFixture.commit(store, transaction -> {
         transaction.clearRange(KEYS.all());

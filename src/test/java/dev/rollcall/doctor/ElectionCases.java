@@ -25,14 +25,14 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Transaction;
 import java.util.List;
 
-/** What can be wrong with the entries of elections, for {@link DoctorTest}. */
+/** The test cases of {@link DoctorTest} that corrupt election entries. */
 final class ElectionCases {
   private static final ActorKeys ELECTIONS = KEYS.elections().actors();
   private static final ActorId REPORTS = ActorId.of("reports");
 
   private ElectionCases() {}
 
-  /** Writes sound elections: a leads one, the leader of another is gone, one is vacant, and one was forgotten. */
+  /** Writes four valid elections: one led by node a, one whose leader is gone, one vacant and one forgotten. */
   static void write(Transaction transaction) {
     WritablePlacements elections = Placements.writable(transaction, KEYS.elections());
     elections.place(REPORTS, AT_A);

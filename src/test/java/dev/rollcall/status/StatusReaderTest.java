@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** The status is what the store holds, and reading it changes nothing. */
+/** Tests that the cluster status reflects the stored data, and that reading it writes nothing. */
 class StatusReaderTest {
   private static final NodeId A = NodeId.of("a");
   private static final NodeId B = NodeId.of("b");
@@ -72,7 +72,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void actors_whose_host_is_not_active_are_due() {
+  void actors_on_an_inactive_host_are_due_to_move() {
     threeNodes();
     ActorHost at = new ActorHost(A, 1);
     ActorHost earlier = new ActorHost(NodeId.of("gone"), 4);
@@ -92,7 +92,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void all_that_the_store_holds_is_told() {
+  void the_status_reports_the_stored_view_primary_nodes_and_heartbeats() {
     threeNodes();
     ClusterStatus status = reader.read().orElseThrow();
     assertThat(status.cluster()).isEqualTo("orders");
@@ -115,7 +115,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void a_vote_counts_while_the_heartbeat_is_that_one_and_the_voter_votes_in_that_incarnation() {
+  void a_vote_counts_only_for_the_current_heartbeat_and_a_current_voter_incarnation() {
     threeNodes();
     Suspicion now = new Suspicion(1, new Heartbeat(2, 20));
     Suspicion old = new Suspicion(1, new Heartbeat(2, 19));
@@ -137,13 +137,13 @@ class StatusReaderTest {
   }
 
   @Test
-  void a_cluster_that_nobody_ever_joined_has_no_status() {
+  void a_cluster_that_no_node_ever_joined_has_no_status() {
     write(new Keys("others"), registry -> {});
     assertThat(reader.read()).isEmpty();
   }
 
   @Test
-  void a_cluster_that_everybody_left_has_one() {
+  void a_cluster_that_all_nodes_left_has_an_empty_status() {
     write(registry -> {});
     ClusterStatus status = reader.read().orElseThrow();
     assertThat(status.nodes()).isEmpty();
@@ -152,7 +152,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void the_clusters_are_listed_in_order_and_no_more_than_asked_for() {
+  void cluster_names_are_listed_in_order_up_to_the_limit() {
     assertThat(reader.clusters(9)).isEmpty();
     for (String name : List.of("b", "a", "a1", "c")) {
       write(new Keys(name), registry -> {
@@ -167,7 +167,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void reading_changes_nothing() {
+  void reading_the_status_does_not_modify_the_store() {
     threeNodes();
     MemorySnapshot before = store.snapshot();
     reader.read();
@@ -176,7 +176,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void a_newer_format_is_not_read() {
+  void a_newer_storage_format_is_rejected() {
     threeNodes();
     set(keys.format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(2)));
     set(keys.primary(), Bytes.utf8("of another shape"));
@@ -185,7 +185,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void nodes_without_a_format_are_damage() {
+  void node_records_without_a_format_key_are_reported_as_damage() {
     threeNodes();
     StoreFixture.commit(store, transaction -> transaction.clear(keys.format()));
     assertThatExceptionOfType(DamagedValueException.class).isThrownBy(reader::read)
@@ -193,7 +193,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void a_value_that_cannot_be_read_is_named() {
+  void an_unreadable_value_is_reported_with_its_key() {
     threeNodes();
     Bytes intact = StoreFixture.read(store, keys.node(B));
     for (Bytes key : List.of(keys.node(B), keys.heartbeat(B), keys.primary(), keys.viewNumber(),
@@ -210,7 +210,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void a_key_that_is_no_suspicion_is_named() {
+  void a_malformed_suspicion_key_is_reported_as_damage() {
     threeNodes();
     for (String rest : List.of("", "\u0002a", "\u0002a\u0000", "\u0002a/\u0000\u0002b\u0000",
         "\u0002a\u0000\u0002b\u0000\u0002c\u0000")) {
@@ -223,7 +223,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void a_key_of_no_cluster_among_theirs_is_named() {
+  void listing_clusters_reports_a_malformed_key_as_damage() {
     Bytes stray = keys.format().slice(0, "?cluster?".length()).concat(Bytes.of((byte) 9));
     set(stray, Bytes.EMPTY);
     assertThatExceptionOfType(DamagedValueException.class).isThrownBy(() -> reader.clusters(3))
@@ -231,7 +231,7 @@ class StatusReaderTest {
   }
 
   @Test
-  void a_store_that_is_lost_is_told() {
+  void a_store_outage_is_propagated_to_the_caller() {
     StatusReader cut =
         new StatusReader(new ScriptedStore(store, FaultScript.always(Fault.unavailableAt(2))), keys.cluster());
     assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(cut::read);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 
-/** One random transaction as it ran: its steps, what its reads saw, when it ran, how it ended. */
+/** Runs one random transaction and records its operations, read results, timing and outcome. */
 final class Attempt {
 
   final String name;
@@ -13,7 +13,7 @@ final class Attempt {
   final List<Object> seen = new ArrayList<>();
   final boolean readOnly;
 
-  /** Times of any clock that all attempts of a history share. */
+  /** The start time, on a clock that all transactions of a history share. */
   final long begun;
   long ended;
 
@@ -54,7 +54,7 @@ final class Attempt {
     return steps.stream().anyMatch(Step::writes) && !versionstamp().equals(Versionstamp.NONE);
   }
 
-  /** Runs the steps on {@code model}; returns the first that saw something else than it did, or null. */
+  /** Replays the operations on the model, and describes the first differing result; null if all results match. */
   String divergenceFrom(SerialModel model) {
     String divergence = null;
     for (int i = 0; i < steps.size(); i++) {

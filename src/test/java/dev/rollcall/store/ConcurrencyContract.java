@@ -19,25 +19,22 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Strict serializability, checked on what many transactions at once did and saw. */
+/** Checks that the recorded histories of concurrent transactions are strictly serializable. */
 @Timeout(120)
 public interface ConcurrencyContract extends StoreFixture {
 
   int THREADS = 8;
   int TRANSACTIONS = 300;
 
-  /**
-   * How often each thread repeats a short transaction. A store whose commits take microseconds must raise
-   * this, or its races are too rare to be met.
-   */
+  /** Returns the number of transactions per thread. A very fast store must raise it, or races would be too rare. */
   default int rounds() {
     return 100;
   }
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  @SuppressWarnings("ThreadPriorityCheck") // Has threads meet more often; the test is right without.
-  default void transactionsOfManyThreadsAreStrictlySerializable(long seed) throws Exception {
+  @SuppressWarnings("ThreadPriorityCheck") // Yielding only adds interleavings; correctness does not need it.
+  default void transactions_of_many_threads_are_strictly_serializable(long seed) throws Exception {
     String repeat = Seeds.announce("transactionsOfManyThreads", seed);
     try (Store store = newStore()) {
       List<List<Attempt>> runs = inParallel(thread -> () -> {
@@ -47,7 +44,7 @@ public interface ConcurrencyContract extends StoreFixture {
           Attempt attempt = new Attempt("t" + thread + "." + i, store, random, System.nanoTime());
           for (int steps = 1 + random.nextInt(6); steps > 0; steps--) {
             attempt.step();
-            // With few processors, threads meet only where one lets another in.
+            // On few processors, transactions rarely interleave unless threads yield.
             Thread.yield();
           }
           attempt.commit();
@@ -62,7 +59,7 @@ public interface ConcurrencyContract extends StoreFixture {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  default void interleavedTransactionsAreStrictlySerializable(long seed) {
+  default void interleaved_transactions_are_strictly_serializable(long seed) {
     String repeat = Seeds.announce("interleavedTransactions", seed);
     Random random = new Random(seed);
     try (Store store = newStore()) {
@@ -89,12 +86,12 @@ public interface ConcurrencyContract extends StoreFixture {
   private static void judge(List<Attempt> attempts, String repeat) {
     assertThat(new History(attempts).violation()).as(repeat).isNull();
     long conflicts = attempts.stream().filter(a -> a.outcome instanceof CommitOutcome.Conflict).count();
-    assertThat(conflicts).as("conflicts, without which nothing was tried; %s", repeat).isPositive();
+    assertThat(conflicts).as("the workload causes conflicts; %s", repeat).isPositive();
     assertThat(conflicts).as("conflicts; %s", repeat).isLessThan(attempts.size() * 9L / 10);
   }
 
   @Test
-  default void incrementsByReadAndWriteAreNotLost() throws Exception {
+  default void concurrent_read_modify_write_increments_are_not_lost() throws Exception {
     try (Store store = newStore()) {
       inParallel(thread -> () -> {
         for (int done = 0; done < rounds();) {
@@ -111,7 +108,7 @@ public interface ConcurrencyContract extends StoreFixture {
   }
 
   @Test
-  default void addsOfManyThreadsAllCountAtTheFirstTry() throws Exception {
+  default void atomic_adds_from_many_threads_all_commit_on_the_first_attempt() throws Exception {
     try (Store store = newStore()) {
       inParallel(thread -> () -> {
         for (int i = 0; i < rounds(); i++) {
@@ -124,7 +121,7 @@ public interface ConcurrencyContract extends StoreFixture {
   }
 
   @Test
-  default void aCommitIsSeenWholeOrNotAtAll() throws Exception {
+  default void the_writes_of_a_commit_become_visible_atomically() throws Exception {
     try (Store store = newStore()) {
       inParallel(thread -> () -> {
         for (int i = 0; i < rounds(); i++) {

@@ -9,10 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** Which commits fail, and, as important, which do not. */
+/** Specifies which concurrent transactions must conflict and which must not. */
 public interface ConflictContract extends StoreFixture {
 
-  /** Whether a transaction that does {@code mine} commits when another does {@code theirs} meanwhile. */
+  /** Returns whether the transaction {@code mine} commits after {@code theirs} has committed concurrently. */
   private boolean commitsDespite(Consumer<Transaction> mine, Consumer<Transaction> theirs) {
     try (Store store = newStore()) {
       commit(store, t -> t.set(B, ONE));
@@ -25,7 +25,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aLostUpdateConflictsAndChangesNothing() {
+  default void a_lost_update_conflicts_and_changes_nothing() {
     try (Store store = newStore()) {
       commit(store, t -> t.set(A, Bytes.littleEndian(1)));
       try (Transaction first = store.begin(); Transaction second = store.begin()) {
@@ -41,7 +41,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void writeSkewConflicts() {
+  default void write_skew_causes_a_conflict() {
     try (Store store = newStore()) {
       try (Transaction first = store.begin(); Transaction second = store.begin()) {
         assertThat(first.get(B)).isNull();
@@ -55,7 +55,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aPhantomInARangeReadConflicts() {
+  default void a_phantom_in_a_range_read_causes_a_conflict() {
     assertThat(commitsDespite(t -> {
       t.getRange(new KeyRange(A, C));
       t.set(C, ONE);
@@ -63,7 +63,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aRangeClearedOverAReadKeyConflicts() {
+  default void a_read_conflicts_with_a_concurrent_range_clear_over_its_key() {
     assertThat(commitsDespite(t -> {
       t.get(B);
       t.set(C, ONE);
@@ -71,7 +71,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aRangeClearedOverPartOfAReadRangeConflicts() {
+  default void a_range_read_conflicts_with_an_overlapping_range_clear() {
     assertThat(commitsDespite(t -> {
       t.getRange(new KeyRange(A, C));
       t.set(C, ONE);
@@ -79,7 +79,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aMissingKeyThatAppearsConflicts() {
+  default void a_read_of_a_missing_key_conflicts_with_its_concurrent_creation() {
     assertThat(commitsDespite(t -> {
       t.get(A);
       t.set(C, ONE);
@@ -87,7 +87,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aWriteOfTheSameValueConflictsToo() {
+  default void a_read_conflicts_with_a_concurrent_write_of_the_same_value() {
     assertThat(commitsDespite(t -> {
       t.get(B);
       t.set(C, ONE);
@@ -95,7 +95,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aRangeReadDoesNotConflictWithItsEndKey() {
+  default void a_range_read_does_not_conflict_with_its_end_key() {
     assertThat(commitsDespite(t -> {
       t.getRange(new KeyRange(A, C));
       t.set(A, ONE);
@@ -103,7 +103,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aLimitedRangeReadConflictsOnlyUpToTheLastKeyReturned() {
+  default void a_limited_range_read_conflicts_only_up_to_the_last_key_returned() {
     Consumer<Transaction> firstOfAll = t -> {
       t.getRange(KeyRange.ALL, 1, false);
       t.add(C, 1);
@@ -114,7 +114,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aLimitedReverseRangeReadConflictsOnlyDownToTheLastKeyReturned() {
+  default void a_limited_reverse_range_read_conflicts_only_down_to_the_last_key_returned() {
     Consumer<Transaction> lastOfAll = t -> {
       t.getRange(KeyRange.ALL, 1, true);
       t.set(C, ONE);
@@ -125,7 +125,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void blindWritesDoNotConflictAndTheLastToCommitWins() {
+  default void blind_writes_do_not_conflict_and_the_last_to_commit_wins() {
     try (Store store = newStore()) {
       try (Transaction first = store.begin(); Transaction second = store.begin()) {
         first.set(A, ONE);
@@ -138,7 +138,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void snapshotReadsDoNotConflict() {
+  default void snapshot_reads_do_not_conflict() {
     assertThat(commitsDespite(t -> {
       t.snapshot().get(B);
       t.snapshot().getRange(KeyRange.ALL);
@@ -147,7 +147,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void concurrentAddsDoNotConflictAndAllCount() {
+  default void concurrent_adds_do_not_conflict_and_are_all_applied() {
     try (Store store = newStore()) {
       try (Transaction first = store.begin(); Transaction second = store.begin()) {
         first.add(A, 1);
@@ -160,7 +160,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void readingBackAnAddConflictsBecauseItRestsOnTheStoredNumber() {
+  default void reading_a_key_after_an_atomic_add_adds_a_read_conflict() {
     assertThat(commitsDespite(t -> {
       t.add(B, 1);
       t.get(B);
@@ -168,7 +168,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void anAddConflictsWithAReadOfItsKey() {
+  default void an_atomic_add_conflicts_with_a_concurrent_read_of_its_key() {
     assertThat(commitsDespite(t -> {
       t.get(B);
       t.set(C, ONE);
@@ -176,7 +176,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void readingBackAnOwnSetOrClearDoesNotConflict() {
+  default void reading_keys_that_the_transaction_set_or_cleared_adds_no_conflict() {
     assertThat(commitsDespite(t -> {
       t.set(B, TWO);
       t.add(B, 1);
@@ -191,7 +191,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aRangeReadOverAnOwnSetStillConflictsOnTheKeysBesideIt() {
+  default void a_range_read_still_conflicts_on_keys_that_the_transaction_did_not_write() {
     assertThat(commitsDespite(t -> {
       t.set(B, TWO);
       t.getRange(KeyRange.ALL);
@@ -199,7 +199,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void readOnlyTransactionsAlwaysCommit() {
+  default void read_only_transactions_always_commit() {
     assertThat(commitsDespite(t -> {
       t.get(B);
       t.getRange(KeyRange.ALL);
@@ -207,7 +207,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void explicitConflictsCountAsReadsAndWrites() {
+  default void explicit_conflict_ranges_act_like_reads_and_writes() {
     KeyRange aToC = new KeyRange(A, C);
     Consumer<Transaction> pretendToRead = t -> {
       t.addReadConflict(A);
@@ -224,7 +224,7 @@ public interface ConflictContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionThatConflictedDoesNotMakeOthersConflict() {
+  default void a_transaction_that_conflicted_does_not_make_others_conflict() {
     try (Store store = newStore()) {
       try (Transaction late = store.begin(); Transaction third = store.begin()) {
         late.get(A);

@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Judges whether committed transactions were strictly serializable: run one by one in versionstamp order,
- * every read sees what it saw, and no transaction precedes one that had ended before it began.
+ * Checks a history for strict serializability: a serial replay in versionstamp order must reproduce every read, and
+ * that order must be consistent with real time.
  */
 final class History {
 
   private final List<Attempt> writers;
   private final List<Attempt> readers;
 
-  /** The states between writers: before the first, after the first, and so on. */
+  /** The store states of the serial replay; element i is the state after i writing transactions. */
   private final List<SerialModel> states = new ArrayList<>();
 
   History(List<Attempt> attempts) {
@@ -24,7 +24,7 @@ final class History {
     readers = committed.stream().filter(a -> !a.wrote()).toList();
   }
 
-  /** The first violation, or null. */
+  /** Describes the first violation of strict serializability, or returns null if there is none. */
   String violation() {
     states.add(new SerialModel());
     long latestBegin = Long.MIN_VALUE;
@@ -47,7 +47,7 @@ final class History {
     return readers.stream().map(this::misplaced).filter(v -> v != null).findFirst().orElse(null);
   }
 
-  /** Why {@code reader} fits between no two writers, or null if it does. */
+  /** Explains why a read-only transaction fits nowhere in the serial order, or returns null if it fits. */
   private String misplaced(Attempt reader) {
     int from = 0;
     int to = writers.size();

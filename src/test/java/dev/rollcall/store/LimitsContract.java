@@ -12,19 +12,19 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** How large a transaction may be, and how old; {@link ReadWriteContract} has keys and values. */
+/** Tests the limits on transaction size and age. {@link ReadWriteContract} covers key and value sizes. */
 @Timeout(120)
 public interface LimitsContract extends StoreFixture {
 
   Bytes LARGE_VALUE = Bytes.of(new byte[StoreLimits.VALUE_BYTES]);
 
-  /** So many of these values fit in a transaction, and one more does not. */
+  /** The number of maximum-size values that fit into one transaction. */
   int LARGE_VALUES = StoreLimits.TRANSACTION_BYTES / StoreLimits.VALUE_BYTES - 1;
 
-  /** What surpasses every timeout of a store, so that age is all there is. */
+  /** A timeout so long that a transaction reaches the age limit first. */
   Duration LONG = Duration.ofMinutes(1);
 
-  /** A different key for each number, not far below the longest; a store may put a prefix before it. */
+  /** Returns a distinct key close to the maximum length, leaving room for a store's prefix. */
   private static Bytes longKey(int number) {
     return Bytes.of(new byte[StoreLimits.KEY_BYTES - 1_000]).concat(Bytes.bigEndian(number));
   }
@@ -37,12 +37,12 @@ public interface LimitsContract extends StoreFixture {
         Thread.sleep(50);
       }
     } catch (StoreUnavailableException e) {
-      // What it waited for.
+      // The younger transaction has expired, so all older ones have too.
     }
   }
 
   @Test
-  default void aValueOfTheLargestSizeIsKept() {
+  default void a_value_of_the_maximum_size_can_be_stored() {
     try (Store store = newStore()) {
       commit(store, t -> t.set(longKey(0), LARGE_VALUE));
       assertThat(read(store, longKey(0))).isEqualTo(LARGE_VALUE);
@@ -50,7 +50,7 @@ public interface LimitsContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionMayWriteAlmostTenMegabytes() {
+  default void a_transaction_may_write_almost_ten_megabytes() {
     try (Store store = newStore()) {
       commit(store, t -> repeat(LARGE_VALUES, i -> t.set(Bytes.bigEndian(i), LARGE_VALUE)));
       assertThat(read(store, Bytes.bigEndian(LARGE_VALUES - 1))).isEqualTo(LARGE_VALUE);
@@ -58,7 +58,7 @@ public interface LimitsContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionThatWritesMoreIsRefusedAndChangesNothing() {
+  default void an_oversized_transaction_is_rejected_and_applies_nothing() {
     isRefused(t -> repeat(LARGE_VALUES + 1, i -> t.set(Bytes.bigEndian(i), LARGE_VALUE)));
     isRefused(t -> repeat(LARGE_VALUES + 1, i -> t.setVersionstampedKey(A, Bytes.EMPTY, LARGE_VALUE)));
     isRefused(t -> repeat(400, i -> t.add(longKey(i), 1)));
@@ -67,7 +67,7 @@ public interface LimitsContract extends StoreFixture {
   }
 
   @Test
-  default void conflictRangesCountInTheSizeOfATransaction() {
+  default void conflict_ranges_count_towards_the_transaction_size() {
     isRefused(t -> repeat(600, i -> t.get(longKey(i))));
     isRefused(t -> repeat(600, i -> t.addReadConflict(KeyRange.single(longKey(i)))));
     isRefused(t -> repeat(600, i -> t.addWriteConflict(longKey(i))));
@@ -75,7 +75,7 @@ public interface LimitsContract extends StoreFixture {
 
   /** FoundationDB's client adds 44 bytes to each write, and 24 to each conflict range. */
   @Test
-  default void when_a_transaction_writes_many_small_keys_then_their_overhead_counts() {
+  default void the_overhead_of_small_writes_counts_towards_the_transaction_size() {
     isRefused(t -> repeat(110_000, i -> t.set(Bytes.bigEndian(i), Bytes.EMPTY)));
   }
 
@@ -90,7 +90,7 @@ public interface LimitsContract extends StoreFixture {
   }
 
   @Test
-  default void whatATransactionWritesOrReadsAgainCountsOnce() {
+  default void repeated_access_to_a_key_counts_once_towards_the_transaction_size() {
     try (Store store = newStore()) {
       commit(store, t -> repeat(2 * LARGE_VALUES, i -> {
         t.set(A, LARGE_VALUE);
@@ -108,7 +108,7 @@ public interface LimitsContract extends StoreFixture {
   }
 
   @Test
-  default void valuesReadDoNotCountInTheSizeOfATransaction() {
+  default void values_read_do_not_count_towards_the_transaction_size() {
     try (Store store = newStore()) {
       commit(store, t -> repeat(LARGE_VALUES, i -> t.set(Bytes.bigEndian(i), LARGE_VALUE)));
       commit(store, t -> repeat(LARGE_VALUES, i -> t.set(Bytes.bigEndian(LARGE_VALUES + i), LARGE_VALUE)));
@@ -121,7 +121,7 @@ public interface LimitsContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionThatOnlyReadsHasNoSize() {
+  default void a_read_only_transaction_has_no_size_limit() {
     try (Store store = newStore(); Transaction t = store.begin(LONG)) {
       repeat(600, i -> t.get(longKey(i)));
       committed(t);
@@ -135,7 +135,7 @@ public interface LimitsContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionThatIsTooOldReadsNoMoreAndItsWritesConflict() throws Exception {
+  default void an_expired_transaction_can_neither_read_nor_commit_writes() throws Exception {
     try (Store store = newStore();
         Transaction done = store.begin(LONG);
         Transaction reader = store.begin(LONG);

@@ -9,18 +9,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Reads, writes and what a transaction sees of its own. */
+/** Tests basic reads and writes, including read-your-writes within a transaction. */
 public interface ReadWriteContract extends StoreFixture {
 
   @Test
-  default void aMissingKeyReadsAsNull() {
+  default void a_missing_key_reads_as_null() {
     try (Store store = newStore()) {
       assertThat(read(store, A)).isNull();
     }
   }
 
   @Test
-  default void whatOneTransactionCommitsTheNextReads() {
+  default void a_committed_write_is_visible_to_the_next_transaction() {
     try (Store store = newStore()) {
       commit(store, t -> t.set(A, ONE));
       assertThat(read(store, A)).isEqualTo(ONE);
@@ -30,7 +30,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionReadsItsOwnWrites() {
+  default void a_transaction_reads_its_own_writes() {
     try (Store store = newStore()) {
       commit(store, t -> t.set(C, ONE));
       try (Transaction t = store.begin()) {
@@ -49,7 +49,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void manyKeysAreReadAtOnceAndConflictLikeOneByOne() {
+  default void a_batch_read_has_the_same_results_and_conflicts_as_single_reads() {
     try (Store store = newStore()) {
       commit(store, t -> t.set(A, ONE));
       try (Transaction t = store.begin()) {
@@ -70,7 +70,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionThatIsClosedChangesNothing() {
+  default void closing_an_uncommitted_transaction_discards_its_writes() {
     try (Store store = newStore()) {
       try (Transaction t = store.begin()) {
         t.set(A, ONE);
@@ -80,7 +80,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionKeepsReadingTheStateItBeganWith() {
+  default void a_transaction_does_not_see_later_commits() {
     try (Store store = newStore()) {
       commit(store, t -> t.set(A, ONE));
       try (Transaction t = store.begin()) {
@@ -96,7 +96,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void rangesAreInKeyOrderEndExclusiveAndHonourLimitAndReverse() {
+  default void range_reads_are_sorted_exclude_the_end_key_and_honour_limit_and_direction() {
     try (Store store = newStore()) {
       Bytes high = Bytes.of((byte) 0x80);
       commit(store, t -> List.of(high, C, A, B).forEach(key -> t.set(key, key)));
@@ -111,7 +111,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void clearingARangeAlsoRemovesWhatOthersAddedMeanwhile() {
+  default void a_range_clear_also_removes_concurrently_added_keys() {
     try (Store store = newStore()) {
       try (Transaction t = store.begin()) {
         t.clearRange(new KeyRange(A, C));
@@ -125,7 +125,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void addCountsInEightLittleEndianBytesAndWrapsAround() {
+  default void atomic_add_uses_eight_little_endian_bytes_and_wraps_around() {
     try (Store store = newStore()) {
       commit(store, t -> t.add(A, 258));
       assertThat(read(store, A)).isEqualTo(Bytes.of((byte) 2, (byte) 1, (byte) 0, (byte) 0, (byte) 0, (byte) 0,
@@ -138,7 +138,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void addTreatsAShortValueAsZeroFilledAndCutsALongOne() {
+  default void atomic_add_pads_a_short_value_and_truncates_a_long_one() {
     try (Store store = newStore()) {
       commit(store, t -> t.set(A, Bytes.of((byte) 5)));
       commit(store, t -> t.set(B, Bytes.littleEndian(7).concat(ONE)));
@@ -149,7 +149,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionReadsItsOwnAdds() {
+  default void a_transaction_reads_its_own_atomic_adds() {
     try (Store store = newStore()) {
       commit(store, t -> t.add(A, 40));
       try (Transaction t = store.begin()) {
@@ -162,7 +162,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void whatCannotBeAKeyOrValueIsRefusedWithItsSize() {
+  default void invalid_keys_values_and_ranges_are_rejected() {
     try (Store store = newStore(); Transaction t = store.begin()) {
       Bytes longKey = Bytes.of(new byte[StoreLimits.KEY_BYTES + 1]);
       assertThatThrownBy(() -> t.set(longKey, ONE)).isInstanceOf(IllegalArgumentException.class)
@@ -177,7 +177,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionCannotBeUsedAfterItsEnd() {
+  default void a_transaction_cannot_be_used_after_its_commit() {
     try (Store store = newStore()) {
       Transaction t = store.begin();
       t.set(A, ONE);
@@ -191,7 +191,7 @@ public interface ReadWriteContract extends StoreFixture {
   }
 
   @Test
-  default void aClosedStoreBeginsNothing() {
+  default void a_closed_store_rejects_new_transactions() {
     Store store = newStore();
     store.close();
     store.close();

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-/** What becomes of a user's write that meets a fault: it is done, or an exception says that it is not. */
+/** Tests how {@link Store#run} retries or reports conflicts, outages and unknown commit outcomes. */
 class RunTest {
   private static final Bytes KEY = Bytes.utf8("key");
   private static final Bytes VALUE = Bytes.utf8("value");
@@ -33,22 +33,22 @@ class RunTest {
   }
 
   @Test
-  void after_a_conflict_or_an_outage_it_is_done_again() {
+  void a_transaction_is_retried_after_a_conflict_or_an_outage() {
     faults.addAll(List.of(Fault.CONFLICT, Fault.UNAVAILABLE, Fault.CONFLICT));
     faulty.run(this::write);
-    assertThat(runs).as("the store was away before the work began").isEqualTo(3);
+    assertThat(runs).as("the outage occurred before the callback ran").isEqualTo(3);
     assertThat(stored()).isEqualTo(VALUE);
   }
 
   @Test
-  void where_the_outcome_is_unknown_it_says_so_and_does_not_write_twice() {
+  void an_unknown_commit_outcome_throws_and_is_not_retried() {
     faults.add(Fault.UNKNOWN_COMMITTED);
     assertThatThrownBy(() -> faulty.run(this::write)).isInstanceOf(OutcomeUnknownException.class);
     assertThat(runs).isEqualTo(1);
   }
 
   @Test
-  void where_others_are_always_faster_it_gives_up_in_time() {
+  void persistent_conflicts_are_retried_until_the_deadline() {
     Store hopeless = new ScriptedStore(store, transaction -> Fault.CONFLICT);
     assertThatThrownBy(() -> new Retries(Duration.ofMillis(20)).call(hopeless, transaction -> {
       write(transaction);
@@ -59,7 +59,7 @@ class RunTest {
   }
 
   @Test
-  void what_the_work_throws_ends_it_and_nothing_is_written() {
+  void an_exception_from_the_callback_aborts_the_transaction_without_a_retry() {
     assertThatThrownBy(() -> faulty.run(transaction -> {
       write(transaction);
       throw new IllegalStateException("a test's failure");
@@ -69,7 +69,7 @@ class RunTest {
   }
 
   @Test
-  void a_commit_whose_outcome_nobody_looks_at_throws_after_a_conflict() {
+  void commit_throws_on_a_conflict() {
     faults.add(Fault.CONFLICT);
     try (Transaction transaction = faulty.begin()) {
       write(transaction);

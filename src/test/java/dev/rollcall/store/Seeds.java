@@ -3,15 +3,12 @@ package dev.rollcall.store;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 
-/**
- * The seeds of randomized tests: a fixed one and a fresh one, or only that of
- * {@code -Drollcall.seed=N}, which repeats a failure.
- */
+/** Supplies a fixed and a fresh seed to randomized tests, or only {@code -Drollcall.seed=N} to reproduce a failure. */
 public final class Seeds {
 
   private Seeds() {}
 
-  /** For {@code @MethodSource("dev.rollcall.store.Seeds#seeds")}. */
+  /** Returns the seeds for a test annotated with {@code @MethodSource("dev.rollcall.store.Seeds#seeds")}. */
   public static LongStream seeds() {
     Long given = Long.getLong("rollcall.seed");
     return given != null ? LongStream.of(given) : LongStream.of(1, ThreadLocalRandom.current().nextInt(1 << 30));

@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/**
- * What a store does when transactions run one after another: a plain sorted map that every call changes
- * at once. The yardstick for stores; knows nothing of conflicts and watches.
- */
+/** The reference model of a store: a sorted map that applies each call immediately, without conflicts or watches. */
 public class SerialModel implements Transaction {
 
   private final TreeMap<Bytes, Bytes> entries;

@@ -13,17 +13,17 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
-/** The two ways to save round trips change no result: prefetched reads, and speculative transactions. */
+/** Tests that prefetching and speculative transactions, which save round trips, do not change any result. */
 public interface SpeculationContract extends StoreFixture {
   Duration TIMEOUT = Duration.ofSeconds(5);
   KeyRange FROM_B = new KeyRange(B, Bytes.utf8("d"));
 
-  /** Whether the store offers speculative transactions. If not, the tests show the same of its other ones. */
+  /** Returns whether the store supports speculative transactions. If not, the tests use ordinary transactions. */
   default boolean speculates() {
     return false;
   }
 
-  /** Runs a test with an empty store, and another client of the same data. */
+  /** Runs a test with two clients of the same empty store. */
   default void withTwoClients(BiConsumer<Store, Store> test) {
     try (Store store = newStore()) {
       test.accept(store, store);
@@ -78,7 +78,7 @@ public interface SpeculationContract extends StoreFixture {
   }
 
   @Test
-  default void a_prefetch_hides_no_write_of_its_transaction() {
+  default void a_transaction_still_reads_its_own_writes_after_a_prefetch() {
     try (Store store = newStore()) {
       commit(store, t -> List.of(A, B).forEach(key -> t.set(key, Bytes.littleEndian(1))));
       try (Transaction t = store.begin()) {
@@ -97,7 +97,7 @@ public interface SpeculationContract extends StoreFixture {
   }
 
   @Test
-  default void a_store_that_has_seen_no_version_does_not_speculate() {
+  default void no_speculative_transaction_is_available_before_the_store_has_seen_a_version() {
     try (Store store = newStore()) {
       assertThat(store.beginSpeculative(TIMEOUT)).isEmpty();
     }

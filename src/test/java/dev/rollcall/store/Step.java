@@ -3,15 +3,15 @@ package dev.rollcall.store;
 import java.util.Random;
 import java.util.function.Function;
 
-/** One call on a transaction, to be made on a store's and on a model's alike; reads return what they saw. */
+/** One transaction operation that can be applied to both a store and the reference model. */
 public record Step(String name, boolean writes, Function<Transaction, Object> call) {
 
-  /** What a read saw; null after a write. */
+  /** Applies the operation, and returns the result of a read or null for a write. */
   public Object runs(Transaction transaction) {
     return call.apply(transaction);
   }
 
-  /** The keys steps use: few, so that transactions meet. */
+  /** The number of distinct keys, kept small so that transactions conflict often. */
   public static final int KEYS = 6;
 
   public static Bytes key(int index) {
@@ -25,7 +25,6 @@ public record Step(String name, boolean writes, Function<Transaction, Object> ca
     });
   }
 
-  /** A random read. */
   public static Step randomRead(Random random) {
     Bytes key = key(random.nextInt(KEYS));
     KeyRange range = randomRange(random);
@@ -36,7 +35,7 @@ public record Step(String name, boolean writes, Function<Transaction, Object> ca
         : new Step("getRange " + range + " " + limit + " " + reverse, false, t -> t.getRange(range, limit, reverse));
   }
 
-  /** A random write; {@code value} is what it sets, if it sets. */
+  /** Returns a random clear, range clear, atomic add, or set of {@code value}. */
   public static Step randomWrite(Random random, String value) {
     Bytes key = key(random.nextInt(KEYS));
     KeyRange range = randomRange(random);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Consumer;
 
-/** What the parts of {@link StoreContract} share. */
+/** Constants and helpers shared by the parts of {@link StoreContract}. */
 public interface StoreFixture {
 
   Bytes A = Bytes.utf8("a");
@@ -13,7 +13,7 @@ public interface StoreFixture {
   Bytes ONE = Bytes.utf8("one");
   Bytes TWO = Bytes.utf8("two");
 
-  /** A new store that holds no keys; each test makes its own and closes it. */
+  /** Creates an empty store, which the calling test must close. */
   Store newStore();
 
   /** Runs {@code work} in a transaction of its own, which must commit; returns its versionstamp. */
@@ -36,7 +36,7 @@ public interface StoreFixture {
     assertThat(transaction.tryCommit()).isEqualTo(CommitOutcome.Conflict.INSTANCE);
   }
 
-  /** What a new transaction reads under {@code key}. */
+  /** Reads the value of {@code key} in a new transaction. */
   static Bytes read(Store store, Bytes key) {
     try (Transaction transaction = store.begin()) {
       return transaction.get(key);

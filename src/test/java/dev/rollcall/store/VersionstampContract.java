@@ -9,13 +9,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Versionstamps and the keys made of them. */
+/** Tests commit versionstamps and versionstamped keys. */
 public interface VersionstampContract extends StoreFixture {
 
   Bytes LOG = Bytes.utf8("log/");
 
   @Test
-  default void versionstampsRiseFromCommitToCommit() {
+  default void versionstamps_increase_with_each_commit() {
     try (Store store = newStore()) {
       Versionstamp first = commit(store, t -> t.set(A, ONE));
       Versionstamp second = commit(store, t -> t.set(A, ONE));
@@ -25,7 +25,7 @@ public interface VersionstampContract extends StoreFixture {
   }
 
   @Test
-  default void aVersionstampedKeyHoldsItsCommitsVersionstamp() {
+  default void a_versionstamped_key_contains_the_versionstamp_of_its_commit() {
     try (Store store = newStore()) {
       Versionstamp stamp = commit(store, t -> t.setVersionstampedKey(LOG, B, ONE));
       try (Transaction t = store.begin()) {
@@ -37,7 +37,7 @@ public interface VersionstampContract extends StoreFixture {
   }
 
   @Test
-  default void versionstampedKeysSortByCommitThenByCall() {
+  default void versionstamped_keys_sort_by_commit_order_and_then_by_call_order() {
     try (Store store = newStore()) {
       try (Transaction late = store.begin()) {
         late.setVersionstampedKey(LOG, Bytes.EMPTY, Bytes.utf8("3"));
@@ -55,7 +55,7 @@ public interface VersionstampContract extends StoreFixture {
   }
 
   @Test
-  default void appendersDoNotConflictWithEachOther() {
+  default void concurrent_versionstamped_writes_do_not_conflict() {
     try (Store store = newStore(); Transaction first = store.begin(); Transaction second = store.begin()) {
       first.setVersionstampedKey(LOG, Bytes.EMPTY, ONE);
       second.setVersionstampedKey(LOG, Bytes.EMPTY, TWO);
@@ -65,7 +65,7 @@ public interface VersionstampContract extends StoreFixture {
   }
 
   @Test
-  default void aVersionstampedKeyConflictsWithAReadOfItsRange() {
+  default void a_versionstamped_key_conflicts_with_a_read_of_its_range() {
     try (Store store = newStore(); Transaction t = store.begin()) {
       t.getRange(KeyRange.prefix(LOG));
       t.set(A, ONE);
@@ -75,7 +75,7 @@ public interface VersionstampContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionCannotReadWhereItsVersionstampedKeyWillBe() {
+  default void a_transaction_cannot_read_a_range_that_may_contain_its_versionstamped_key() {
     try (Store store = newStore()) {
       commit(store, t -> t.setVersionstampedKey(LOG, Bytes.EMPTY, ONE));
       try (Transaction t = store.begin()) {
@@ -89,7 +89,7 @@ public interface VersionstampContract extends StoreFixture {
   }
 
   @Test
-  default void aTransactionReadsWhatItsVersionstampedKeyLeavesAlone() {
+  default void a_versionstamped_write_leaves_other_ranges_readable() {
     try (Store store = newStore()) {
       commit(store, t -> {
         t.setVersionstampedKey(LOG, Bytes.EMPTY, TWO);
@@ -100,7 +100,7 @@ public interface VersionstampContract extends StoreFixture {
   }
 
   @Test
-  default void when_a_versionstamped_key_was_set_then_older_ones_are_still_readable() {
+  default void a_versionstamped_write_leaves_older_versionstamped_keys_readable() {
     try (Store store = newStore()) {
       Versionstamp first = commit(store, t -> t.setVersionstampedKey(LOG, Bytes.EMPTY, ONE));
       commit(store, t -> t.set(A, ONE));

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Watches: they fire, they are not lost, they end with their transaction. */
+/** Tests that watches fire on changes, and are cancelled if their transaction does not commit. */
 @Timeout(60)
 public interface WatchContract extends StoreFixture {
 
@@ -24,7 +24,7 @@ public interface WatchContract extends StoreFixture {
   }
 
   @Test
-  default void aWatchFiresWhenItsKeyIsSetChangedOrCleared() throws Exception {
+  default void a_watch_fires_when_its_key_is_set_changed_or_cleared() throws Exception {
     try (Store store = newStore()) {
       CompletableFuture<Void> appears = watch(store, A);
       assertThat(appears).isNotDone();
@@ -40,7 +40,7 @@ public interface WatchContract extends StoreFixture {
   }
 
   @Test
-  default void aChangeBetweenTheWatchAndItsCommitIsNotLost() throws Exception {
+  default void a_watch_detects_a_change_made_before_its_transaction_commits() throws Exception {
     try (Store store = newStore(); Transaction t = store.begin()) {
       CompletableFuture<Void> watch = t.watch(A);
       commit(store, other -> other.set(A, ONE));
@@ -51,7 +51,7 @@ public interface WatchContract extends StoreFixture {
   }
 
   @Test
-  default void aWatchOfAnOwnWriteWaitsForTheNextChange() throws Exception {
+  default void a_watch_ignores_an_earlier_write_of_its_own_transaction() throws Exception {
     try (Store store = newStore(); Transaction t = store.begin()) {
       t.set(A, ONE);
       CompletableFuture<Void> watch = t.watch(A);
@@ -63,7 +63,7 @@ public interface WatchContract extends StoreFixture {
   }
 
   @Test
-  default void aWatchCountsAsAReadOfItsKey() {
+  default void a_watch_counts_as_a_read_of_its_key() {
     try (Store store = newStore(); Transaction t = store.begin()) {
       CompletableFuture<Void> watch = t.watch(A);
       t.set(B, ONE);
@@ -74,7 +74,7 @@ public interface WatchContract extends StoreFixture {
   }
 
   @Test
-  default void aWatchOfAClosedTransactionIsCancelled() {
+  default void a_watch_of_a_closed_transaction_is_cancelled() {
     try (Store store = newStore()) {
       CompletableFuture<Void> watch;
       try (Transaction t = store.begin()) {
@@ -85,7 +85,7 @@ public interface WatchContract extends StoreFixture {
   }
 
   @Test
-  default void aPendingWatchFailsWhenTheStoreCloses() {
+  default void a_pending_watch_fails_when_the_store_closes() {
     Store store = newStore();
     CompletableFuture<Void> watch = watch(store, A);
     store.close();
@@ -93,7 +93,7 @@ public interface WatchContract extends StoreFixture {
   }
 
   @Test
-  default void aWatcherThatPollsAgainEachTimeSeesTheLastOfManyChanges() throws Exception {
+  default void a_client_that_keeps_renewing_its_watch_sees_the_last_of_many_changes() throws Exception {
     int last = 300;
     try (Store store = newStore()) {
       Thread writer = new Thread(() -> {

@@ -23,7 +23,7 @@ final class FrameCodec {
 
   private static final int FIXED_BYTES = HEADER_BYTES + 3 * Long.BYTES + MAC_BYTES;
 
-  /** The longest frame: three names of the greatest length. */
+  /** The maximum frame size, reached when all three names have the maximum length. */
   static final int MAX_BYTES = FIXED_BYTES + 3 * (1 + MAX_NAME_BYTES);
 
   private static final int MIN_BYTES = FIXED_BYTES + 3 * (1 + 1);
@@ -34,10 +34,7 @@ final class FrameCodec {
     this.mac = secret.newMac();
   }
 
-  /**
-   * Returns the whole frame. Names in frames are valid names of nodes and clusters, so a frame never exceeds {@link
-   * #MAX_BYTES}.
-   */
+  /** Encodes and signs a frame. Its names are already validated, so the result never exceeds {@link #MAX_BYTES}. */
   byte[] encode(ProbeFrame frame) {
     ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES);
     bytes.putInt(MAGIC).put((byte) VERSION).put((byte) frame.kind().code()).putShort((short) 0);
@@ -56,11 +53,7 @@ final class FrameCodec {
     bytes.put((byte) ascii.length).put(ascii);
   }
 
-  /**
-   * Returns the length of the frame that begins with this header.
-   *
-   * @param bytes at least the header, from index 0
-   */
+  /** Validates the frame header at index 0 of the buffer, and returns the frame length that it declares. */
   static int lengthOf(ByteBuffer bytes) throws FrameRefusedException {
     FrameRefusedException.unless(bytes.getInt(0) == MAGIC, ProbeRefusal.NO_FRAME);
     FrameRefusedException.unless(bytes.get(Integer.BYTES) == VERSION, ProbeRefusal.OTHER_VERSION);
@@ -70,11 +63,7 @@ final class FrameCodec {
     return length;
   }
 
-  /**
-   * Returns the frame in these bytes. Checks the MAC before it reads anything else.
-   *
-   * @param bytes as many as {@link #lengthOf} returns
-   */
+  /** Decodes a frame of exactly {@link #lengthOf} bytes. The MAC is verified before any field is parsed. */
   ProbeFrame decode(byte[] bytes) throws FrameRefusedException {
     int signed = bytes.length - MAC_BYTES;
     byte[] claimed = Arrays.copyOfRange(bytes, signed, bytes.length);
@@ -100,7 +89,7 @@ final class FrameCodec {
     throw new FrameRefusedException(ProbeRefusal.MALFORMED);
   }
 
-  /** Names of clusters have the same form as node ids. */
+  /** Reads a node id or a cluster name; both have the same syntax. */
   private static NodeId name(ByteBuffer fields) throws FrameRefusedException {
     FrameRefusedException.unless(fields.hasRemaining(), ProbeRefusal.MALFORMED);
     int length = Byte.toUnsignedInt(fields.get());
@@ -119,16 +108,12 @@ final class FrameCodec {
     return mac.doFinal();
   }
 
-  /** Collects the pieces of one frame, in a fixed amount of memory. Not thread-safe. */
+  /** Reassembles one frame from partial socket reads, in a fixed-size buffer. Not thread-safe. */
   static final class Buffer {
-    /** One byte more than the longest frame, to notice extra bytes. */
+    /** The buffer exceeds the maximum frame size by one byte, so that trailing data is detected. */
     private final ByteBuffer bytes = ByteBuffer.allocate(MAX_BYTES + 1);
 
-    /**
-     * Reads the available bytes.
-     *
-     * @return the bytes of the frame, once all have arrived
-     */
+    /** Reads the available bytes from the channel, and returns the frame once it is complete. */
     Optional<byte[]> read(ReadableByteChannel channel) throws IOException, FrameRefusedException {
       int count = channel.read(bytes);
       if (bytes.position() >= HEADER_BYTES) {

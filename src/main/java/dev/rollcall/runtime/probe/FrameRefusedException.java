@@ -1,8 +1,8 @@
 package dev.rollcall.runtime.probe;
 
 /**
- * A frame is invalid, so its connection must be dropped. Strangers can cause this as often as they like, so it has no
- * stack trace.
+ * Thrown for an invalid frame, whose connection must be dropped. It has no stack trace, because unauthenticated clients
+ * can trigger it at any rate.
  */
 final class FrameRefusedException extends Exception {
   private final ProbeRefusal reason;

@@ -6,16 +6,16 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates questions and answers, and checks the answers of peers; uses no sockets and no clock. Used by one thread.
- * Only the incarnation and the set of unanswered peers may be changed by any thread.
+ * Creates probe requests and answers, and validates those of peers, without sockets or a clock. Confined to one thread,
+ * but other threads may change the results of the two callbacks.
  *
- * @param incarnation returns the incarnation of this process, for each frame; 0 if it has not joined
- * @param unanswered whether this process probes that node and its latest probe got no answer at all
+ * @param incarnation returns the current incarnation of this process; 0 if it has not joined
+ * @param unanswered tests whether this process probes a node and its latest probe got no answer at all
  */
 record Handshake(NodeId self, String cluster, LongSupplier incarnation, Predicate<NodeId> unanswered, FrameCodec codec,
     RandomGenerator nonces) {
 
-  /** Creates a new question to a node. */
+  /** Creates a probe request with a fresh nonce. */
   ProbeFrame question(NodeId node) {
     ProbeFrame.Nonce nonce = new ProbeFrame.Nonce(nonces.nextLong(), nonces.nextLong());
     return new ProbeFrame(ProbeFrame.Kind.PROBE, nonce, incarnation.getAsLong(), cluster, self, node);
@@ -25,7 +25,7 @@ record Handshake(NodeId self, String cluster, LongSupplier incarnation, Predicat
     return codec.encode(frame);
   }
 
-  /** Returns the answer to the frame that a peer sent. */
+  /** Validates a peer's probe request and returns the encoded answer. */
   byte[] answer(byte[] sent) throws FrameRefusedException {
     ProbeFrame probe = codec.decode(sent);
     long answering = incarnation.getAsLong();
@@ -36,11 +36,7 @@ record Handshake(NodeId self, String cluster, LongSupplier incarnation, Predicat
     return codec.encode(unanswered.test(probe.from()) ? probe.oneWayAnswer(answering) : probe.answer(answering));
   }
 
-  /**
-   * Checks the frame that a peer sent as an answer. Refuses it if it does not answer the question.
-   *
-   * @return false if the peer says that it gets no answers from this process
-   */
+  /** Validates a peer's answer against the request. Returns false if the peer reports one-way connectivity. */
   boolean isMutual(ProbeFrame question, byte[] sent) throws FrameRefusedException {
     ProbeFrame answer = codec.decode(sent);
     FrameRefusedException.unless(answer.kind() != ProbeFrame.Kind.PROBE, ProbeRefusal.MALFORMED);

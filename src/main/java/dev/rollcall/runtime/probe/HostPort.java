@@ -35,13 +35,13 @@ record HostPort(String host, int port) {
     return new HostPort(address.getAddress().getHostAddress(), address.getPort());
   }
 
-  /** Returns the address if the host is written in numbers; empty if it is a name, which needs a lookup. */
+  /** Returns the address if the host is an IP literal; empty if it is a name that must be resolved. */
   Optional<InetAddress> literal() {
     if (!isBracketed() && !IPV4.matcher(host).matches()) {
       return Optional.empty();
     }
     try {
-      // The JDK does not look up a host in brackets or of four numbers.
+      // The JDK parses IPv4 literals and bracketed IPv6 literals without a DNS lookup.
       return Optional.of(InetAddress.getByName(isBracketed() ? "[" + host + "]" : host));
     } catch (UnknownHostException e) {
       return Optional.empty();

@@ -8,8 +8,8 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 
 /**
- * One probe of one peer: connects, asks, and reads the answer. It reports its end once to the caller that started it,
- * which must close it.
+ * One outgoing probe: connects, sends the request and reads the answer. The result is reported once to a callback,
+ * which must close the probe.
  */
 final class OutboundProbe implements SelectorLoop.Handler {
   private final ProbeFrame question;
@@ -23,7 +23,7 @@ final class OutboundProbe implements SelectorLoop.Handler {
 
   /** Receives the result of a probe. */
   interface Ended {
-    /** @param mutual false if the peer says that it gets no answers from this process */
+    /** Reports a valid answer; {@code mutual} is false if the peer's own probes of this process go unanswered. */
     void answered(boolean mutual);
 
     void unanswered(ProbeRefusal reason);
@@ -45,7 +45,7 @@ final class OutboundProbe implements SelectorLoop.Handler {
     try {
       key.interestOps(channel.connect(to) ? SelectionKey.OP_WRITE : SelectionKey.OP_CONNECT);
     } catch (IOException | IllegalArgumentException e) {
-      // The second exception means that this machine does not support this kind of address.
+      // IllegalArgumentException means that this machine does not support the address family.
       close();
       throw new IOException("no connection can be made to " + to, e);
     }
@@ -85,7 +85,6 @@ final class OutboundProbe implements SelectorLoop.Handler {
     return !toSend.hasRemaining();
   }
 
-  /** Closes the connection, if the probe has ended or is no longer needed. */
   void close() {
     SelectorLoop.close(channel);
   }

@@ -10,11 +10,10 @@ final class Peer {
   private volatile Optional<Boolean> reached = Optional.empty();
   private volatile Optional<Result> latest = Optional.empty();
 
-  /** The result of a probe. */
   enum Result {
-    /** The peer answered, and did not say that it gets no answers from this process. */
+    /** The peer answered and reported no connectivity problem. */
     MUTUAL,
-    /** The peer answered, and said that it gets no answers from this process. */
+    /** The peer answered, but its own probes of this process go unanswered. */
     ONE_WAY,
     UNANSWERED
   }
@@ -32,7 +31,7 @@ final class Peer {
     return address;
   }
 
-  /** Returns whether the peer answers and gets answers. Empty until this is known. */
+  /** Returns whether connectivity with the peer works in both directions; empty until a probe has decided that. */
   Optional<Boolean> reached() {
     return reached;
   }
@@ -43,9 +42,8 @@ final class Peer {
   }
 
   /**
-   * Records the result of a probe. Must be called by one thread only.
-   *
-   * @return whether the result counts; the first {@link Result#ONE_WAY} in a row does not
+   * Records the result of a probe, and returns whether it is conclusive: {@link Result#ONE_WAY} must occur twice in a
+   * row. Must be called by one thread only.
    */
   boolean ended(Result result) {
     boolean counts = result != Result.ONE_WAY || latest.equals(Optional.of(Result.ONE_WAY));

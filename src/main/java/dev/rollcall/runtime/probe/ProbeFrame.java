@@ -3,17 +3,15 @@ package dev.rollcall.runtime.probe;
 import dev.rollcall.NodeId;
 
 /**
- * A message of one process to another: a question or an answer. Immutable.
+ * A probe request or its answer. Immutable.
  *
- * @param nonce drawn for one probe and repeated in its answer
+ * @param nonce chosen at random for each request and echoed in its answer
  * @param incarnation the incarnation of the sender; 0 if it has not joined
  * @param cluster the name of the cluster of both nodes
- * @param from the node that sends the frame
- * @param to the node that shall receive the frame
  */
 record ProbeFrame(Kind kind, Nonce nonce, long incarnation, String cluster, NodeId from, NodeId to) {
 
-  /** The kind of message. The MAC covers it, so a probe that is sent back does not count as an answer. */
+  /** The message type. The MAC covers it, so an echoed request cannot pass as an answer. */
   enum Kind {
     PROBE(1),
     ANSWER(2),
@@ -34,15 +32,15 @@ record ProbeFrame(Kind kind, Nonce nonce, long incarnation, String cluster, Node
     }
   }
 
-  /** Sixteen bytes that are impossible to guess and never repeated. */
+  /** An unpredictable 128-bit value that is used for only one probe. */
   record Nonce(long high, long low) {}
 
-  /** Returns the answer to this question, from this incarnation of the node that was asked. */
+  /** Returns the answer to this request from the given incarnation of the probed node. */
   ProbeFrame answer(long answering) {
     return answer(Kind.ANSWER, answering);
   }
 
-  /** Returns the answer of a node that gets no answers from the prober. */
+  /** Returns an answer which reports that the probed node cannot reach the prober. */
   ProbeFrame oneWayAnswer(long answering) {
     return answer(Kind.ONE_WAY_ANSWER, answering);
   }

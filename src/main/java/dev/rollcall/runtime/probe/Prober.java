@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Probes peers, each at its own times. Used by one thread. */
+/** Probes each peer periodically, on an independent schedule. Confined to the selector thread. */
 final class Prober {
   private final Handshake handshake;
   private final SelectorLoop loop;
@@ -55,10 +55,7 @@ final class Prober {
     added.forEach(Probing::start);
   }
 
-  /**
-   * Probes these peers again after a failure. Their old results may be wrong, so none of them is reached before its
-   * next probe.
-   */
+  /** Restarts probing after a selector loop failure. Results may be stale, so all peers start as unreachable. */
   void restart(Collection<Peer> peers) {
     peers.forEach(peer -> peer.ended(Peer.Result.UNANSWERED));
     probed.values().forEach(Probing::stop);
@@ -71,7 +68,7 @@ final class Prober {
     private final Peer peer;
     private final PeerAddress address;
     private long begunNanos;
-    /** The end of the current probe, or the beginning of the next. */
+    /** The timer for the current probe's timeout, or for the start of the next probe. */
     private TimerQueue.@Nullable Due next;
     private boolean underWay;
     private @Nullable OutboundProbe connection;
@@ -100,7 +97,7 @@ final class Prober {
       begunNanos = loop.now();
       underWay = true;
       next = loop.timers().at(begunNanos + timeoutNanos, () -> unanswered(ProbeRefusal.TOO_SLOW));
-      // Another thread looks up the host, and this one gets the result.
+      // The lookup runs on a resolver thread, which posts its result back to the selector thread.
       address.beginLookup().ifPresent(host -> resolver.lookUp(host, found -> loop.post(() -> {
         address.found(found);
         if (underWay && connection == null) {
@@ -154,8 +151,8 @@ final class Prober {
   }
 
   /**
-   * The address of a peer. A host name is looked up at first, and again after each unanswered probe. Until the new
-   * lookup ends, the old result stays valid. Not thread-safe.
+   * Caches a peer's resolved address. The host name is resolved initially and after each unanswered probe; the cached
+   * address stays in use until a lookup succeeds. Not thread-safe.
    */
   private static final class PeerAddress {
     private final Optional<HostPort> address;

@@ -11,10 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/**
- * Looks up hosts, which may take long, on a few threads of its own. The threads exist only while there are lookups.
- * Thread-safe.
- */
+/** Resolves host names on a small thread pool, because lookups block. Idle threads exit. Thread-safe. */
 final class Resolver implements AutoCloseable {
   private static final int THREADS = 4;
   private static final int QUEUED = 10_000;
@@ -27,10 +24,7 @@ final class Resolver implements AutoCloseable {
   private final Map<Thread, Long> begunNanos = new ConcurrentHashMap<>();
   private volatile Optional<Throwable> refusal = Optional.empty();
 
-  /**
-   * @param threadName the name of each thread
-   * @param timeout how long a caller waits for an address at most
-   */
+  /** Creates a resolver that regards a lookup as stalled once it has run for longer than {@code timeout}. */
   Resolver(String threadName, ProbeEnvironment.Names names, LongSupplier clock, Duration timeout) {
     this.names = names;
     this.clock = clock;
@@ -62,7 +56,7 @@ final class Resolver implements AutoCloseable {
     }
   }
 
-  /** After any failure the host counts as not found, so that it is looked up again. */
+  /** Resolves a host name. Any failure yields an empty result, so that the caller retries later. */
   private Optional<InetAddress> find(String host) {
     begunNanos.put(Thread.currentThread(), clock.getAsLong());
     try {
@@ -74,7 +68,7 @@ final class Resolver implements AutoCloseable {
     }
   }
 
-  /** Returns why no host can be looked up; empty if there is no such problem. */
+  /** Returns a health issue if the last lookup was rejected or all resolver threads are stalled. */
   Optional<String> complaint() {
     long now = clock.getAsLong();
     long late = begunNanos.values().stream().filter(begun -> now - begun > timeout.toNanos()).count();

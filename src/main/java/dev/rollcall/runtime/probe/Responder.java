@@ -11,12 +11,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers probes. It accepts a few connections at a time, and first serves those that have already sent their probe. If
- * too many are open, it closes the oldest. So peers that send nothing cannot keep out other peers. Used by one thread.
+ * Answers incoming probes. It accepts connections in batches, serves complete requests immediately, and closes the
+ * oldest connection at the limit, so idle clients cannot lock out peers. Confined to the selector thread.
  */
 final class Responder implements SelectorLoop.Handler {
   private static final int ACCEPTED_AT_ONCE = 64;
-  /** How long to accept no connections after the system failed to accept one. */
+  /** The delay before accepting connections again after {@code accept} has failed. */
   static final long PAUSE_NANOS = 100_000_000;
 
   private final Handshake handshake;
@@ -27,18 +27,14 @@ final class Responder implements SelectorLoop.Handler {
   private final SelectionKey key;
   private final Set<Connection> open = new LinkedHashSet<>();
 
-  /** Takes a connection from the system. */
+  /** Accepts connections from the server socket; tests substitute an implementation that fails. */
   interface Acceptance {
-    /** @return the next connection; null if there is none */
+    /** Returns the next pending connection, or null if there is none. */
     @Nullable
     SocketChannel accept() throws IOException;
   }
 
-  /**
-   * Accepts connections once the loop runs.
-   *
-   * @param acceptance accepts them from the server
-   */
+  /** Registers the server socket with the loop. Connections are accepted once the loop runs. */
   Responder(Handshake handshake, ServerSocketChannel server, Acceptance acceptance, SelectorLoop loop,
       ProbeSettings settings, ProbeCounters counters) throws IOException {
     this.handshake = handshake;
@@ -62,7 +58,7 @@ final class Responder implements SelectorLoop.Handler {
     }
   }
 
-  /** The system has no files or no memory for now. An immediate next try would keep the thread busy. */
+  /** Suspends accepting: the system is out of file descriptors or memory, and an immediate retry would spin. */
   @Override
   public void failed() {
     key.interestOps(0);

@@ -14,13 +14,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thread that waits for many channels and for timers. Everything runs on this thread, except {@link #post} and
- * {@link #close}, which other threads call. No exception or error ends the thread; only {@link #close} does.
+ * A single-threaded event loop for channels and timers. Other threads call only {@link #post}, {@link #failure()} and
+ * {@link #close()}. The loop survives all exceptions and errors, and stops only when it is closed.
  */
 final class SelectorLoop implements AutoCloseable {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** The pause between two tries to continue after a failure. */
+  /** The delay between recovery attempts after a failure of the loop. */
   private static final long AFTER_FAILURE_NANOS = 500_000_000;
 
   private final Selector selector;
@@ -36,10 +36,10 @@ final class SelectorLoop implements AutoCloseable {
 
   /** Handles the events of a channel. Its methods do not throw: a handler deals with the errors of its own channel. */
   interface Handler {
-    /** The channel is ready for the operation. */
+    /** Called when the channel is ready for a registered operation. */
     void ready();
 
-    /** {@link #ready} threw after all. The channel must stop being ready, or not become ready again too soon. */
+    /** Called if {@link #ready} throws. It must close or suspend the channel, so that the loop does not spin. */
     void failed();
   }
 
@@ -57,9 +57,7 @@ final class SelectorLoop implements AutoCloseable {
     thread.start();
   }
 
-  /**
-   * Registers a channel. Call it before the start, or on the loop's thread. Closes a channel that cannot be registered.
-   */
+  /** Registers a channel, or closes it if that fails. Must be called before the loop starts or on its thread. */
   SelectionKey register(SelectableChannel channel, int operations, Handler handler) throws IOException {
     try {
       channel.configureBlocking(false);
@@ -89,7 +87,7 @@ final class SelectorLoop implements AutoCloseable {
     return clock.getAsLong();
   }
 
-  /** Runs the task on the loop's thread soon, in the order of calls; never, if the thread has ended. */
+  /** Queues a task for the loop's thread, in FIFO order. The task is dropped if the loop has stopped. */
   void post(Runnable task) {
     if (!over) {
       posted.add(task);
@@ -108,12 +106,7 @@ final class SelectorLoop implements AutoCloseable {
     }
   }
 
-  /**
-   * Runs one turn of the loop.
-   *
-   * @param before the failure of the previous turn; null if it had none
-   * @return the failure of this turn; null if it had none
-   */
+  /** Runs one loop iteration, after recovering from the previous failure, if any. Returns its own failure, or null. */
   private @Nullable Throwable turn(@Nullable Throwable before) {
     try {
       if (before != null) {
@@ -128,7 +121,7 @@ final class SelectorLoop implements AutoCloseable {
     }
   }
 
-  /** Returns the latest failure, unless a turn has succeeded since. Thread-safe. */
+  /** Returns the failure of the latest loop iteration; empty if it succeeded. Thread-safe. */
   Optional<Throwable> failure() {
     return Optional.ofNullable(failure);
   }
@@ -150,8 +143,7 @@ final class SelectorLoop implements AutoCloseable {
     if (nanos == 0) {
       selector.selectNow(SelectorLoop::handle);
     } else {
-      // Rounded up to the next millisecond, so that the loop does not spin. 0 would wait forever, as Long.MAX_VALUE
-      // does.
+      // Round up to the next millisecond: rounding down would spin, and a timeout of 0 would block forever.
       selector.select(SelectorLoop::handle, nanos / NANOS_PER_MILLI + 1);
     }
     for (Runnable task = posted.poll(); task != null; task = posted.poll()) {
@@ -166,7 +158,7 @@ final class SelectorLoop implements AutoCloseable {
       try {
         handler.ready();
       } catch (Throwable e) {
-        // Otherwise the channel would be ready, and throw, at each turn.
+        // Take the channel out of service, or its handler would throw again in every iteration.
         handler.failed();
         throw e;
       }

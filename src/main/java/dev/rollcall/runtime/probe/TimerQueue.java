@@ -2,12 +2,12 @@ package dev.rollcall.runtime.probe;
 
 import java.util.TreeSet;
 
-/** Runs tasks at their time on a monotonic clock. Not thread-safe. */
+/** A queue of tasks ordered by their deadlines on a monotonic clock. Not thread-safe. */
 final class TimerQueue {
   private final TreeSet<Due> dues = new TreeSet<>();
   private long added;
 
-  /** A task that runs once, at its time or soon after. */
+  /** A task that runs once, at or after its deadline. */
   static final class Due implements Comparable<Due> {
     private final long atNanos;
     private final long number;
@@ -19,7 +19,7 @@ final class TimerQueue {
       this.task = task;
     }
 
-    /** Compares the difference, because monotonic clocks may overflow. */
+    /** Orders deadlines by their difference, because a monotonic clock may overflow. */
     @Override
     public int compareTo(Due other) {
       long difference = atNanos - other.atNanos;
@@ -27,7 +27,7 @@ final class TimerQueue {
     }
   }
 
-  /** @return a handle for {@link #cancel} */
+  /** Schedules a task at the given clock reading, and returns a handle for {@link #cancel}. */
   Due at(long nanos, Runnable task) {
     Due due = new Due(nanos, added++, task);
     dues.add(due);
@@ -38,16 +38,12 @@ final class TimerQueue {
     dues.remove(due);
   }
 
-  /**
-   * Returns how long to wait for the next task.
-   *
-   * @return nanoseconds; 0 if a task is due now, {@link Long#MAX_VALUE} if there is no task
-   */
+  /** Returns the nanoseconds until the next deadline: 0 if a task is due, {@link Long#MAX_VALUE} if there is none. */
   long nanosToNext(long now) {
     return dues.isEmpty() ? Long.MAX_VALUE : Math.max(0, dues.first().atNanos - now);
   }
 
-  /** Runs the due tasks in order. Tasks that these add run at the next call, even if they are due at once. */
+  /** Runs the due tasks in order. Tasks scheduled during this call wait for the next call, even if they are due. */
   void runDue(long now) {
     long before = added;
     while (!dues.isEmpty() && dues.first().atNanos - now <= 0 && dues.first().number < before) {

@@ -11,7 +11,7 @@ public final class ClientMissingException extends IllegalStateException {
   }
 
   /**
-   * Finds out from the class or library that could not be loaded what to install.
+   * Translates a linkage error into an exception that names the component to install.
    *
    * @param modular whether Rollcall is on the module path
    */

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the file that lists a cluster's coordinators, in the order of FoundationDB's client. */
+/** Locates the cluster file, which lists the coordinators, using the search order of FoundationDB's client. */
 final class ClusterFile {
   private static final Path NAME = Path.of("fdb.cluster");
   private static final Path INSTALLED = Path.of("/etc/foundationdb").resolve(NAME);
@@ -16,9 +16,9 @@ final class ClusterFile {
   private ClusterFile() {}
 
   /**
-   * Returns the absolute path of the file; empty if the client has to look for it in a place of its own.
+   * Returns the absolute path of the cluster file; empty if none is found, which leaves the search to the client.
    *
-   * @param named the file in the options
+   * @param named the file configured in the options
    * @throws IllegalArgumentException if the file cannot be read
    */
   static Optional<Path> find(Optional<Path> named) {
@@ -28,11 +28,7 @@ final class ClusterFile {
     return file;
   }
 
-  /**
-   * Returns the file if the options name none.
-   *
-   * @param variable the value of {@code FDB_CLUSTER_FILE}
-   */
+  /** Returns the default cluster file; {@code variable} is the value of {@code FDB_CLUSTER_FILE}. */
   static Optional<Path> unnamed(@Nullable String variable, Path workingDirectory, Path installed) {
     return variable != null
         ? Optional.of(Path.of(variable))
@@ -49,7 +45,7 @@ final class ClusterFile {
     }
   }
 
-  /** Without this check every transaction would fail, with an error that does not name the file. */
+  /** Rejects an unreadable cluster file early, because the client's own error does not name the file. */
   private static void requireReadable(Path file) {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       throw new IllegalArgumentException("cluster file " + file + " does not exist or cannot be read");

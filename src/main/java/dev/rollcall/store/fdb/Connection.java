@@ -14,20 +14,19 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection to a cluster, which stores share. It knows all answers that are awaited from the cluster, because none
- * comes once the client has stopped. Thread-safe.
+ * A FoundationDB connection that stores share. It tracks all outstanding futures in order to fail them at shutdown,
+ * because a stopped client never completes them. Thread-safe.
  *
  * <p>All transactions are created here, so that none depends on the executor of a borrowed database. The client
- * delivers even a timeout through a transaction's executor, and the application may have saturated its own or shut it
- * down.
+ * delivers even a timeout through a transaction's executor, and the application's may be saturated or shut down.
  */
 final class Connection {
-  /** FoundationDB's "broken promise": the answer will never come. */
+  /** FoundationDB's error code {@code broken_promise}: a future will never complete. */
   private static final int NO_ANSWER = 1100;
 
   /**
-   * Completes the futures of a store's own transactions, on which nothing but a waiting thread depends. With another
-   * executor, a thread would have to wake up first for each answer.
+   * Completes futures directly on the client's network thread, which saves a context switch per reply. This is safe for
+   * a store's own transactions, whose futures only wake a waiting thread.
    */
   private static final Executor ON_NETWORK_THREAD = Runnable::run;
 
@@ -46,15 +45,15 @@ final class Connection {
   }
 
   /**
-   * Returns a connection that closes its database when no store uses it any more.
+   * Returns a connection that closes its database when the last store releases it.
    *
-   * @param callbacks runs code that may block, and has a thread for each task
+   * @param callbacks an unbounded executor for code that may block
    */
   static Connection owned(Database database, Executor callbacks) {
     return new Connection(database, false, callbacks);
   }
 
-  /** As {@link #owned}, for a database that the application has opened, configures and closes. */
+  /** Returns a connection to a database that the application opens, configures and closes. */
   static Connection borrowed(Database database, Executor callbacks) {
     return new Connection(database, true, callbacks);
   }
@@ -79,19 +78,19 @@ final class Connection {
     return transaction;
   }
 
-  /** As the other method, for a transaction that reads at this version. */
+  /** Creates a transaction with the given read version. */
   Transaction begin(Duration timeout, long readVersion) {
     Transaction transaction = begin(timeout);
     transaction.setReadVersion(readVersion);
     return transaction;
   }
 
-  /** Counts one more store. {@link FdbClient} guards the number. */
+  /** Increments the reference count, which is guarded by the lock of {@link FdbClient}. */
   void acquire() {
     users++;
   }
 
-  /** Counts one store less, and returns whether it was the last. After a stop there is nothing left to free. */
+  /** Decrements the reference count and returns whether it reached zero. A stopped client has nothing left to free. */
   boolean release() {
     users--;
     if (users == 0 && !stopped && !borrowed) {
@@ -100,7 +99,7 @@ final class Connection {
     return users == 0;
   }
 
-  /** Has this answer fail if the client stops before it is there. */
+  /** Registers a future, so that it fails if the client stops before completing it. */
   @SuppressWarnings("CollectionUndefinedEquality") // The set compares futures by identity, which is intended.
   <T> CompletableFuture<T> await(CompletableFuture<T> answer) {
     used = true;
@@ -113,10 +112,9 @@ final class Connection {
   }
 
   /**
-   * Runs work in a transaction and commits it, again and again as {@code Database.run} does. Throws exceptions of the
-   * work as they are.
+   * Runs work in a transaction with the retry loop of {@code Database.run}, but propagates exceptions unwrapped.
    *
-   * @param timeout of all tries together
+   * @param timeout the total time allowed for all attempts
    */
   <T extends @Nullable Object> T call(Duration timeout, Function<Transaction, T> work) {
     Transaction transaction = database.createTransaction(callbacks);
@@ -143,7 +141,7 @@ final class Connection {
         new FDBException("the JVM is shutting down, and FoundationDB's client has stopped", NO_ANSWER));
   }
 
-  /** Fails all answers that are awaited, and refuses further work. */
+  /** Fails all outstanding futures, and any that are registered later. */
   void stop() {
     stopped = true;
     awaited.forEach(Connection::fail);
@@ -154,8 +152,8 @@ final class Connection {
   }
 
   /**
-   * Returns whether an answer is awaited, or was since the last call. A borrowed database always counts as used,
-   * because the application's transactions are not seen here.
+   * Returns whether a request is outstanding or was made since the last call. A borrowed database always counts as in
+   * use, because the application's transactions bypass this class.
    */
   boolean takeUsed() {
     boolean since = used;

@@ -12,35 +12,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * FoundationDB's client in this process: one network thread, and one connection to each cluster. The stores of a
- * cluster share its connection, which closes with the last of them. The network runs until the process ends, because it
- * cannot be restarted. Thread-safe.
+ * Manages the process-wide FoundationDB client: one network thread, and one reference-counted connection per cluster.
+ * The network runs until the process exits, because it cannot be restarted. Thread-safe.
  *
- * <p>The client belongs to whoever started it, which begins with selecting the API version. Rollcall stops only a
- * client of its own: it cannot see when an application has finished with one.
+ * <p>Whoever selects the API version owns the client. Rollcall stops only a client that it owns, because it cannot tell
+ * when an application has finished with its own.
  */
 final class FdbClient {
   private static final Logger LOG = LoggerFactory.getLogger(FdbStore.class);
   private static final int LOADED_TWICE = 2201;
 
-  /**
-   * The connections by cluster file, or by the application's own database. Only the end of the process reads them
-   * without a lock.
-   */
+  /** Open connections, keyed by cluster file or borrowed database. Only the shutdown hook reads this without a lock. */
   private static final Map<Object, Connection> CONNECTIONS = new ConcurrentHashMap<>();
 
   private static @Nullable FdbNetwork started;
-  /** Null unless Rollcall has started the client. */
+  /** The hook that stops the client at JVM shutdown; null unless Rollcall started the client. */
   private static @Nullable ShutdownHook shutdownHook;
 
   private FdbClient() {}
 
   /**
-   * Returns the connection to the cluster of the options, for one more store. Sends nothing yet.
+   * Acquires the shared connection to the configured cluster, without contacting the cluster.
    *
    * @throws LinkageError if the binding or the native client is not installed
-   * @throws IllegalStateException if the process started with other network settings
-   * @throws IllegalArgumentException if the client refuses a setting, or the cluster file cannot be read
+   * @throws IllegalStateException if the client was started with different network settings
+   * @throws IllegalArgumentException if the client rejects a setting, or the cluster file cannot be read
    */
   static synchronized Connection connect(FdbOptions options) {
     Optional<Path> clusterFile = ClusterFile.find(options.clusterFile());
@@ -61,7 +57,7 @@ final class FdbClient {
     }
   }
 
-  /** Returns the connection that the application has opened itself, for one more store. */
+  /** Acquires the shared connection for a database that the application has opened. */
   static synchronized Connection connect(Database database) {
     FDB fdb = FDB.instance();
     FdbNetwork.requireApiVersion(fdb.getAPIVersion());
@@ -72,7 +68,7 @@ final class FdbClient {
     return connection;
   }
 
-  /** Gives up the share of one store. Must be called once. */
+  /** Releases a store's reference to its connection. Must be called exactly once per store. */
   static synchronized void release(Connection connection) {
     if (connection.release()) {
       CONNECTIONS.values().remove(connection);
@@ -106,7 +102,7 @@ final class FdbClient {
     return fdb;
   }
 
-  /** Checks that the application has started the client with the version that a store asks for. */
+  /** Checks that the API version selected by the application matches the store's setting. */
   static void requireVersion(int wanted, int selected) {
     if (wanted != selected) {
       throw new IllegalStateException("the application has started FoundationDB's client with API version " + selected
@@ -114,12 +110,12 @@ final class FdbClient {
     }
   }
 
-  /** The client's own shutdown hook would stop it at once, while members still leave in other hooks. */
+  /** Disables the client's own shutdown hook, which would stop it while members are still leaving in other hooks. */
   private static void keepRunningAtShutdown(FDB fdb) {
     fdb.disableShutdownHook();
   }
 
-  /** Returns the exception for an error of the client before it has sent anything. */
+  /** Translates an error during client setup into an exception that explains the cause. */
   static RuntimeException refused(FDBException error, String settings) {
     if (error.getCode() == LOADED_TWICE) {
       return new IllegalStateException("FoundationDB's client was loaded before in this process, by another class "

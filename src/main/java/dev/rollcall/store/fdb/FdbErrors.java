@@ -14,14 +14,13 @@ import java.util.Map;
 import java.util.concurrent.CompletionException;
 
 /**
- * Maps FoundationDB's error codes to outcomes, for reads and for commits. FoundationDB's own retry loop asks only
- * whether it may try again; this table also says whether the transaction may have been applied.
+ * Maps FoundationDB's error codes to outcomes, for reads and for commits. FoundationDB's own retry loop only decides
+ * whether an error is retryable; this table also records whether the transaction may have been applied.
  *
- * <p>A code that is not in the table proves nothing: after a failed read nothing was applied, after a failed commit it
- * is not known.
+ * <p>Unlisted codes are treated conservatively: a failed read applied nothing, and a failed commit may be in flight.
  */
 enum FdbErrors {
-  // The normal failure of a commit.
+  // Commit failures that occur in normal operation.
   /** Another transaction wrote something that this transaction read. */
   NOT_COMMITTED(1020, NOTHING, CONFLICT),
   /** The client has ensured, with a conflicting transaction of its own, that the commit is no longer in flight. */
@@ -29,28 +28,26 @@ enum FdbErrors {
   /** Occurs only with the client's idempotency ids, which this store does not use. It means the same as 1021. */
   COMMIT_UNKNOWN_RESULT_FATAL(1022, NOTHING, MAYBE),
 
-  // The client gave up by itself, and the commit that it sent may arrive later.
+  // The client abandoned the request, so a commit that it has sent may still arrive.
   /** The timeout of {@code begin} has elapsed. */
   TRANSACTION_TIMED_OUT(1031, NOTHING, MAYBE_STILL),
-  /** A part of the client waited too long. */
+  /** An internal operation of the client timed out. */
   TIMED_OUT(1004, NOTHING, MAYBE_STILL),
-  /** The store or the transaction was closed meanwhile. */
+  /** The store or the transaction was closed during the call. */
   TRANSACTION_CANCELLED(1025, NOTHING, MAYBE_STILL),
-  /** The same as 1025, from within the client. */
+  /** The client cancelled the operation internally. */
   OPERATION_CANCELLED(1101, NOTHING, MAYBE_STILL),
   /** The client switched to another library because the servers were upgraded; the old library had sent the commit. */
   CLUSTER_VERSION_CHANGED(1039, NOTHING, MAYBE_STILL),
-  /** The client should turn this into 1021 once it is sure; here it did not. */
+  /** The request may have been delivered, and the client has not converted this into {@code commit_unknown_result}. */
   REQUEST_MAYBE_DELIVERED(1030, NOTHING, MAYBE_STILL),
 
   // The servers cannot serve this version of the data.
-  /**
-   * The transaction is older than five seconds: the servers can neither read at its version nor detect its conflicts.
-   */
+  /** The transaction is older than five seconds, so the servers can neither serve its reads nor check its conflicts. */
   TRANSACTION_TOO_OLD(1007, NOTHING, CONFLICT),
   /** The server is behind the read version; the client has already waited for it. */
   FUTURE_VERSION(1009, NOTHING, NOTHING),
-  /** The same as 1009, and the server expects it to take long. */
+  /** The storage server is behind the read version and does not expect to catch up soon. */
   PROCESS_BEHIND(1037, NOTHING, NOTHING),
 
   // The servers refuse the transaction and have applied nothing.
@@ -62,9 +59,9 @@ enum FdbErrors {
   TAG_THROTTLED(1213, NOTHING, NOTHING),
   PROXY_TAG_THROTTLED(1223, NOTHING, NOTHING),
   STORAGE_QUOTA_EXCEEDED(1225, NOTHING, NOTHING),
-  /** Version 7.4. In 7.3 only servers have this code, for a failure among themselves. */
+  /** A hot shard throttled the transaction. Clients see this from version 7.4; in 7.3 the code is server-internal. */
   TRANSACTION_THROTTLED_HOT_SHARD(1235, NOTHING, NOTHING),
-  /** Version 7.4. An operator has locked a range of keys, such as for a bulk load. */
+  /** An operator has locked a key range, for example for a bulk load. Added in FoundationDB 7.4. */
   TRANSACTION_REJECTED_RANGE_LOCKED(1242, NOTHING, NOTHING),
 
   // The cluster requires tenants, so it never accepts a transaction of this store.
@@ -93,9 +90,9 @@ enum FdbErrors {
     NOTHING,
     /** Nothing was applied, because of another transaction. */
     CONFLICT,
-    /** The transaction was applied as a whole or not at all, and this no longer changes. */
+    /** The transaction may or may not have been applied, and the commit is no longer in flight. */
     MAYBE,
-    /** The transaction was applied as a whole or not at all, and may still be applied later. */
+    /** The transaction may or may not have been applied, and the commit may still arrive later. */
     MAYBE_STILL,
     /** Nothing was or will be applied: an argument is wrong. */
     CALLER,
@@ -135,16 +132,12 @@ enum FdbErrors {
     return listed == null ? MAYBE_STILL : listed.duringCommit;
   }
 
-  /**
-   * Returns the exception for a call that failed before the commit.
-   *
-   * @param call what the call tried to do
-   */
+  /** Translates an error that occurred before the commit; {@code call} describes the operation for the message. */
   static RuntimeException ofRead(FDBException error, String call) {
     return exception(duringRead(error.getCode()), error, call);
   }
 
-  /** Returns the exception for a meaning that is an exception. */
+  /** Wraps a FoundationDB error in the exception type that the store interface specifies. */
   static RuntimeException exception(Meaning meaning, FDBException error, String call) {
     String told = call + ": FoundationDB: " + error.getMessage() + " (" + error.getCode() + ")";
     return switch (meaning) {
@@ -154,7 +147,7 @@ enum FdbErrors {
     };
   }
 
-  /** Returns the error of FoundationDB's failed future. Throws any other cause. */
+  /** Unwraps the {@link FDBException} of a failed future, and rethrows any other failure. */
   static FDBException cause(CompletionException ended) {
     if (ended.getCause() instanceof FDBException error) {
       return error;

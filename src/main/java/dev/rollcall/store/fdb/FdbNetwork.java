@@ -52,7 +52,7 @@ public record FdbNetwork(
   public record Tls(
       Path certificate, Path key, Optional<Path> ca, Optional<String> verifyPeers, Optional<String> password) {
 
-    /** The variables that name authorities to the client. */
+    /** The environment variables that configure the client's certificate authorities. */
     private static final Set<String> AUTHORITIES =
         Set.of("FDB_TLS_CA_FILE", "FDB_NETWORK_OPTION_TLS_CA_PATH", "FDB_NETWORK_OPTION_TLS_CA_BYTES");
     private static final Set<String> PEER_RULES = Set.of("FDB_TLS_VERIFY_PEERS", "FDB_NETWORK_OPTION_TLS_VERIFY_PEERS");
@@ -63,7 +63,7 @@ public record FdbNetwork(
           && Collections.disjoint(environment.keySet(), AUTHORITIES);
     }
 
-    /** Returns whether the environment names neither authorities nor rules for peers. */
+    /** Returns whether the environment sets neither certificate authorities nor peer verification rules. */
     static boolean leavesTrustUnset(Map<String, String> environment) {
       return Collections.disjoint(environment.keySet(), AUTHORITIES)
           && Collections.disjoint(environment.keySet(), PEER_RULES);

@@ -102,7 +102,7 @@ public record FdbOptions(Optional<Path> clusterFile, Location location, Duration
     return new FdbOptions(clusterFile, location, timeout, processWide);
   }
 
-  /** FoundationDB would take a timeout below a millisecond as no limit. */
+  /** Validates a transaction timeout. FoundationDB would treat one below a millisecond as unlimited. */
   static Duration requireTimeout(Duration timeout) {
     if (timeout.toMillis() < 1 || timeout.toMillis() > Integer.MAX_VALUE) {
       throw new IllegalArgumentException("timeout is " + timeout + ", but must be at least 1 ms and below 24 days");

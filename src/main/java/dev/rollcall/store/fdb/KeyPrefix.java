@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Converts between the keys of a store and the keys of the cluster, which have a common prefix. Immutable. */
+/** Adds and strips the prefix under which a store keeps its keys in FoundationDB. Immutable. */
 final class KeyPrefix {
   private static final int DIRECTORY_RETRIES = 20;
 

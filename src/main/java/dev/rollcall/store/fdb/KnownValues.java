@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The values that a transaction has read and not written since. The client keeps them too, but each question to it
- * costs two changes of threads. Not thread-safe.
+ * Caches the values that a transaction has read and not written since. The native client caches them too, but each call
+ * to it costs two context switches. Not thread-safe.
  */
 final class KnownValues {
   private final Map<Bytes, @Nullable Bytes> values = new HashMap<>();
@@ -26,10 +26,10 @@ final class KnownValues {
     return values.get(key);
   }
 
-  /** @param isSnapshot whether the read causes no conflict if another transaction changes the value */
+  /** Caches the result of a read; {@code isSnapshot} means that the read added no read conflict. */
   void read(Bytes key, @Nullable Bytes value, boolean isSnapshot) {
     if (isSnapshot && hasWrites) {
-      // It may lack those writes: the client counts snapshot_ryw_disable, and a store can undo it only once.
+      // The value may miss this transaction's writes: snapshot_ryw_disable is a counter, and a store undoes only one.
       return;
     }
     values.put(key, value);
@@ -38,7 +38,7 @@ final class KnownValues {
     }
   }
 
-  /** Returns whether the transaction must still be told to conflict with changes of this key; true only once. */
+  /** Records a read conflict on the key. Returns true the first time, when the caller must add it to the client. */
   boolean guards(Bytes key) {
     return guarded.add(key);
   }

@@ -24,7 +24,7 @@ record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> e
 
   /**
    * @param clusterUsesTls whether the coordinators of the first store are listed with {@code :tls}
-   * @throws IllegalArgumentException if external clients come too late
+   * @throws IllegalArgumentException if external clients are configured after the network has started
    */
   void apply(FdbNetwork network, boolean clusterUsesTls) {
     if (networkRuns()) {
@@ -45,8 +45,8 @@ record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> e
   }
 
   /**
-   * The binding has no query for this. But the client rejects the number of its threads as an option once the network
-   * has started, and rejects zero as a value before that. Neither changes anything.
+   * Returns whether the client's network has started. The binding has no such query, but setting zero client threads
+   * fails harmlessly with "invalid option value" before the start, and with "invalid option" after it.
    */
   private boolean networkRuns() {
     try {
@@ -60,7 +60,7 @@ record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> e
     }
   }
 
-  /** Ignored settings are no error, because the application may have set the same ones in time. */
+  /** Reports settings made after the network started. Most only warn, as the application may have set them already. */
   private void reportLate(FdbNetwork network) {
     String late = "the application has already started FoundationDB's network, so ";
     String advice = ". Set that with FDB.options() before the first FDB.open(), or open the store first";
@@ -91,8 +91,8 @@ record NetworkSetup(NetworkOptions options, boolean owned, Map<String, String> e
   private Map<String, String> knobs(FdbNetwork network) {
     Map<String, String> knobs = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     if (owned && !SETS_RETRY_DELAY.matcher(environment.getOrDefault("FDB_NETWORK_OPTION_KNOB", "")).find()) {
-      // A server reports a change before its commit is complete. The client then waits this long until it asks again,
-      // and only then fires the watch. Its own 10 ms would be a quarter of a hand-over.
+      // A server reports a change before its commit completes, and the client fires the watch only after this retry
+      // delay. The default of 10 ms would be a quarter of a handover's duration.
       knobs.put(RETRY_DELAY, "0.002");
     }
     knobs.putAll(network.knobs());

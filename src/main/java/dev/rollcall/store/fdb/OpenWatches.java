@@ -14,12 +14,12 @@ final class OpenWatches {
   private final Set<CompletableFuture<Void>> pending = ConcurrentHashMap.newKeySet();
   private final Executor executor;
 
-  /** @param executor runs what callers do when a watch fires */
+  /** @param executor runs the callers' dependent actions when a watch fires */
   OpenWatches(Executor executor) {
     this.executor = executor;
   }
 
-  /** Returns the future of the store interface for a watch of the binding. */
+  /** Wraps a FoundationDB watch in a future that follows the contract of the store interface. */
   @SuppressWarnings("CollectionUndefinedEquality") // The set compares futures by identity, which is intended.
   CompletableFuture<Void> open(CompletableFuture<Void> watch) {
     CompletableFuture<Void> shown = new CompletableFuture<>();
@@ -39,10 +39,7 @@ final class OpenWatches {
     return shown;
   }
 
-  /**
-   * Returns the exception for a watch that ended with its transaction, or was refused by a server with too many
-   * watches.
-   */
+  /** Translates a watch failure: a cancellation if its transaction ended, else an error such as too many watches. */
   private static Throwable told(Throwable failed) {
     if (!(failed instanceof FDBException error)) {
       return failed;

@@ -12,22 +12,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The commits that were sent and have an unknown outcome, so that they may still arrive at the cluster. The store makes
- * sure that they no longer can before it begins another transaction. So when the next transaction begins, an unknown
- * commit has been applied or never will be. Thread-safe.
+ * Tracks commits with an unknown outcome that may still be in flight, and fences them off before the store begins
+ * another transaction. By then, each such commit has either been applied or never will be. Thread-safe.
  *
- * <p>Each commit has a mark: a key of its own that it counts as read and that no other transaction uses. To settle the
- * commits, the store commits a transaction that counts all marks as written. Every marked commit that arrives later
- * then fails with a conflict.
+ * <p>Each commit has a <em>mark</em>: a unique key in its read conflicts. To settle pending commits, the store commits
+ * a barrier transaction with write conflicts on their marks, so any of them that arrives later fails with a conflict.
  *
- * <p>FoundationDB's client does the same before it reports an unknown commit result, but not when it gives up after a
- * timeout.
+ * <p>FoundationDB's client does the same before it reports an unknown commit result, but not after a timeout.
  */
 final class PendingCommits {
-  /**
-   * The first byte of a mark, after the store's prefix. No data has such a key: a mark is only ever part of a conflict
-   * range.
-   */
+  /** The first byte of a commit's conflict key, after the store's prefix. Such keys never hold data. */
   private static final byte RESERVED = (byte) 0xfe;
 
   private static final int MARK_LENGTH = 1 + 2 * Long.BYTES + Long.BYTES;
@@ -45,37 +39,37 @@ final class PendingCommits {
     this.latest = latest;
   }
 
-  /** Returns a key that no other transaction has. */
+  /** Returns a conflict key that is unique to one transaction. */
   byte[] newMark() {
     return prefix.in(Bytes.of(ByteBuffer.allocate(MARK_LENGTH).put(RESERVED)
         .putLong(store.getMostSignificantBits()).putLong(store.getLeastSignificantBits())
         .putLong(marks.incrementAndGet()).array()));
   }
 
-  /** Records that the commit with this mark may still be applied. */
+  /** Records that the commit with this conflict key may still be in flight. */
   void add(byte[] mark) {
     pending.add(mark);
   }
 
   /**
-   * Waits until none of the commits can be applied any more.
+   * Ensures that no pending commit can still be applied.
    *
-   * @return the time that is left, at least a millisecond
-   * @throws dev.rollcall.store.StoreUnavailableException if this did not succeed in time
+   * @return the remaining timeout, at least a millisecond
+   * @throws dev.rollcall.store.StoreUnavailableException if the barrier was not committed in time
    */
   Duration settle(Duration timeout) {
     return pending.isEmpty() ? timeout : commitBarrier(timeout);
   }
 
-  /** As {@link #settle}, but commits even if nothing is pending, so that the store sees a recent version. */
+  /** Commits a barrier transaction even if no commit is pending, so that the store learns a recent version. */
   Duration commitBarrier(Duration timeout) {
     long began = System.nanoTime();
     List<byte[]> marksToSettle = List.copyOf(pending);
-    // Without reads, no version is too old. So throttled read versions do not delay it.
+    // A transaction without reads is never too old, so a fixed read version works and avoids throttling.
     try (Transaction barrier = connection.begin(timeout, 1)) {
-      // Otherwise the client adds a read conflict, which only matters for commits that must not be applied twice.
+      // Stop the client from adding its own read conflict, which only protects commits that are not idempotent.
       barrier.options().setCausalWriteRisky();
-      // A transaction that counts nothing as written is not sent.
+      // The barrier needs at least one write conflict, or the client would not send it.
       (marksToSettle.isEmpty() ? List.of(newMark()) : marksToSettle).forEach(barrier::addWriteConflictKey);
       connection.await(barrier.commit()).join();
       latest.saw(barrier.getCommittedVersion(), began);

@@ -4,16 +4,15 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * Stops a client that Rollcall has started when the process ends, as FoundationDB requires. All shutdown hooks run at
- * the same time, and others may still need the client, for example to leave a cluster. The client's own hook does not
- * wait for them.
+ * Stops a client that Rollcall started at JVM shutdown, as FoundationDB requires. It replaces the client's own hook,
+ * which does not wait for concurrent hooks that still need the client, for example to leave a cluster.
  *
- * <p>So the client stops when the last store is closed, or soon if no store is used. This hook does not wait for a
- * store that is used: it may belong to a member that no code will close. Such a process ends with its client running.
- * FoundationDB does not say what happens then, but all work has ended, and no harm was seen.
+ * <p>The client stops when the last store is closed, or after a short period in which all stores are idle. This hook
+ * does not wait for a busy store, whose member may never be closed. Such a process exits with the client running.
+ * FoundationDB leaves that case unspecified, but all work has ended by then and no harm has been observed.
  */
 final class ShutdownHook implements Runnable {
-  /** How long the stores must be unused. */
+  /** How long all stores must be idle before the client is stopped. */
   private static final Duration QUIET = Duration.ofMillis(200);
   private static final Duration STEP = Duration.ofMillis(10);
   private static final Duration LONGEST_STOP = Duration.ofSeconds(1);
@@ -23,15 +22,15 @@ final class ShutdownHook implements Runnable {
   private final Pause pause;
   private volatile boolean ending;
 
-  /** Lets time pass. */
+  /** Sleeps for a duration; tests substitute virtual time. */
   @FunctionalInterface
   interface Pause {
     void of(Duration time) throws InterruptedException;
   }
 
   /**
-   * @param connections those that are open, whenever this looks
-   * @param stop stops the client, however often it is called
+   * @param connections a live view of the open connections
+   * @param stop stops the client; must be idempotent
    */
   ShutdownHook(Collection<Connection> connections, Runnable stop, Pause pause) {
     this.connections = connections;
@@ -39,14 +38,14 @@ final class ShutdownHook implements Runnable {
     this.pause = pause;
   }
 
-  /** @throws IllegalStateException if the process is ending */
+  /** @throws IllegalStateException if the JVM is already shutting down */
   static ShutdownHook register(Collection<Connection> connections, Runnable stop) {
     ShutdownHook hook = new ShutdownHook(connections, () -> runBriefly(stop), time -> Thread.sleep(time.toMillis()));
     Runtime.getRuntime().addShutdownHook(new Thread(hook, "rollcall-fdb-shutdown"));
     return hook;
   }
 
-  /** The client stops when its callbacks have ended, and some may be the application's. */
+  /** Stops the client with a bounded wait, because stopping waits for callbacks, including the application's. */
   private static void runBriefly(Runnable stop) {
     Thread stopper = new Thread(stop, "rollcall-fdb-stop");
     stopper.setDaemon(true);

@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeySet {
 
-  /** The maximum size of the list. */
+  /** The number of entries beyond which the set switches from a list to a tree. */
   static final int FEW = 16;
 
-  /** The bytes that FoundationDB's client adds to the ends of each conflict range. */
+  /** The per-range overhead, in bytes, that FoundationDB's client counts towards the transaction size. */
   static final int CONFLICT_OVERHEAD = 24;
 
   private static final Bytes[] NONE = {};
@@ -29,9 +29,7 @@ final class KeySet {
 
   private int size;
 
-  /**
-   * Maps begins to ends, as in the arrays, without overlaps. Null while the set is short; then it holds all entries.
-   */
+  /** The tree representation: disjoint ranges, from begin key to end key. Null while the set uses the list. */
   private @Nullable TreeMap<Bytes, @Nullable Bytes> many;
 
   boolean isEmpty() {
@@ -151,7 +149,7 @@ final class KeySet {
     return end == null ? begin.compareTo(key) >= 0 : end.compareTo(key) > 0;
   }
 
-  /** Looks up each range of the smaller set in the other. */
+  /** Returns whether the sets overlap, by looking up each range of the smaller set in the larger. */
   boolean intersects(KeySet other) {
     if (many != null && (other.many == null || other.many.size() < many.size())) {
       return other.intersects(this);
@@ -175,11 +173,7 @@ final class KeySet {
     return end == null ? contains(begin) : intersects(begin, end);
   }
 
-  /**
-   * Returns the size of the ranges, as FoundationDB's client counts it.
-   *
-   * @param overhead what it adds for each range
-   */
+  /** Returns the size of the ranges as FoundationDB's client counts it, with {@code overhead} bytes per range. */
   long bytes(int overhead) {
     long bytes = (long) overhead * (many == null ? size : many.size());
     for (int i = 0; i < size; i++) {

@@ -37,7 +37,7 @@ final class KeyWatches {
       watches.add(watch);
     }
 
-    /** Moves the watches to {@code changed} that saw another value than this one. */
+    /** Moves the watches that saw a different value to {@code changed}, and returns whether no watch remains. */
     boolean takeChanged(@Nullable Bytes value, List<Watch> changed) {
       watches.removeIf(watch -> {
         boolean fires = !Objects.equals(value, watch.seen());
@@ -89,7 +89,7 @@ final class KeyWatches {
     return changed;
   }
 
-  /** Removes and returns the changed watches, if any key may have changed. */
+  /** Checks all watched keys, and removes and returns the watches whose value has changed. */
   List<Watch> takeChanged(SortedEntries entries) {
     List<Watch> changed = new ArrayList<>();
     takeChanged(entries, armed, changed);

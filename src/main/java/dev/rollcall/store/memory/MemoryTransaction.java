@@ -34,10 +34,7 @@ final class MemoryTransaction implements Transaction {
   private final MemoryStore store;
   private final List<Mutation> mutations = new ArrayList<>(4);
 
-  /**
-   * The keys that this transaction has set or cleared. Reading them adds no conflict, because their values do not
-   * depend on others.
-   */
+  /** The keys that this transaction has set or cleared. Their values are its own, so reading them adds no conflict. */
   private final KeySet known = new KeySet();
 
   private List<StampedWrite> stamped = List.of();
@@ -50,7 +47,7 @@ final class MemoryTransaction implements Transaction {
   private record StampedWrite(Bytes prefix, Bytes suffix, Bytes value) {
 
     /**
-     * Returns the size of the value and of the key, with the versionstamp's place in it. The servers add the conflict.
+     * Returns the size of this write, including the versionstamp and its offset. The servers add its conflict range.
      */
     long bytes() {
       int key = prefix.length() + Versionstamp.LENGTH + Short.BYTES + suffix.length();
@@ -258,7 +255,7 @@ final class MemoryTransaction implements Transaction {
     }
   }
 
-  /** A key that is written twice counts once, but counting exactly is slow and therefore done only near the limit. */
+  /** Checks the transaction size limit. Deduplicating writes is slow, so a cheap upper bound is tested first. */
   private boolean isTooLarge() {
     long most = StoreLimits.TRANSACTION_BYTES - reads.bytes(KeySet.CONFLICT_OVERHEAD)
         - writes.bytes(KeySet.CONFLICT_OVERHEAD);

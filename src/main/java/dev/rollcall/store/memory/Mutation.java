@@ -17,10 +17,9 @@ sealed interface Mutation {
   long bytes();
 
   /**
-   * Adds the size of this mutation to those before it, as FoundationDB's client does: only the last write of a key
-   * counts.
+   * Records this mutation for size accounting. As in FoundationDB's client, only the last write of a key counts.
    *
-   * @param written sizes by key
+   * @param written the size of the last write, by key
    */
   void count(TreeMap<Bytes, Long> written, KeySet cleared);
 
@@ -32,7 +31,6 @@ sealed interface Mutation {
     return cleared.bytes(OVERHEAD) + written.values().stream().mapToLong(Long::longValue).sum();
   }
 
-  /** See {@link dev.rollcall.store.Transaction#set}. */
   record Put(KeyValue entry) implements Mutation {
     @Override
     public SortedEntries applyTo(SortedEntries entries) {
@@ -50,7 +48,6 @@ sealed interface Mutation {
     }
   }
 
-  /** See {@link dev.rollcall.store.Transaction#add}. */
   record Add(Bytes key, long delta) implements Mutation {
     @Override
     public SortedEntries applyTo(SortedEntries entries) {
@@ -70,11 +67,7 @@ sealed interface Mutation {
     }
   }
 
-  /**
-   * See {@link dev.rollcall.store.Transaction#clear} and {@link dev.rollcall.store.Transaction#clearRange}.
-   *
-   * @param end null for the single key {@code begin}
-   */
+  /** Clears a range, or the single key {@code begin} if {@code end} is null. */
   record Clear(Bytes begin, @Nullable Bytes end) implements Mutation {
     @Override
     public SortedEntries applyTo(SortedEntries entries) {

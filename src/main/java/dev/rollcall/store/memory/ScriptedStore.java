@@ -75,7 +75,7 @@ public final class ScriptedStore implements Store {
     store.close();
   }
 
-  /** Counts calls and decides the outcome, and delegates the rest. */
+  /** A transaction that counts its calls and injects one scripted fault. */
   private final class ScriptedTransaction implements Transaction {
 
     private final Transaction transaction;

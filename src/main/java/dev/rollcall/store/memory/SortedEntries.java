@@ -213,7 +213,7 @@ final class SortedEntries implements Iterable<KeyValue> {
     return new SortedEntries(both, height);
   }
 
-  /** Returns the same entries in a tree of the least height. */
+  /** Removes root nodes that have only one child. */
   private SortedEntries lowered() {
     SortedEntries root = this;
     while (root.height > 0 && root.items.length == 1) {
@@ -222,7 +222,7 @@ final class SortedEntries implements Iterable<KeyValue> {
     return root;
   }
 
-  /** Returns a copy in which {@code room} free places replace the items from {@code begin} to {@code end}. */
+  /** Returns a copy in which {@code room} empty slots replace the items from {@code begin} to {@code end}. */
   private static Object[] splice(Object[] array, int begin, int end, int room) {
     Object[] changed = new Object[array.length - (end - begin) + room];
     System.arraycopy(array, 0, changed, 0, begin);
@@ -292,7 +292,7 @@ final class SortedEntries implements Iterable<KeyValue> {
     return h;
   }
 
-  /** Continues the hash of a list; {@code before} is the hash of the entries before these. */
+  /** Folds this subtree's entries into a running hash, which is therefore independent of the tree's shape. */
   private int hash(int before) {
     int h = before;
     for (Object item : items) {

@@ -1,7 +1,6 @@
 /**
- * An in-memory store for tests, simulations and conformance checks, and a wrapper that injects scripted faults into any
- * store. Neither starts threads or has static state. The in-memory store limits the age of transactions with the
- * system's monotonic clock or a clock supplied by the caller.
+ * An in-memory store for tests, simulations and conformance checks, and wrappers that add scripted faults or latency to
+ * any store. Start with {@link dev.rollcall.store.memory.MemoryStore}. Nothing here starts threads or has static state.
  */
 @NullMarked
 package dev.rollcall.store.memory;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Beginning to listen, and ending at any moment. */
+/** Tests how {@link TcpProbes} starts, shuts down and recovers from a failure of its thread. */
 class ClosingTest {
 
   private static int port(TcpProbes probes) {
@@ -36,7 +36,7 @@ class ClosingTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void aPortAndAThreadAreFreeAsSoonAsProbesAreClosedAtWhateverMoment(long seed) throws IOException {
+  void closing_at_any_moment_releases_the_port_and_the_thread(long seed) throws IOException {
     String run = Seeds.announce("closing", seed);
     Random random = new Random(seed);
     try (Members members = new Members(); FakePeer silent = FakePeer.silent()) {
@@ -60,7 +60,7 @@ class ClosingTest {
   }
 
   @Test
-  void afterwardsNothingIsKnownNobodyIsAnsweredAndCallsDoNothing() throws IOException {
+  void closed_probes_have_no_results_answer_no_peer_and_ignore_calls() throws IOException {
     try (Members members = new Members()) {
       TcpProbes a = members.joined(A);
       TcpProbes b = members.joined(B);
@@ -80,7 +80,7 @@ class ClosingTest {
   }
 
   @Test
-  void whoClosesIsInterruptedOnlyAfterwards() throws IOException {
+  void closing_completes_on_an_interrupted_thread_and_preserves_the_interrupt() throws IOException {
     TcpProbes a = TcpProbes.open(A, Members.CLUSTER, Members.settings());
     Thread.currentThread().interrupt();
     a.close();
@@ -89,7 +89,7 @@ class ClosingTest {
   }
 
   @Test
-  void whileTheThreadFailsNobodyCountsAsHavingAnsweredAndThenAllAreProbedAnew() throws IOException {
+  void peers_are_unreachable_while_the_probe_thread_fails_and_are_probed_again_afterwards() throws IOException {
     ProbeEnvironment real = ProbeEnvironment.real();
     AtomicReference<Throwable> failure = new AtomicReference<>();
     RandomGenerator jitter = () -> {
@@ -117,7 +117,7 @@ class ClosingTest {
         failure.set(null);
         awaitAnswer(a, B, true);
         awaitAnswer(a, C, true);
-        Await.until("it complains no more", () -> a.complaint().isEmpty());
+        Await.until("the health issue is cleared", () -> a.complaint().isEmpty());
         a.probe(Map.of(B, b.address()));
       }
     }
@@ -128,7 +128,7 @@ class ClosingTest {
   }
 
   @Test
-  void aPortThatIsTakenIsNamed() throws IOException {
+  void the_error_for_a_port_in_use_names_the_port() throws IOException {
     try (Members members = new Members()) {
       int port = port(members.joined(A));
       assertThatThrownBy(() -> members.joined(B, at("127.0.0.1", port))).isInstanceOf(IOException.class)
@@ -138,7 +138,7 @@ class ClosingTest {
   }
 
   @Test
-  void anAddressOfAnotherMachineOrOfNobodyIsNamed() {
+  void a_non_local_or_unresolvable_bind_address_is_reported() {
     assertThatThrownBy(() -> TcpProbes.open(A, "c", at("192.0.2.1", 0)))
         .isInstanceOf(IOException.class).hasMessageContaining("at 192.0.2.1, port 0: ");
     assertThatThrownBy(() -> TcpProbes.open(A, "c", at("no.such.host.invalid", 0)))
@@ -146,13 +146,13 @@ class ClosingTest {
   }
 
   @Test
-  void withoutASecretItDoesNotStart() {
+  void probes_do_not_start_without_a_secret() {
     assertThatIllegalArgumentException().isThrownBy(() -> TcpProbes.open(A, "c", ProbeSettings.at("127.0.0.1", 0)))
         .withMessageContaining("secret is missing").withMessageContaining("withoutAuthentication");
   }
 
   @Test
-  void whatIsAdvertisedIsTheAddressListenedAtUnlessToldOtherwise() throws IOException {
+  void the_advertised_address_defaults_to_the_listening_address() throws IOException {
     try (Members members = new Members()) {
       TcpProbes a = members.joined(A);
       assertThat(a.address()).isEqualTo("127.0.0.1:" + port(a)).doesNotEndWith(":0");
@@ -164,7 +164,7 @@ class ClosingTest {
   }
 
   @Test
-  void whoListensEverywhereSaysWhereToConnectTo() throws IOException {
+  void a_wildcard_bind_address_requires_an_advertised_address() throws IOException {
     ProbeSettings everywhere = at("0.0.0.0", 0);
     assertThatIllegalArgumentException().isThrownBy(() -> TcpProbes.open(A, "c", everywhere))
         .withMessageContaining("bindHost is 0.0.0.0").withMessageContaining("set advertised");

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A peer that is a test's own: takes one connection after the other, and does with each what the test says. */
+/** A fake probe server that accepts connections sequentially and passes each to a handler from the test. */
 final class FakePeer implements AutoCloseable {
   private static final int BACKLOG = 600;
 
@@ -19,7 +19,6 @@ final class FakePeer implements AutoCloseable {
   private final Conduct conduct;
   private final Thread thread = new Thread(this::run, "fake-peer");
 
-  /** What it does with a connection. */
   interface Conduct {
     void with(Socket connection) throws IOException, FrameRefusedException;
   }
@@ -29,7 +28,7 @@ final class FakePeer implements AutoCloseable {
     thread.start();
   }
 
-  /** A peer that takes each connection and says nothing. */
+  /** Returns a peer that accepts connections and never answers. */
   static FakePeer silent() throws IOException {
     return new FakePeer(connection -> {});
   }
@@ -49,12 +48,12 @@ final class FakePeer implements AutoCloseable {
         taken.add(connection);
         conduct.with(connection);
       } catch (IOException | FrameRefusedException e) {
-        // The test ends, or the prober has gone: the next connection is another matter.
+        // The server was closed or the prober disconnected; neither affects the next connection.
       }
     }
   }
 
-  /** The next frame that comes, whatever it is. */
+  /** Reads the bytes of the next frame without verifying its MAC. */
   static byte[] readFrame(Socket connection) throws IOException, FrameRefusedException {
     DataInputStream in = new DataInputStream(connection.getInputStream());
     byte[] header = in.readNBytes(FrameCodec.HEADER_BYTES);

@@ -16,7 +16,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** Frames come back as they went, and nothing else is taken for one. */
+/** Tests that probe frames survive encoding and decoding, and that invalid bytes are rejected. */
 class FrameCodecTest {
   private final FrameCodec codec = new FrameCodec(Members.SECRET);
 
@@ -38,7 +38,7 @@ class FrameCodecTest {
   }
 
   @Property
-  void aFrameComesBackAsItWent(@ForAll("frames") ProbeFrame frame) throws FrameRefusedException {
+  void decoding_an_encoded_frame_returns_the_original(@ForAll("frames") ProbeFrame frame) throws FrameRefusedException {
     byte[] bytes = codec.encode(frame);
     assertThat(FrameCodec.lengthOf(ByteBuffer.wrap(bytes))).isEqualTo(bytes.length)
         .isLessThanOrEqualTo(FrameCodec.MAX_BYTES);
@@ -46,7 +46,7 @@ class FrameCodecTest {
   }
 
   @Property
-  void aFlippedBitIsNoticed(@ForAll("frames") ProbeFrame frame, @ForAll @IntRange(max = 8 * 451) int at) {
+  void a_flipped_bit_fails_the_mac_check(@ForAll("frames") ProbeFrame frame, @ForAll @IntRange(max = 8 * 451) int at) {
     byte[] bytes = codec.encode(frame);
     int bit = at % (8 * bytes.length);
     bytes[bit / 8] ^= (byte) (1 << bit % 8);
@@ -54,14 +54,15 @@ class FrameCodecTest {
   }
 
   @Property(tries = 100)
-  void aFrameOfAnotherSecretIsRefused(@ForAll("frames") ProbeFrame frame) {
+  void a_frame_signed_with_another_secret_is_rejected(@ForAll("frames") ProbeFrame frame) {
     byte[] bytes = new FrameCodec(Members.secret("another secret..")).encode(frame);
     assertThat(refusal(() -> codec.decode(bytes))).isEqualTo(ProbeRefusal.WRONG_MAC);
   }
 
-  /** Whoever knows the secret can still get the fields wrong. */
+  /** A sender that knows the secret can still produce invalid fields. */
   @Property
-  void signedNoiseIsMalformedOrEncodesToItself(@ForAll("frames") ProbeFrame frame, @ForAll byte[] noise) {
+  void random_fields_with_a_valid_mac_are_rejected_or_decoded_losslessly(
+      @ForAll("frames") ProbeFrame frame, @ForAll byte[] noise) {
     byte[] bytes = codec.encode(frame);
     System.arraycopy(noise, 0, bytes, 5, Math.min(noise.length, bytes.length - 5 - FrameCodec.MAC_BYTES));
     ByteBuffer.wrap(bytes).putShort(6, (short) bytes.length);
@@ -74,7 +75,7 @@ class FrameCodecTest {
   }
 
   @Property(tries = 200)
-  void signedFieldsThatLostTheirEndAreMalformed(
+  void a_truncated_frame_with_a_valid_mac_is_rejected_as_malformed(
       @ForAll("frames") ProbeFrame frame, @ForAll @IntRange(min = 1, max = 386) int lost) {
     byte[] whole = codec.encode(frame);
     int length = Math.max(70, whole.length - lost);
@@ -85,7 +86,7 @@ class FrameCodecTest {
     }
   }
 
-  /** Gives bytes the MAC that fits them. */
+  /** Overwrites the end of the frame with a valid MAC. */
   static void sign(byte[] bytes) {
     Mac mac = Members.SECRET.newMac();
     int signed = bytes.length - FrameCodec.MAC_BYTES;

@@ -7,13 +7,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is an address, and which of them need no looking up. */
+/** Tests address parsing, and the distinction between IP literals and host names. */
 class HostPortTest {
 
   @ParameterizedTest
   @CsvSource({"10.0.0.5:7411, 10.0.0.5, 7411", "[fd00::5]:1, fd00::5, 1", "[::1]:65535, ::1, 65535",
       "db-1.example.com:0, db-1.example.com, 0", "a:9, a, 9"})
-  void anAddressIsTakenApartAndPutTogether(String text, String host, int port) {
+  void a_valid_address_is_parsed_and_printed_unchanged(String text, String host, int port) {
     assertThat(HostPort.parse(text)).contains(new HostPort(host, port));
     assertThat(new HostPort(host, port)).hasToString(text);
   }
@@ -21,24 +21,24 @@ class HostPortTest {
   @ParameterizedTest
   @ValueSource(strings = {"", ":1", "a", "a:", "a:x", "a:-1", "a:65536", "a:100000", "a:1:2", "fd00::5:1", "[]:1",
       "[::1]", "[a.example]:1", "[10.0.0.5]:1", "a/b:1", "a b:1", "a:1 ", "[::1]]:1", "[:::::]:1", "[a.example:1]:1"})
-  void whatIsNoAddressIsNone(String text) {
+  void an_invalid_address_is_rejected(String text) {
     assertThat(HostPort.parse(text)).isEmpty();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"10.0.0.5", "0.0.0.0", "255.255.255.255", "::1", "fd00::5"})
-  void numbersNeedNoLookingUp(String host) {
+  void an_ip_literal_needs_no_dns_lookup(String host) {
     assertThat(new HostPort(host, 1).literal()).isPresent();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"localhost", "256.0.0.1", "1.2.3", "1.2.3.4.5", "1.2.3.4.", "999", "fd00"})
-  void allElseIsAName(String host) {
+  void a_host_that_is_not_an_ip_literal_is_treated_as_a_name(String host) {
     assertThat(new HostPort(host, 1).literal()).isEmpty();
   }
 
   @Test
-  void aNameMayHave253Letters() {
+  void a_host_name_has_at_most_253_characters() {
     assertThat(HostPort.parse("a".repeat(253) + ":1")).isPresent();
     assertThat(HostPort.parse("a".repeat(254) + ":1")).isEmpty();
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Whatever strangers send is dropped without a word, and members are answered all the while. */
+/** Tests that invalid connections are dropped without a reply while valid probes are still answered. */
 class HostileConnectionsTest {
   private static final byte[] PROBE = probe();
 
@@ -66,12 +66,12 @@ class HostileConnectionsTest {
   }
 
   @Test
-  void aRightProbeIsAnswered() throws IOException {
+  void a_valid_probe_is_answered() throws IOException {
     assertAnswered(members.joined(B, Members.patient()));
   }
 
   @Test
-  void aProbeThatComesByteByByteAndThenEndsIsAnswered() throws IOException {
+  void a_probe_sent_byte_by_byte_and_followed_by_a_half_close_is_answered() throws IOException {
     TcpProbes b = members.joined(B, Members.patient());
     try (Stranger member = new Stranger(b)) {
       for (byte part : PROBE) {
@@ -83,7 +83,7 @@ class HostileConnectionsTest {
   }
 
   @Test
-  void whatIsNoFrameOrOfAnotherVersionIsDroppedBeforeItIsComplete() throws IOException {
+  void a_connection_with_an_invalid_header_is_dropped_before_the_frame_is_complete() throws IOException {
     TcpProbes b = members.joined(B, Members.patient());
     assertDropped(b, ProbeRefusal.NO_FRAME, "GET / HTTP/1.1\r\n".getBytes(StandardCharsets.US_ASCII));
     assertDropped(b, ProbeRefusal.OTHER_VERSION, Arrays.copyOf(changed(4, 2), 8));
@@ -96,7 +96,7 @@ class HostileConnectionsTest {
   }
 
   @Test
-  void whatTheSecretDidNotSignIsDropped() throws IOException {
+  void a_frame_with_a_wrong_mac_is_dropped() throws IOException {
     TcpProbes b = members.joined(B, Members.patient());
     assertDropped(b, ProbeRefusal.WRONG_MAC, changed(PROBE.length - 1, PROBE[PROBE.length - 1] ^ 1));
     assertDropped(b, ProbeRefusal.WRONG_MAC, changed(5, 2));
@@ -105,20 +105,20 @@ class HostileConnectionsTest {
   }
 
   @Test
-  void moreThanAFrameIsDropped() throws IOException {
+  void a_frame_with_trailing_bytes_is_dropped() throws IOException {
     TcpProbes b = members.joined(B, Members.patient());
     assertDropped(b, ProbeRefusal.MALFORMED, Arrays.copyOf(PROBE, PROBE.length + 1));
     assertDropped(b, ProbeRefusal.MALFORMED, Arrays.copyOf(PROBE, 1 << 16));
   }
 
   @Test
-  void anAnswerSentToWhoDidNotAskIsDropped() throws Exception {
+  void an_unsolicited_answer_is_dropped() throws Exception {
     TcpProbes b = members.joined(B, Members.patient());
     assertDropped(b, ProbeRefusal.MALFORMED, Members.handshake(B, 1).answer(PROBE));
   }
 
   @Test
-  void whoHangsUpEarlyIsForgotten() throws IOException {
+  void a_connection_closed_mid_frame_is_counted_as_cut_off() throws IOException {
     TcpProbes b = members.joined(B, Members.patient());
     for (int length = 0; length < PROBE.length; length += 7) {
       try (Stranger stranger = new Stranger(b)) {
@@ -130,7 +130,7 @@ class HostileConnectionsTest {
   }
 
   @Test
-  void whoSendsTooSlowlyIsDropped() throws IOException {
+  void a_client_that_sends_too_slowly_is_dropped() throws IOException {
     TcpProbes b = members.joined(B);
     try (Stranger nothing = new Stranger(b); Stranger half = new Stranger(b)) {
       half.sends(Arrays.copyOf(PROBE, PROBE.length / 2));
@@ -141,7 +141,7 @@ class HostileConnectionsTest {
   }
 
   @Test
-  void whoHoldsConnectionsOpenCannotKeepMembersOut() throws IOException {
+  void idle_connections_cannot_lock_out_members() throws IOException {
     TcpProbes b = members.joined(B, Members.patient().withMaxConnections(4, 50));
     TcpProbes a = members.joined(A);
     List<Stranger> idle = new ArrayList<>();
@@ -162,7 +162,7 @@ class HostileConnectionsTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void garbageOfAllKindsIsCountedAndNothingElse(long seed) throws IOException {
+  void random_garbage_is_counted_as_refused_and_never_answered(long seed) throws IOException {
     String run = Seeds.announce("garbage", seed);
     Random random = new Random(seed);
     TcpProbes b = members.joined(B, Members.settings().withTimes(Duration.ofSeconds(30), Duration.ofSeconds(10)));
@@ -183,7 +183,7 @@ class HostileConnectionsTest {
     return Arrays.stream(ProbeRefusal.values()).mapToLong(r -> probes.counters().refused(r)).sum();
   }
 
-  /** Noise, a probe with noise in it, a probe that lost its end, or noise that begins as a frame does. */
+  /** Returns random bytes, a probe with a flipped bit, a truncated probe, or random bytes after a valid frame start. */
   private static byte[] garbage(Random random) {
     byte[] noise = new byte[random.nextInt(1000)];
     random.nextBytes(noise);

@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Who is not the node that was asked, or does not know the secret, is not taken for it. */
+/** Tests that an answer is accepted only from the probed node, and only with the shared secret. */
 class ImpostorTest {
   private static final ProbeSecret OTHER_SECRET = Members.secret("a secret of somebody else.......");
 
@@ -29,7 +29,7 @@ class ImpostorTest {
   }
 
   @Test
-  void membersWithDifferentSecretsDoNotAnswerEachOther() throws IOException {
+  void members_with_different_secrets_do_not_answer_each_other() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(B, Members.settings().withSecret(OTHER_SECRET));
     a.probe(Map.of(B, b.address()));
@@ -39,7 +39,7 @@ class ImpostorTest {
   }
 
   @Test
-  void aMemberWithASecretAndOneWithoutDoNotAnswerEachOther() throws IOException {
+  void a_member_with_a_secret_and_one_without_do_not_answer_each_other() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(
         B, ProbeSettings.at("127.0.0.1", 0).withoutAuthentication().withTimes(Members.INTERVAL, Members.INTERVAL));
@@ -52,7 +52,7 @@ class ImpostorTest {
   }
 
   @Test
-  void membersThatAreToldSoNeedNoSecret() throws IOException {
+  void members_with_authentication_disabled_need_no_secret() throws IOException {
     ProbeSettings open = ProbeSettings.at("127.0.0.1", 0).withoutAuthentication()
         .withTimes(Members.INTERVAL, Members.INTERVAL);
     TcpProbes a = members.joined(A, open);
@@ -62,7 +62,7 @@ class ImpostorTest {
   }
 
   @Test
-  void anotherClusterWithTheSameSecretIsNotAnswered() throws IOException {
+  void a_probe_from_another_cluster_with_the_same_secret_is_not_answered() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.open(B, "invoices", Members.settings(), surroundings(1));
     b.become(1);
@@ -72,7 +72,7 @@ class ImpostorTest {
   }
 
   @Test
-  void anotherNodeAtTheAddressDoesNotAnswerForThePeer() throws IOException {
+  void a_probe_addressed_to_another_node_is_not_answered() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes c = members.joined(C);
     a.probe(Map.of(B, c.address()));
@@ -81,7 +81,7 @@ class ImpostorTest {
     assertThat(c.counters().accepted()).isZero();
   }
 
-  /** One that knows the secret, and says to each probe what the test has it say. */
+  /** Returns a peer that answers each probe with a correctly signed frame chosen by the test. */
   private FakePeer liar(UnaryOperator<ProbeFrame> lie) throws IOException {
     FrameCodec codec = new FrameCodec(Members.SECRET);
     return new FakePeer(connection -> {
@@ -102,44 +102,44 @@ class ImpostorTest {
   }
 
   @Test
-  void anAnswerFromAnotherNodeIsNotBelieved() throws IOException {
+  void an_answer_from_another_node_is_rejected() throws IOException {
     assertUnbelieved(ProbeRefusal.OTHER_NODE, probe -> new ProbeFrame(
         ProbeFrame.Kind.ANSWER, probe.nonce(), 1, probe.cluster(), C, probe.from()));
   }
 
   @Test
-  void anAnswerToAnotherNodeIsNotBelieved() throws IOException {
+  void an_answer_addressed_to_another_node_is_rejected() throws IOException {
     assertUnbelieved(ProbeRefusal.OTHER_NODE, probe -> new ProbeFrame(
         ProbeFrame.Kind.ANSWER, probe.nonce(), 1, probe.cluster(), probe.to(), C));
   }
 
   @Test
-  void anAnswerFromAnotherClusterIsNotBelieved() throws IOException {
+  void an_answer_from_another_cluster_is_rejected() throws IOException {
     assertUnbelieved(ProbeRefusal.OTHER_CLUSTER, probe -> new ProbeFrame(
         ProbeFrame.Kind.ANSWER, probe.nonce(), 1, "invoices", probe.to(), probe.from()));
   }
 
   @Test
-  void anAnswerToAnotherProbeIsNotBelieved() throws IOException {
+  void an_answer_with_the_wrong_nonce_is_rejected() throws IOException {
     assertUnbelieved(ProbeRefusal.OTHER_PROBE, probe -> new ProbeFrame(ProbeFrame.Kind.ANSWER,
         new ProbeFrame.Nonce(probe.nonce().high(), probe.nonce().low() + 1), 1, probe.cluster(), probe.to(),
         probe.from()));
   }
 
   @Test
-  void anAnswerOfWhoHasNotJoinedIsNotBelieved() throws IOException {
+  void an_answer_from_a_node_that_has_not_joined_is_rejected() throws IOException {
     assertUnbelieved(ProbeRefusal.NOT_JOINED, probe -> probe.answer(0));
   }
 
   @Test
-  void aProbeSentBackIsNoAnswer() throws IOException {
+  void an_echoed_probe_is_not_accepted_as_an_answer() throws IOException {
     assertUnbelieved(ProbeRefusal.MALFORMED, probe -> probe);
     assertUnbelieved(ProbeRefusal.MALFORMED, probe -> new ProbeFrame(
         ProbeFrame.Kind.PROBE, probe.nonce(), 1, probe.cluster(), probe.to(), probe.from()));
   }
 
   @Test
-  void whatTheLiarsWouldSayIfTheyWereTheNodeIsBelieved() throws IOException {
+  void a_correct_answer_from_a_fake_peer_is_accepted() throws IOException {
     TcpProbes a = members.joined(A);
     try (FakePeer honest = liar(probe -> probe.answer(1))) {
       a.probe(Map.of(B, honest.address()));
@@ -147,7 +147,7 @@ class ImpostorTest {
     }
   }
 
-  /** Answers the first probe honestly, and all later ones with that very answer. */
+  /** Returns a peer that answers the first probe correctly and replays that answer to all later probes. */
   private FakePeer replayer() throws IOException {
     Handshake b = Members.handshake(B, 1);
     AtomicReference<byte[]> first = new AtomicReference<>();
@@ -159,7 +159,7 @@ class ImpostorTest {
   }
 
   @Test
-  void anOldAnswerSentAgainIsNotBelieved() throws IOException {
+  void a_replayed_answer_is_rejected() throws IOException {
     TcpProbes a = members.joined(A);
     try (FakePeer replayer = replayer()) {
       a.probe(Map.of(B, replayer.address()));
@@ -169,16 +169,16 @@ class ImpostorTest {
     }
   }
 
-  /** So it is the nonce that the test above rests on. */
+  /** A control test, which shows that replay protection depends on the nonce. */
   @Test
-  void whereNoncesRepeatAnOldAnswerIsBelieved() throws IOException {
+  void a_replayed_answer_is_accepted_if_nonces_repeat() throws IOException {
     ProbeEnvironment real = surroundings(1);
     RandomGenerator same = () -> 4;
     TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(),
         new ProbeEnvironment(real.clock(), real.jitter(), same, real.names()));
     try (FakePeer replayer = replayer()) {
       a.probe(Map.of(B, replayer.address()));
-      Await.until("an old answer is believed", () -> a.counters().answered() >= 3);
+      Await.until("a replayed answer is accepted", () -> a.counters().answered() >= 3);
     }
   }
 }

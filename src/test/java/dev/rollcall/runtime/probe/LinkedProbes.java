@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Probes that reach each peer over a link of their own. */
+/** Routes the probes of each peer through a separate {@link Relay}, so that a test can cut single links. */
 final class LinkedProbes implements PeerProbes {
   private final TcpProbes probes;
   private final Map<NodeId, Relay> links = new ConcurrentHashMap<>();
@@ -30,7 +30,7 @@ final class LinkedProbes implements PeerProbes {
     return probes.counters();
   }
 
-  /** The link to a peer that has been probed. */
+  /** Returns the relay to a peer, which must already have been passed to {@link #probe}. */
   Relay to(NodeId peer) {
     return links.get(peer);
   }

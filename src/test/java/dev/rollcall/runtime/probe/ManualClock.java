@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/** A clock that stands still until a test moves it. It begins shortly before the numbers of a real one overflow. */
+/** A clock that only a test advances. It starts just below {@link Long#MAX_VALUE} to exercise overflow. */
 final class ManualClock implements LongSupplier {
   private final AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1000);
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Thousands of peers need no more threads than one. */
+/** Tests that one thread handles the probes of hundreds of peers. */
 class ManyPeersTest {
   private static final int PEERS = 500;
 
@@ -24,7 +24,7 @@ class ManyPeersTest {
     return Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().startsWith(named)).count();
   }
 
-  /** Whoever it is asked for, it is that. */
+  /** Returns a fake peer that answers on behalf of whichever node is probed. */
   private static FakePeer everybody() throws IOException {
     FrameCodec codec = new FrameCodec(Members.SECRET);
     return new FakePeer(connection -> {
@@ -35,7 +35,7 @@ class ManyPeersTest {
   }
 
   @Test
-  void fiveHundredPeersOfWhichHalfAreSilentNeedOneThread() throws IOException {
+  void one_thread_probes_500_peers_even_if_half_never_answer() throws IOException {
     ProbeSettings settings = Members.settings().withTimes(Duration.ofSeconds(3), Duration.ofSeconds(2));
     try (Members members = new Members(); FakePeer everybody = everybody(); FakePeer silent = FakePeer.silent()) {
       TcpProbes a = members.joined(A, settings);
@@ -53,7 +53,7 @@ class ManyPeersTest {
   }
 
   @Test
-  void fiveHundredPeersThatAskAtOnceAreAllAnswered() throws IOException {
+  void simultaneous_probes_from_500_peers_are_all_answered() throws IOException {
     try (Members members = new Members()) {
       TcpProbes a = members.joined(A, Members.patient().withMaxConnections(PEERS, PEERS));
       Stranger[] peers = new Stranger[PEERS];
@@ -73,7 +73,7 @@ class ManyPeersTest {
   }
 
   @Test
-  void twentyMembersThatAllProbeEachOtherAreAllAnswered() throws IOException {
+  void twenty_members_that_all_probe_each_other_are_all_answered() throws IOException {
     try (Members members = new Members()) {
       Map<NodeId, TcpProbes> all = new HashMap<>();
       Map<NodeId, String> addresses = new HashMap<>();

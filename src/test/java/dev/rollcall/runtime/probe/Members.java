@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
-/** Processes of a test that probe each other on this machine; all of them end with it. */
+/** A fixture that opens {@link TcpProbes} on the loopback interface and closes them all at the end of a test. */
 final class Members implements AutoCloseable {
   static final String CLUSTER = "orders";
   static final NodeId A = NodeId.of("a");
@@ -27,12 +27,12 @@ final class Members implements AutoCloseable {
     return ProbeSecret.of(text.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Any port of this machine, the shared secret, and times that a test has the patience for. */
+  /** Returns settings with a free loopback port, the shared secret, and a short interval and timeout. */
   static ProbeSettings settings() {
     return ProbeSettings.at("127.0.0.1", 0).withSecret(SECRET).withTimes(INTERVAL, INTERVAL);
   }
 
-  /** As {@link #settings}, for tests in which nobody is to run out of time. */
+  /** Returns settings with a long interval and timeout, for tests in which no probe may time out. */
   static ProbeSettings patient() {
     return settings().withTimes(Duration.ofSeconds(30), Duration.ofSeconds(30));
   }
@@ -42,7 +42,7 @@ final class Members implements AutoCloseable {
     return new ProbeEnvironment(real.clock(), new SplittableRandom(seed), real.nonces(), real.names());
   }
 
-  /** A process of the node that has joined. */
+  /** Opens the probes of a node and marks it as joined, so that it answers. */
   TcpProbes joined(NodeId node, ProbeSettings settings) throws IOException {
     TcpProbes probes = open(node, CLUSTER, settings, surroundings(1));
     probes.become(1);
@@ -60,7 +60,7 @@ final class Members implements AutoCloseable {
     return probes;
   }
 
-  /** The frames of another process of this node, in the same cluster with the same secret. */
+  /** Returns a handshake that creates valid frames on behalf of the given node. */
   static Handshake handshake(NodeId node, long incarnation) {
     return new Handshake(node, CLUSTER, () -> incarnation, peer -> false, new FrameCodec(SECRET),
         new SplittableRandom(1));
@@ -71,7 +71,7 @@ final class Members implements AutoCloseable {
         () -> prober.answered(peer).equals(Optional.of(answered)));
   }
 
-  /** Waits until at least so many probes have ended for this reason. */
+  /** Waits until at least {@code count} probes have failed for the given reason. */
   static void awaitUnanswered(TcpProbes prober, ProbeRefusal reason, int count) {
     Await.until(count + " probes unanswered: " + reason + ", of " + counts(prober),
         () -> prober.counters().unanswered(reason) >= count);
@@ -82,7 +82,7 @@ final class Members implements AutoCloseable {
         () -> responder.counters().refused(reason) >= count);
   }
 
-  /** Everything that was counted. */
+  /** Formats all probe counters for a failure message. */
   static String counts(TcpProbes probes) {
     ProbeCounters counters = probes.counters();
     Map<ProbeRefusal, String> reasons = Arrays.stream(ProbeRefusal.values())

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Hosts that are names are looked up, and that holds nobody else up. */
+/** Tests that host names are resolved without delaying the probes of other peers. */
 class NamesTest {
   private final Members members = new Members();
   private final CountDownLatch ended = new CountDownLatch(1);
@@ -42,7 +42,7 @@ class NamesTest {
     return host + ":" + HostPort.parse(probes.address()).orElseThrow().port();
   }
 
-  /** For as long as the test lasts. */
+  /** Simulates a DNS lookup that hangs until the test ends. */
   private InetAddress neverEnds() throws UnknownHostException {
     try {
       ended.await();
@@ -53,7 +53,7 @@ class NamesTest {
   }
 
   @Test
-  void aPeerIsFoundByName() throws IOException {
+  void a_peer_is_reached_by_host_name() throws IOException {
     TcpProbes b = members.joined(B);
     TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(), ProbeEnvironment.real());
     a.probe(Map.of(B, named("localhost", b)));
@@ -61,7 +61,7 @@ class NamesTest {
   }
 
   @Test
-  void aNameThatNobodyKnowsDoesNotAnswer() throws IOException {
+  void a_peer_with_an_unresolvable_name_is_unreachable() throws IOException {
     TcpProbes a = knowing(host -> {
       throw new UnknownHostException(host);
     });
@@ -72,7 +72,7 @@ class NamesTest {
   }
 
   @Test
-  void aNameThatTakesLongDoesNotAnswerInTimeAndHoldsNobodyUp() throws IOException {
+  void a_slow_dns_lookup_times_out_without_delaying_other_peers() throws IOException {
     TcpProbes b = members.joined(B);
     TcpProbes c = members.joined(C);
     NodeId slow = NodeId.of("slow");
@@ -85,7 +85,7 @@ class NamesTest {
   }
 
   @Test
-  void whereAllLookupsHangPeersFoundBeforeAndPeersByNumberAreStillAsked() throws IOException {
+  void peers_with_cached_or_literal_addresses_are_probed_while_all_lookups_hang() throws IOException {
     TcpProbes b = members.joined(B);
     TcpProbes c = members.joined(C);
     TcpProbes a = knowing(host -> host.startsWith("slow") ? neverEnds() : InetAddress.getLoopbackAddress());
@@ -105,15 +105,15 @@ class NamesTest {
     assertThat(Thread.getAllStackTraces().keySet())
         .filteredOn(t -> t.getName().equals("rollcall-orders-a-probes-names"))
         .hasSizeBetween(1, 4);
-    Await.until("it complains: " + a.complaint(),
+    Await.until("a health issue is reported: " + a.complaint(),
         () -> a.complaint().filter(text -> text.startsWith("host names cannot be resolved: all 4 threads"))
             .isPresent());
     ended.countDown();
-    Await.until("it complains no more", () -> a.complaint().isEmpty());
+    Await.until("the health issue is cleared", () -> a.complaint().isEmpty());
   }
 
   @Test
-  void aNameIsLookedUpAgainOnlyWhenItsPeerHasNotAnswered() throws IOException {
+  void a_host_name_is_resolved_again_only_after_an_unanswered_probe() throws IOException {
     AtomicReference<InetAddress> where = new AtomicReference<>(InetAddress.getByName("127.0.0.2"));
     AtomicInteger lookups = new AtomicInteger();
     TcpProbes b = members.joined(B);
@@ -132,7 +132,7 @@ class NamesTest {
   }
 
   @Test
-  void aNameThatNobodyKnowsAnyMoreStandsForWhatItStoodForBefore() throws IOException {
+  void the_cached_address_is_used_if_a_name_no_longer_resolves() throws IOException {
     AtomicInteger failed = new AtomicInteger();
     TcpProbes b = members.joined(B);
     TcpProbes a = knowing(host -> {
@@ -146,7 +146,7 @@ class NamesTest {
     awaitAnswer(a, B, true);
     failed.set(1);
     b.become(0);
-    Await.until("the name was looked up in vain", () -> failed.get() > 2);
+    Await.until("the lookup has failed", () -> failed.get() > 2);
     awaitAnswer(a, B, false);
     b.become(1);
     awaitAnswer(a, B, true);
@@ -157,7 +157,7 @@ class NamesTest {
   }
 
   @Test
-  void aLookupThatFailsInAnUnexpectedWayIsOneThatFoundNothing() throws IOException {
+  void an_unexpected_resolver_exception_counts_as_an_unresolved_name() throws IOException {
     TcpProbes a = knowing(host -> {
       throw new IllegalStateException("a resolver that is broken");
     });
@@ -166,7 +166,7 @@ class NamesTest {
   }
 
   @Test
-  void aLookupThatThrowsAnErrorIsTriedAgain() throws IOException {
+  void a_lookup_that_throws_an_error_is_retried() throws IOException {
     AtomicInteger lookups = new AtomicInteger();
     TcpProbes b = members.joined(B);
     TcpProbes a = knowing(host -> {
@@ -180,17 +180,17 @@ class NamesTest {
   }
 
   @Test
-  void aResolverThatCanTakeNoMoreSaysSoAndGoesOnWhenItCan() {
+  void a_saturated_resolver_reports_a_health_issue_until_it_recovers() {
     Resolver resolver = new Resolver("names", host -> neverEnds(), System::nanoTime, Duration.ofDays(1));
     CountDownLatch answered = new CountDownLatch(1);
     assertThat(resolver.complaint()).isEmpty();
     while (resolver.complaint().isEmpty()) {
       resolver.lookUp("b.example", found -> answered.countDown());
     }
-    assertThat(answered.getCount()).as("who is refused is answered").isZero();
+    assertThat(answered.getCount()).as("a rejected lookup invokes its callback").isZero();
     assertThat(resolver.complaint().orElseThrow()).contains("RejectedExecutionException");
     ended.countDown();
-    Await.until("it takes what it is given", () -> {
+    Await.until("the resolver accepts lookups again", () -> {
       resolver.lookUp("b.example", found -> {});
       return resolver.complaint().isEmpty();
     });

@@ -17,9 +17,9 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A peer counts as reached if it answers and gets answers too, unless it does not say. */
+/** Tests one-way connectivity: a peer that answers is still unreachable if it reports that its own probes fail. */
 class OneWayTest {
-  /** For tests in which no probe may take too long. */
+  /** Settings with a longer timeout, for tests in which no probe may time out. */
   private static final ProbeSettings SLOW =
       Members.settings().withTimes(Duration.ofMillis(600), Duration.ofMillis(500));
 
@@ -37,7 +37,7 @@ class OneWayTest {
   }
 
   @Test
-  void aMemberThatPublishesAClosedPortReachesNoPeerThatProbesItUntilItPublishesTheRightOne() throws IOException {
+  void a_member_that_advertises_a_closed_port_sees_its_peers_as_unreachable_until_corrected() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(B);
     a.probe(Map.of(B, b.address()));
@@ -52,7 +52,7 @@ class OneWayTest {
   }
 
   @Test
-  void aPeerThatProbesNoLongerSaysNothingAgainst() throws IOException {
+  void a_peer_that_stops_probing_no_longer_reports_one_way_connectivity() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(B);
     a.probe(Map.of(B, b.address()));
@@ -63,7 +63,7 @@ class OneWayTest {
   }
 
   @Test
-  void membersThatProbedEachOtherBeforeEitherHadJoinedComeToReachEachOther() throws IOException {
+  void members_that_probed_each_other_before_joining_become_reachable_after_joining() throws IOException {
     TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(), Members.surroundings(1));
     TcpProbes b = members.open(B, Members.CLUSTER, Members.settings(), Members.surroundings(2));
     a.probe(Map.of(B, b.address()));
@@ -76,7 +76,7 @@ class OneWayTest {
     awaitAnswer(b, A, true);
   }
 
-  /** One that answers each probe as the list says, the last for all that follow. */
+  /** Returns a peer that sends the given kinds of answer in order, and then repeats the last. */
   private FakePeer answering(List<ProbeFrame.Kind> kinds) throws IOException {
     FrameCodec codec = new FrameCodec(Members.SECRET);
     AtomicInteger next = new AtomicInteger();
@@ -89,7 +89,7 @@ class OneWayTest {
   }
 
   @Test
-  void aPeerIsBelievedWhenItSaysTwiceInARowThatItGetsNoAnswers() throws IOException {
+  void a_peer_becomes_unreachable_after_two_consecutive_one_way_answers() throws IOException {
     TcpProbes a = members.joined(A, SLOW);
     try (FakePeer b = answering(List.of(
         ProbeFrame.Kind.ANSWER, ProbeFrame.Kind.ONE_WAY_ANSWER, ProbeFrame.Kind.ANSWER,
@@ -104,7 +104,7 @@ class OneWayTest {
   }
 
   @Test
-  void aProcessThatPausedReachesItsPeersThoughTheyAllFoundItWithoutAnswers() throws IOException {
+  void a_process_still_sees_its_peer_as_reachable_after_its_own_pause() throws IOException {
     TcpProbes b = members.joined(B, SLOW);
     AtomicReference<CountDownLatch> pause = new AtomicReference<>(new CountDownLatch(0));
     RandomGenerator jitter = () -> {
@@ -138,9 +138,9 @@ class OneWayTest {
     }
   }
 
-  /** So a release that does not know the third kind takes it for no answer, which is what it means there. */
+  /** This is how an older release handles a one-way answer: as no answer, which has the intended effect. */
   @Test
-  void aKindOfAnswerThatIsNotKnownCountsAsNone() throws IOException {
+  void an_answer_of_an_unknown_kind_counts_as_no_answer() throws IOException {
     TcpProbes a = members.joined(A);
     FrameCodec codec = new FrameCodec(Members.SECRET);
     try (FakePeer newer = new FakePeer(connection -> {

@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** A link breaks between two members that both reach a third. */
+/** Tests a broken link between two members that can both reach a third. */
 class PartialPartitionTest {
 
   @Test
-  void whoseLinkIsCutDoNotReachEachOtherButBothReachTheThird() throws IOException {
+  void two_members_with_a_cut_link_lose_each_other_but_still_reach_a_third() throws IOException {
     try (Members members = new Members()) {
       TcpProbes a = members.joined(A);
       TcpProbes b = members.joined(B);

@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Pauses are spread over what the settings promise, and all of it. */
+/** Tests that the jittered delays between probes cover exactly the documented range. */
 class ProbeScheduleTest {
   private static final long INTERVAL = 1_000;
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void pausesAreThreeQuartersOfTheIntervalToAllOfIt(long seed) {
+  void probe_delays_range_from_75_to_100_percent_of_the_interval(long seed) {
     String run = Seeds.announce("pace", seed);
     ProbeSchedule schedule = new ProbeSchedule(INTERVAL, new SplittableRandom(seed));
     boolean[] pauses = new boolean[(int) INTERVAL + 1];
@@ -28,7 +28,7 @@ class ProbeScheduleTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void firstProbesComeTogetherButNoMoreThanOneInTwoMilliseconds(long seed) {
+  void initial_probes_are_spread_over_two_milliseconds_per_peer(long seed) {
     String run = Seeds.announce("pace", seed);
     ProbeSchedule schedule = new ProbeSchedule(INTERVAL, new SplittableRandom(seed));
     int[] ofTen = new int[20];
@@ -39,7 +39,7 @@ class ProbeScheduleTest {
   }
 
   @Test
-  void moreThanSoManyPeersAreProbedMoreSlowly() {
+  void the_probe_interval_grows_beyond_a_thousand_peers() {
     ProbeSchedule twoSeconds = new ProbeSchedule(2_000_000_000L, () -> 0);
     assertThat(twoSeconds.of(1_000).pauseNanos()).isEqualTo(twoSeconds.pauseNanos());
     assertThat(twoSeconds.of(10_000).pauseNanos()).isEqualTo(10 * twoSeconds.pauseNanos());
@@ -48,7 +48,7 @@ class ProbeScheduleTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void theSameSeedMakesTheSamePauses(long seed) {
+  void the_same_seed_produces_the_same_delays(long seed) {
     ProbeSchedule one = new ProbeSchedule(INTERVAL, new SplittableRandom(seed));
     ProbeSchedule other = new ProbeSchedule(INTERVAL, new SplittableRandom(seed));
     for (int i = 0; i < 100; i++) {

@@ -10,7 +10,6 @@ import java.util.Optional;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** Which settings there are, and which are refused and how. */
 class ProbeSettingsTest {
   private final ProbeSettings some = ProbeSettings.at("10.0.0.5", 7411);
 
@@ -19,7 +18,7 @@ class ProbeSettingsTest {
   }
 
   @Test
-  void eachSettingIsSetByItself() {
+  void each_setting_can_be_changed_independently() {
     assertThat(some.withAdvertised("a:1").withSecret(Members.SECRET).answeringOnly()
         .withTimes(Duration.ofSeconds(4), Duration.ofSeconds(3)).withMaxConnections(5, 6))
         .isEqualTo(new ProbeSettings("10.0.0.5", 7411, Optional.of("a:1"),
@@ -28,7 +27,7 @@ class ProbeSettingsTest {
   }
 
   @Test
-  void whatIsOutOfRangeIsNamed() {
+  void a_setting_out_of_range_is_rejected_with_its_name() {
     assertRefused(() -> ProbeSettings.at("h", -1), "port is -1, but must be 0 to 65535");
     assertRefused(() -> ProbeSettings.at("h", 65536), "port is 65536, but must be 0 to 65535");
     assertRefused(() -> some.withAdvertised("nowhere"), "advertised is nowhere, but must be host:port");
@@ -42,24 +41,24 @@ class ProbeSettingsTest {
   }
 
   @Test
-  void aSecretAndNoSecretIsAContradiction() {
+  void a_secret_cannot_be_combined_with_disabled_authentication() {
     assertRefused(() -> some.withSecret(Members.SECRET).withoutAuthentication(), "unauthenticated is true");
   }
 
   @Test
-  void aSecretThatCouldBeGuessedIsRefused() {
+  void a_secret_shorter_than_16_bytes_is_rejected() {
     assertRefused(() -> ProbeSecret.of(new byte[15]), "a secret of 15 bytes could be guessed");
     assertThatCode(() -> ProbeSecret.of(new byte[16])).doesNotThrowAnyException();
   }
 
   @Test
-  void aSecretIsNotPrinted() {
+  void a_secret_is_not_printed() {
     assertThat(some.withSecret(Members.secret("not to be printed")).toString())
         .contains("10.0.0.5").doesNotContain("printed").doesNotContain("110, 111, 116");
   }
 
   @Test
-  void aSecretDoesNotChangeWithTheBytesItWasMadeOf() {
+  void a_secret_copies_its_input_array() {
     byte[] bytes = "sixteen bytes...".getBytes(StandardCharsets.US_ASCII);
     ProbeSecret secret = ProbeSecret.of(bytes);
     bytes[0]++;

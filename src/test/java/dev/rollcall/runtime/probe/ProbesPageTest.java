@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** The manual shows the bytes, the settings and the reasons of the code. */
+/** Checks the documented probe frames, settings and failure reasons against the code. */
 class ProbesPageTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");
@@ -46,14 +46,14 @@ class ProbesPageTest {
   }
 
   @Test
-  void when_a_probe_is_answered_then_both_frames_have_the_bytes_of_the_page() {
+  void encoded_frames_match_the_documented_examples() {
     assertThat(encoded(secret(), PROBE)).isEqualTo(shown(2));
     assertThat(encoded(secret(), PROBE.answer(9))).isEqualTo(shown(3));
     assertThat(encoded(secret(), PROBE.oneWayAnswer(9))).isEqualTo(shown(4));
   }
 
   @Test
-  void when_a_field_has_a_fixed_length_then_the_page_says_it() {
+  void the_documented_field_lengths_match_the_example_frame() {
     for (List<String> row : formats.table("Probe frames")) {
       int bytes = SchemaPage.codes(row.get(2)).get(0).length() / 2;
       if (!row.get(1).contains(" to ")) {
@@ -63,7 +63,7 @@ class ProbesPageTest {
   }
 
   @Test
-  void when_names_are_short_or_long_then_frames_have_the_lengths_of_the_page() {
+  void the_minimum_and_maximum_frame_lengths_match_the_documentation() {
     NodeId shortest = NodeId.of("a");
     NodeId longest = NodeId.of("a".repeat(128));
     int least = encoded(secret(), new ProbeFrame(PROBE.kind(), PROBE.nonce(), 1, "c", shortest, shortest)).length() / 2;
@@ -75,14 +75,14 @@ class ProbesPageTest {
   }
 
   @Test
-  void when_there_is_no_secret_then_the_text_of_the_page_signs() {
+  void unauthenticated_probes_are_signed_with_the_documented_key() {
     Matcher matcher = Pattern.compile("the key is the ASCII text `([^`]+)`").matcher(formats.text());
     assertThat(matcher.find()).isTrue();
     assertThat(Members.secret(matcher.group(1))).isEqualTo(ProbeSecret.NONE);
   }
 
   @Test
-  void when_a_setting_exists_then_the_page_lists_it_with_its_default() {
+  void every_probe_setting_is_documented_with_its_default() {
     assertThat(column(using, "Probe settings", 0)).isEqualTo(
         Arrays.stream(ProbeSettings.class.getRecordComponents()).map(RecordComponent::getName).toList());
     ProbeSettings defaults = ProbeSettings.at("h", 1);
@@ -97,7 +97,7 @@ class ProbesPageTest {
   }
 
   @Test
-  void when_a_probe_gets_no_answer_then_the_page_lists_the_reason() {
+  void every_reason_for_a_failed_probe_is_documented() {
     assertThat(column(using, "Diagnosing failed probes", 0)).isEqualTo(
         Arrays.stream(ProbeRefusal.values()).map(ProbeRefusal::name).collect(Collectors.toList()));
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Members that run by themselves and probe each other over links that can be cut. */
+/** Tests running members that probe each other over links that can be cut. */
 class ProbingMembersTest {
   private static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofSeconds(2), Duration.ofSeconds(5), 0.01, Duration.ofSeconds(4), 1, 4);
@@ -67,7 +67,7 @@ class ProbingMembersTest {
   }
 
   @Test
-  void aPartialPartitionNeitherFlapsNorEvicts() {
+  void a_partial_partition_causes_no_failover_and_no_eviction() {
     cut(members.get(0), members.get(1));
     long begun = System.nanoTime();
     Await.until("some leases have passed", () -> System.nanoTime() - begun > 3 * CONFIG.leaseDuration().toNanos());
@@ -77,7 +77,7 @@ class ProbingMembersTest {
   }
 
   @Test
-  void aPrimaryThatReachesNobodyResignsAndNobodyIsEvicted() {
+  void an_isolated_primary_resigns_and_no_node_is_evicted() {
     cut(members.get(0), members.get(1));
     cut(members.get(0), members.get(2));
     Await.until("another is primary", () -> members.get(1).isPrimary() || members.get(2).isPrimary());
@@ -86,7 +86,7 @@ class ProbingMembersTest {
     assertThat(members).allMatch(member -> member.view().size() == 3);
   }
 
-  /** What should not happen. */
+  /** Records node failures, losses of the primary and lease losses. */
   private final class Troubles implements MembershipListener {
     private final NodeId node;
 
@@ -96,12 +96,12 @@ class ProbingMembersTest {
 
     @Override
     public void failed(NodeId failed, MembershipView view) {
-      trouble.add(node + " hears that " + failed + " was failed");
+      trouble.add(node + " was notified that " + failed + " was failed");
     }
 
     @Override
     public void primaryLost(PrimaryInfo former) {
-      trouble.add(node + " hears that " + former.node() + " is primary no more");
+      trouble.add(node + " was notified that " + former.node() + " is no longer primary");
     }
 
     @Override

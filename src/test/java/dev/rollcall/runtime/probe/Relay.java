@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A link that can be cut: it hands on what goes each way, or takes it and keeps it. */
+/** A TCP proxy that forwards bytes in both directions, and discards them while the link is cut. */
 final class Relay implements AutoCloseable {
   private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
   private final HostPort to;
@@ -40,7 +40,7 @@ final class Relay implements AutoCloseable {
         new Thread(() -> carry(here, there), "relay-there").start();
         new Thread(() -> carry(there, here), "relay-back").start();
       } catch (IOException e) {
-        // The test ends, or the other side is gone: nothing to carry.
+        // The relay was closed or the target is down, so there is nothing to forward.
       }
     }
   }
@@ -54,7 +54,7 @@ final class Relay implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // One side has hung up, and closing tells the other.
+      // One side disconnected; closing both sockets propagates that to the other.
     }
   }
 

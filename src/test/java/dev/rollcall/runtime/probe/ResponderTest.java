@@ -15,20 +15,20 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.slf4j.helpers.NOPLogger;
 
-/** A process that may open no more files for a while goes on when it may again, and does not spin until then. */
+/** Tests that the responder backs off and recovers when it cannot accept connections. */
 class ResponderTest {
   private final ManualClock clock = new ManualClock();
   private final AtomicInteger tries = new AtomicInteger();
 
   @Test
-  void whereConnectionsCannotBeAcceptedItTriesAgainAfterAPause() throws Exception {
+  void a_failed_accept_is_retried_after_a_delay() throws Exception {
     triesAgainAfter(() -> {
       throw new IOException("too many open files");
     });
   }
 
   @Test
-  void anErrorWhereConnectionsAreAcceptedIsNoEnd() throws Exception {
+  void the_responder_survives_an_out_of_memory_error_during_accept() throws Exception {
     triesAgainAfter(() -> {
       throw new OutOfMemoryError("a test's failure");
     });

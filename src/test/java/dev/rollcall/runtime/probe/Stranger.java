@@ -5,7 +5,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 
-/** Somebody who connects to a process and sends what they like. */
+/** A TCP client that sends arbitrary bytes to a probe port. */
 final class Stranger implements AutoCloseable {
   private static final int LIMIT_MILLIS = 30_000;
 
@@ -21,12 +21,12 @@ final class Stranger implements AutoCloseable {
     socket.setSoTimeout(LIMIT_MILLIS);
   }
 
-  /** Sends bytes; that the other has hung up already is no matter. */
+  /** Sends bytes, ignoring a connection that the server has already closed. */
   void sends(byte[] bytes) throws IOException {
     try {
       socket.getOutputStream().write(bytes);
     } catch (SocketException e) {
-      // Who reads next finds that out.
+      // The next read detects the closed connection.
     }
   }
 
@@ -38,7 +38,7 @@ final class Stranger implements AutoCloseable {
     socket.shutdownOutput();
   }
 
-  /** All that comes until the other hangs up; fails if it does not. */
+  /** Reads until the server closes the connection, and fails the test on a timeout. */
   byte[] hears() throws IOException {
     try {
       return socket.getInputStream().readAllBytes();

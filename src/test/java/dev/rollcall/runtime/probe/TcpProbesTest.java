@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Members find out who is there. */
+/** Tests that probes over loopback connections determine which peers are reachable. */
 class TcpProbesTest {
   private final Members members = new Members();
 
@@ -29,7 +29,7 @@ class TcpProbesTest {
   }
 
   @Test
-  void twoMembersAnswerEachOther() throws IOException {
+  void two_members_reach_each_other_by_probing() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(B);
     a.probe(Map.of(B, b.address()));
@@ -41,7 +41,7 @@ class TcpProbesTest {
   }
 
   @Test
-  void ofThreeMembersEachAnswersBothOthersUntilOneEnds() throws IOException {
+  void a_closed_member_becomes_unreachable_while_the_others_stay_reachable() throws IOException {
     Map<NodeId, TcpProbes> all = Map.of(A, members.joined(A), B, members.joined(B), C, members.joined(C));
     Map<NodeId, String> addresses =
         Map.of(A, all.get(A).address(), B, all.get(B).address(), C, all.get(C).address());
@@ -55,7 +55,7 @@ class TcpProbesTest {
   }
 
   @Test
-  void whoHasNotJoinedAnswersNobody() throws IOException {
+  void a_node_answers_probes_only_while_it_is_joined() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.open(B, Members.CLUSTER, Members.settings(), Members.surroundings(2));
     a.probe(Map.of(B, b.address()));
@@ -70,14 +70,14 @@ class TcpProbesTest {
   }
 
   @Test
-  void whoHasNotJoinedMayAsk() throws IOException {
+  void a_node_can_send_probes_before_it_joins() throws IOException {
     TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(), Members.surroundings(2));
     a.probe(Map.of(B, members.joined(B).address()));
     awaitAnswer(a, B, true);
   }
 
   @Test
-  void nothingIsKnownOfAPeerThatIsNotProbedOrNotYet() throws IOException {
+  void reachability_is_unknown_until_a_probe_has_finished() throws IOException {
     TcpProbes a = members.joined(A, Members.patient());
     try (FakePeer silent = FakePeer.silent()) {
       assertThat(a.answered(B)).isEmpty();
@@ -87,7 +87,7 @@ class TcpProbesTest {
   }
 
   @Test
-  void aPeerIsForgottenWhenItIsNotToBeProbedAnyMore() throws IOException {
+  void the_result_for_a_peer_is_discarded_when_it_is_no_longer_probed() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(B);
     TcpProbes c = members.joined(C);
@@ -100,7 +100,7 @@ class TcpProbesTest {
   }
 
   @Test
-  void aPeerAtAnotherAddressIsAskedAnew() throws IOException {
+  void a_peer_is_probed_again_when_its_address_changes() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes old = members.joined(B);
     TcpProbes young = members.joined(B);
@@ -114,7 +114,7 @@ class TcpProbesTest {
   }
 
   @Test
-  void whoTakesConnectionsAndSaysNothingDoesNotAnswerInTime() throws IOException {
+  void a_probe_times_out_if_the_peer_accepts_but_never_answers() throws IOException {
     TcpProbes a = members.joined(A);
     try (FakePeer silent = FakePeer.silent()) {
       a.probe(Map.of(B, silent.address()));
@@ -125,7 +125,7 @@ class TcpProbesTest {
   }
 
   @Test
-  void whoHangsUpDoesNotAnswer() throws IOException {
+  void a_probe_fails_if_the_peer_closes_the_connection() throws IOException {
     TcpProbes a = members.joined(A);
     try (FakePeer rude = new FakePeer(Socket::close)) {
       a.probe(Map.of(B, rude.address()));
@@ -135,7 +135,7 @@ class TcpProbesTest {
   }
 
   @Test
-  void whereNobodyListensNobodyAnswers() throws IOException {
+  void a_probe_of_a_closed_port_fails() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes gone = members.joined(B);
     gone.close();
@@ -147,7 +147,7 @@ class TcpProbesTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "somewhere", "127.0.0.1:0", "127.0.0.1:65536", "127.0.0.1", "::1:80", "[nonsense]:80",
       "a b:1", "a:b:1", ":80", "[fe80::1%nosuchinterface]:80"})
-  void whatIsNoAddressDoesNotAnswer(String address) throws IOException {
+  void a_peer_with_an_invalid_address_is_unreachable(String address) throws IOException {
     TcpProbes a = members.joined(A);
     a.probe(Map.of(B, address));
     awaitAnswer(a, B, false);
@@ -155,7 +155,7 @@ class TcpProbesTest {
   }
 
   @Test
-  void whoOnlyAnswersAsksNobody() throws IOException {
+  void an_answer_only_member_sends_no_probes() throws IOException {
     TcpProbes a = members.joined(A);
     TcpProbes b = members.joined(B, Members.settings().answeringOnly());
     a.probe(Map.of(B, b.address()));
@@ -166,13 +166,13 @@ class TcpProbesTest {
   }
 
   @Test
-  void anIncarnationIsNotNegative() throws IOException {
+  void a_negative_incarnation_is_rejected() throws IOException {
     TcpProbes a = members.joined(A);
     assertThatIllegalArgumentException().isThrownBy(() -> a.become(-1)).withMessageContaining("incarnation is -1");
   }
 
   @Test
-  void aClusterHasAName() {
+  void an_invalid_cluster_name_is_rejected() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> TcpProbes.open(A, "or/ders", Members.settings())).withMessageContaining("or/ders");
   }

@@ -18,7 +18,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is in time, on a clock that a test moves. */
+/** Tests probe timeouts with a manual clock. */
 class TimeTest {
   private static final Duration INTERVAL = Duration.ofSeconds(20);
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -32,7 +32,7 @@ class TimeTest {
     members.close();
   }
 
-  /** A process on the test's clock that probes at once, and then after exactly an interval. */
+  /** Opens probes on the manual clock without jitter: the first starts immediately, the rest once per interval. */
   private TcpProbes open(NodeId node) throws IOException {
     ProbeEnvironment real = ProbeEnvironment.real();
     TcpProbes probes = members.open(node, Members.CLUSTER, Members.settings().withTimes(INTERVAL, TIMEOUT),
@@ -41,13 +41,13 @@ class TimeTest {
     return probes;
   }
 
-  /** Moves the clock, and has the process look at it. */
+  /** Advances the clock and wakes the selector loop, so that due timers run. */
   private void advance(TcpProbes probes, Duration by, Map<NodeId, String> peers) {
     clock.advance(by);
     probes.probe(peers);
   }
 
-  /** A peer that answers when it is told to, and the connections on which it was asked. */
+  /** Returns a peer that queues its connections, so that the test decides when to answer. */
   private static FakePeer hesitant(BlockingQueue<Socket> asked) throws IOException {
     return new FakePeer(asked::add);
   }
@@ -57,7 +57,7 @@ class TimeTest {
   }
 
   @Test
-  void anAnswerCountsUpToTheTimeoutAndNoLonger() throws Exception {
+  void an_answer_is_accepted_only_within_the_timeout() throws Exception {
     BlockingQueue<Socket> asked = new LinkedBlockingQueue<>();
     try (FakePeer peer = hesitant(asked)) {
       TcpProbes a = open(A);
@@ -79,7 +79,7 @@ class TimeTest {
   }
 
   @Test
-  void theLatestProbeCountsUntilTheNextHasEnded() throws Exception {
+  void a_probe_result_stays_in_effect_until_the_next_probe_finishes() throws Exception {
     BlockingQueue<Socket> asked = new LinkedBlockingQueue<>();
     try (FakePeer peer = hesitant(asked)) {
       TcpProbes a = open(A);
@@ -103,7 +103,7 @@ class TimeTest {
   }
 
   @Test
-  void aProbeUnderWayIsGivenUpWithItsPeer() throws Exception {
+  void removing_a_peer_cancels_its_probe_in_flight() throws Exception {
     BlockingQueue<Socket> asked = new LinkedBlockingQueue<>();
     try (FakePeer peer = hesitant(asked)) {
       TcpProbes a = open(A);
@@ -118,7 +118,7 @@ class TimeTest {
   }
 
   @Test
-  void whoSendsByteForByteGetsNoMoreTimeForIt() throws IOException {
+  void sending_single_bytes_does_not_extend_the_connection_timeout() throws IOException {
     TcpProbes b = open(B);
     Handshake a = Members.handshake(A, 1);
     byte[] probe = a.encode(a.question(B));
@@ -135,7 +135,7 @@ class TimeTest {
   }
 
   @Test
-  void whoWasAnsweredIsNotCountedAsTooSlowLater() throws IOException {
+  void an_answered_connection_is_not_counted_as_timed_out_later() throws IOException {
     TcpProbes b = open(B);
     assertAnswered(b);
     advance(b, TIMEOUT.plus(TICK), Map.of());

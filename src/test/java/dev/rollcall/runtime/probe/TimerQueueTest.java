@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Things are done when they are due, in order, and once. */
 class TimerQueueTest {
   private final TimerQueue timers = new TimerQueue();
   private final List<String> done = new ArrayList<>();
@@ -16,7 +15,7 @@ class TimerQueueTest {
   }
 
   @Test
-  void whatIsDueIsDoneInOrderOfTimeAndThenOfAdding() {
+  void due_tasks_run_once_in_deadline_order_and_then_in_insertion_order() {
     at(20, "late");
     at(10, "first");
     at(10, "second");
@@ -30,7 +29,7 @@ class TimerQueueTest {
   }
 
   @Test
-  void whatIsCancelledIsNotDone() {
+  void a_cancelled_task_does_not_run() {
     TimerQueue.Due due = at(10, "cancelled");
     at(10, "done");
     timers.cancel(due);
@@ -40,7 +39,7 @@ class TimerQueueTest {
   }
 
   @Test
-  void itTellsHowLongNothingIsDue() {
+  void the_queue_reports_the_time_until_the_next_deadline() {
     assertThat(timers.nanosToNext(5)).isEqualTo(Long.MAX_VALUE);
     at(10, "one");
     assertThat(timers.nanosToNext(4)).isEqualTo(6);
@@ -49,7 +48,7 @@ class TimerQueueTest {
   }
 
   @Test
-  void whatMakesItselfDueAtOnceWaitsForTheNextTurn() {
+  void a_task_scheduled_by_a_running_task_waits_for_the_next_iteration() {
     timers.at(10, () -> at(10, "again"));
     timers.runDue(10);
     assertThat(done).isEmpty();
@@ -58,7 +57,7 @@ class TimerQueueTest {
   }
 
   @Test
-  void anOverflowOfTheClockChangesNothing() {
+  void deadlines_stay_ordered_when_the_clock_overflows() {
     at(Long.MIN_VALUE + 5, "after");
     at(Long.MAX_VALUE - 5, "before");
     assertThat(timers.nanosToNext(Long.MAX_VALUE - 7)).isEqualTo(2);

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A primary whose port is closed to all, though it can connect to all; each member watches only one successor. */
+/** Tests a primary that can connect to its peers but receives no connections. Each member watches one successor. */
 class UnreachablePrimaryTest {
   private static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofSeconds(2), Duration.ofSeconds(5), 0.01, Duration.ofSeconds(4), 1, 1);
@@ -57,7 +57,7 @@ class UnreachablePrimaryTest {
   }
 
   @Test
-  void itIsReplacedAndNoNodeIsEvicted() throws IOException {
+  void an_unreachable_primary_is_replaced_and_no_node_is_evicted() throws IOException {
     NodeId primary = members.get(0).node();
     Await.until("the primary and all others reach each other", () -> allOthers(primary, true));
     for (LinkedProbes other : probes.values()) {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** A process of its own that runs a main class of the tests. What it prints is read as it comes. Thread-safe. */
+/** Runs a test's main class in a child JVM and collects its output as it arrives. Thread-safe. */
 public final class ChildJvm implements AutoCloseable {
   private static final int LINES_SHOWN = 20;
   private static final String CLASS_PATH = System.getProperty("java.class.path");
@@ -36,14 +36,12 @@ public final class ChildJvm implements AutoCloseable {
     return start(main, Map.of(), args);
   }
 
-  /** The same with more environment variables. */
+  /** Runs {@code main} with the test class path and additional environment variables. */
   public static ChildJvm start(Class<?> main, Map<String, String> environment, String... args) {
     return start(main, CLASS_PATH, environment, args);
   }
 
-  /**
-   * @param environment what is added to this process's
-   */
+  /** Runs {@code main} with the given class path and additional environment variables. */
   static ChildJvm start(Class<?> main, String classPath, Map<String, String> environment, String... args) {
     List<String> command = new ArrayList<>(List.of(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1", "-Xmx128m",
@@ -58,7 +56,7 @@ public final class ChildJvm implements AutoCloseable {
     }
   }
 
-  /** The tests' class path without the entries that contain this text, of which there must be some. */
+  /** Returns the test class path without the entries that contain {@code text}. At least one entry must match. */
   static String classPathWithout(String text) {
     List<String> entries = Arrays.asList(CLASS_PATH.split(System.getProperty("path.separator")));
     List<String> kept = entries.stream().filter(entry -> !entry.contains(text)).toList();
@@ -74,19 +72,19 @@ public final class ChildJvm implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      // The process was killed, and with it what it had not yet written.
+      // The process was killed, so its remaining output is lost.
       Thread.currentThread().interrupt();
     }
   }
 
-  /** The lines so far. */
+  /** Returns the lines that the process has printed so far. */
   public List<String> output() {
     synchronized (lines) {
       return List.copyOf(lines);
     }
   }
 
-  /** The last line so far; empty if there is none. */
+  /** Returns the last line of output so far, or an empty string. */
   public String lastLine() {
     synchronized (lines) {
       return lines.isEmpty() ? "" : lines.get(lines.size() - 1);
@@ -97,11 +95,11 @@ public final class ChildJvm implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** All lines, once the process has ended by itself and well. */
+  /** Waits for the process to exit with status 0, and returns its output. */
   public List<String> finish() throws InterruptedException {
-    assertThat(process.waitFor(120, TimeUnit.SECONDS)).as("%s ends; so far it said %s", name, end()).isTrue();
+    assertThat(process.waitFor(120, TimeUnit.SECONDS)).as("%s exits; output so far: %s", name, end()).isTrue();
     reader.join();
-    assertThat(process.exitValue()).as("%s said in the end %s", name, end()).isZero();
+    assertThat(process.exitValue()).as("%s succeeds; last output: %s", name, end()).isZero();
     return output();
   }
 
@@ -113,21 +111,21 @@ public final class ChildJvm implements AutoCloseable {
   /** Waits until the process has printed this line. */
   public void await(String line) throws InterruptedException {
     for (long began = System.nanoTime(); !output().contains(line); Thread.sleep(10)) {
-      assertThat(isAlive() && System.nanoTime() - began < 60e9).as("%s says '%s'; so far it said %s", name, line, end())
+      assertThat(isAlive() && System.nanoTime() - began < 60e9).as("%s prints '%s'; output: %s", name, line, end())
           .isTrue();
     }
   }
 
-  /** Asks the process to end, as {@code kill} does, and waits until it is gone; all that it said. */
+  /** Sends SIGTERM, waits for the process to exit, and returns its output. */
   public List<String> terminate() throws InterruptedException {
-    // Process.destroy would also close its output.
+    // Use the handle, because Process.destroy would also close the output stream.
     assertThat(process.toHandle().destroy()).isTrue();
-    assertThat(process.waitFor(120, TimeUnit.SECONDS)).as("%s ends; so far it said %s", name, end()).isTrue();
+    assertThat(process.waitFor(120, TimeUnit.SECONDS)).as("%s exits; output so far: %s", name, end()).isTrue();
     reader.join();
     return output();
   }
 
-  /** Kills the process at once, as {@code kill -9} does, and waits until it is gone; all that it said. */
+  /** Sends SIGKILL, waits for the process to exit, and returns its output. */
   public List<String> kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
     reader.join();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The file that is used if the options name none. FoundationDB's client looks in the same order. */
+/** Tests the search order for the default cluster file, which must match that of FoundationDB's client. */
 class ClusterFileTest {
   @TempDir
   Path workingDirectory;
@@ -23,24 +23,24 @@ class ClusterFileTest {
   }
 
   @Test
-  void when_the_environment_names_a_file_then_it_comes_first() throws IOException {
+  void the_cluster_file_from_the_environment_takes_precedence() throws IOException {
     Files.createFile(workingDirectory.resolve("fdb.cluster"));
     assertThat(ClusterFile.unnamed("named.cluster", workingDirectory, installed)).hasValue(Path.of("named.cluster"));
   }
 
   @Test
-  void when_the_working_directory_has_a_file_then_it_hides_the_installed_one() throws IOException {
+  void a_cluster_file_in_the_working_directory_overrides_the_installed_one() throws IOException {
     Path near = Files.createFile(workingDirectory.resolve("fdb.cluster"));
     assertThat(ClusterFile.unnamed(null, workingDirectory, installed)).hasValue(near);
   }
 
   @Test
-  void when_there_is_no_other_file_then_the_installed_one_is_used() {
+  void the_installed_cluster_file_is_the_fallback() {
     assertThat(ClusterFile.unnamed(null, workingDirectory, installed)).hasValue(installed);
   }
 
   @Test
-  void when_there_is_no_file_at_all_then_the_client_has_to_find_one() {
+  void the_search_is_left_to_the_client_if_no_cluster_file_exists() {
     assertThat(ClusterFile.unnamed(null, workingDirectory, etc.resolve("missing"))).isEmpty();
   }
 }

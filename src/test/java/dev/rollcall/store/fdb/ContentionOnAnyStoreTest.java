@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** Many threads that want the same key: they get it one after the other, each as often as it asked. */
+/** Tests that many threads contending for one key all make progress and lose no update. */
 @FdbCluster.OrEmbedded
 class ContentionOnAnyStoreTest {
   private static final int THREADS = 64;
@@ -34,7 +34,7 @@ class ContentionOnAnyStoreTest {
   }
 
   @Test
-  void when_many_threads_increment_one_key_then_each_increment_is_applied_once_within_bounded_tries() throws Exception {
+  void each_contended_increment_is_applied_once_within_a_bounded_number_of_attempts() throws Exception {
     ExecutorService executor = Executors.newFixedThreadPool(THREADS);
     try (Store store = place.open()) {
       List<Future<?>> threads = new ArrayList<>();
@@ -50,8 +50,8 @@ class ContentionOnAnyStoreTest {
         thread.get(100, TimeUnit.SECONDS);
       }
       assertThat(read(store, A).littleEndianLong()).isEqualTo((long) THREADS * INCREMENTS);
-      if (place == FdbCluster.Place.FOUNDATION_DB) { // Where commits take no time, threads may never meet.
-        assertThat(conflicts).as("conflicts, without which nothing was tried").hasPositiveValue();
+      if (place == FdbCluster.Place.FOUNDATION_DB) { // Embedded commits may be too fast to overlap.
+        assertThat(conflicts).as("the workload causes conflicts").hasPositiveValue();
       }
     } finally {
       executor.shutdownNow();

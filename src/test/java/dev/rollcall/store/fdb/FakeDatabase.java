@@ -19,14 +19,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 
-/** A database that writes down what its transactions do, and ends their commits as it is told. */
+/** A fake FoundationDB database that records the calls of its transactions and scripts their commit results. */
 final class FakeDatabase {
   private static final int TIMEOUT_OPTION = 500;
   static final long COMMIT_VERSION = 2;
 
   private static final int COMMITTED = 0;
 
-  /** One transaction: what it counted as read and as written, and what came of it. */
+  /** The recorded conflict keys, calls and options of one transaction. */
   static final class Recorded {
     final List<Bytes> readConflicts = new ArrayList<>();
     final List<Bytes> writeConflicts = new ArrayList<>();
@@ -34,10 +34,10 @@ final class FakeDatabase {
     private final List<Range> cleared = new ArrayList<>();
     final List<Integer> options = new ArrayList<>();
     long timeoutMillis;
-    /** 0 unless it was set. */
+    /** The read version that was set explicitly, or 0. */
     long readVersion;
 
-    /** As the client does, leaves out what the transaction cleared before. */
+    /** Records a read conflict unless the transaction has already cleared the key, as the real client does. */
     private void readConflict(byte[] key) {
       if (cleared.stream().noneMatch(range -> Arrays.compareUnsigned(range.begin, key) <= 0
           && Arrays.compareUnsigned(key, range.end) < 0)) {
@@ -60,7 +60,7 @@ final class FakeDatabase {
     connection = connect.apply(database(), Runnable::run);
   }
 
-  /** The next commits end with these errors, one each; those after them succeed. */
+  /** Makes the next commits fail with these error codes, in order. Later commits succeed. */
   void failsCommitsWith(int... codes) {
     for (int code : codes) {
       commits.add(code);
@@ -71,12 +71,12 @@ final class FakeDatabase {
     return new FdbStore(connection, new KeyPrefix(new byte[0]), Duration.ofSeconds(5));
   }
 
-  /** As when the client stops while the next commit is on its way. */
+  /** Makes the client stop while the next commit is in flight. */
   void stopsDuringTheNextCommit() {
     stopsInCommit = true;
   }
 
-  /** Its own executor may be saturated, so nothing may ask for it, or create a transaction that uses it. */
+  /** Returns a database that fails the test on any use of its default executor, which may be saturated in practice. */
   private Database database() {
     return proxy(Database.class, (method, args) -> {
       if (method.getName().equals("createTransaction") && args != null) {
@@ -139,7 +139,7 @@ final class FakeDatabase {
     });
   }
 
-  /** No key has a value. */
+  /** Records a read, and answers as an empty database would. */
   private static Object read(Recorded recorded, boolean isSnapshot, Method method) {
     if (method.getName().equals("isSnapshot")) {
       return isSnapshot;
@@ -148,7 +148,7 @@ final class FakeDatabase {
     return CompletableFuture.completedFuture(null);
   }
 
-  /** Begins again after a conflict only. */
+  /** Implements {@code onError}: retries after a conflict and propagates any other error. */
   private CompletableFuture<Transaction> afterError(RuntimeException error) {
     return error.getCause() instanceof FDBException known && known.getCode() == FdbErrors.NOT_COMMITTED.code()
         ? CompletableFuture.completedFuture(begin()) : CompletableFuture.failedFuture(error);
@@ -161,7 +161,7 @@ final class FakeDatabase {
     }
     int code = commits.isEmpty() ? COMMITTED : commits.remove();
     return code == COMMITTED
-        ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(new FDBException("as told", code));
+        ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(new FDBException("scripted failure", code));
   }
 
   @FunctionalInterface

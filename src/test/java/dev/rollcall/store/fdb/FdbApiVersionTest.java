@@ -8,7 +8,7 @@ import dev.rollcall.store.StoreFixture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The store works with API versions older than its binding's; each takes a process of its own. */
+/** Tests the store with older FoundationDB API versions. Each needs its own process. */
 @FdbCluster.Needed
 class FdbApiVersionTest {
   private static final Bytes KEY = Bytes.utf8("key");
@@ -16,9 +16,7 @@ class FdbApiVersionTest {
   static final class Main {
     private Main() {}
 
-    /**
-     * @param args API version and prefix
-     */
+    /** Writes and reads a key. The arguments are the API version and the key prefix. */
     public static void main(String[] args) {
       FdbNetwork network = FdbNetwork.DEFAULT.withApiVersion(Integer.parseInt(args[0]));
       try (Store store = FdbStore.open(FdbCluster.at(Bytes.utf8(args[1])).withNetwork(network))) {
@@ -31,7 +29,7 @@ class FdbApiVersionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"610", "710", "730"})
-  void theApiVersionIsConfigurable(String version) throws Exception {
+  void the_api_version_is_configurable(String version) throws Exception {
     try (ChildJvm child = ChildJvm.start(Main.class, version, FdbCluster.freshPrefix().toUtf8())) {
       assertThat(child.finish()).contains("read " + version);
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A store keeps its contract however the application has configured the database that it lends. */
+/** Tests that a store on the application's own database keeps its contract however that database is configured. */
 @FdbCluster.Needed
 class FdbBorrowedDatabaseTest {
   private static final Executor SATURATED = task -> {};
@@ -37,7 +37,7 @@ class FdbBorrowedDatabaseTest {
   }
 
   @Test
-  void when_the_executor_is_saturated_then_a_commit_of_unknown_outcome_is_settled() {
+  void an_unknown_commit_is_resolved_despite_a_saturated_executor() {
     open(SATURATED);
     store.pending().add(store.pending().newMark());
     StoreFixture.commit(store, t -> t.set(A, ONE));
@@ -45,7 +45,7 @@ class FdbBorrowedDatabaseTest {
   }
 
   @Test
-  void when_the_executor_is_saturated_then_a_watch_fires() {
+  void a_watch_fires_despite_a_saturated_executor() {
     open(SATURATED);
     CompletableFuture<Void> watch;
     try (Transaction transaction = store.begin()) {
@@ -57,20 +57,20 @@ class FdbBorrowedDatabaseTest {
   }
 
   @Test
-  void when_the_executor_is_saturated_then_a_fenced_call_returns() {
+  void a_fenced_call_returns_despite_a_saturated_executor() {
     open(SATURATED);
     assertThat(store.<String>callFenced(view -> view.get(A), transaction -> "done")).isEqualTo("done");
   }
 
   @Test
-  void when_the_executor_is_saturated_then_a_directory_is_looked_up() {
+  void a_directory_lookup_completes_despite_a_saturated_executor() {
     open(SATURATED);
     FdbOptions missing = FdbOptions.DEFAULT.withExistingDirectory("rollcall-test-" + UUID.randomUUID());
     assertThatExceptionOfType(DirectoryMissingException.class).isThrownBy(() -> FdbStore.open(database, missing));
   }
 
   @Test
-  void when_snapshot_ryw_is_disabled_then_every_read_sees_own_writes() {
+  void reads_see_earlier_writes_even_if_snapshot_read_your_writes_is_disabled() {
     open(Runnable::run);
     database.options().setSnapshotRywDisable();
     try (Transaction transaction = store.begin()) {
@@ -81,7 +81,7 @@ class FdbBorrowedDatabaseTest {
   }
 
   @Test
-  void when_snapshot_ryw_is_disabled_twice_then_a_snapshot_read_does_not_hide_a_write() {
+  void a_stale_snapshot_read_is_not_cached_if_read_your_writes_is_disabled_twice() {
     open(Runnable::run);
     database.options().setSnapshotRywDisable();
     database.options().setSnapshotRywDisable();
@@ -93,7 +93,7 @@ class FdbBorrowedDatabaseTest {
   }
 
   @Test
-  void when_the_database_limits_the_size_of_transactions_then_the_store_keeps_its_own_limit() {
+  void the_store_overrides_the_transaction_size_limit_of_the_database() {
     open(Runnable::run);
     database.options().setTransactionSizeLimit(1_000);
     Bytes large = Bytes.of(new byte[StoreLimits.VALUE_BYTES]);

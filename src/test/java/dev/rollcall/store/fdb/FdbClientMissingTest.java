@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Who uses FoundationDB must install two things, and is told which is missing; nobody else needs either. */
+/** Tests the errors for a missing Java binding or native client, and that the embedded store needs neither. */
 class FdbClientMissingTest {
   private static final String FDB_JAVA = "fdb-java";
 
-  /** Tries both stores in a process of its own. */
+  /** A child process that opens the embedded store and then the FoundationDB store. */
   static final class Main {
     private Main() {}
 
@@ -36,7 +36,7 @@ class FdbClientMissingTest {
   }
 
   @Test
-  void withoutTheBindingTheEmbeddedStoreWorksAndTheOtherNamesTheDependency() throws Exception {
+  void without_fdb_java_the_embedded_store_works_and_the_fdb_store_names_the_dependency() throws Exception {
     List<String> output;
     try (ChildJvm child = ChildJvm.start(Main.class, ChildJvm.classPathWithout(FDB_JAVA), Map.of())) {
       output = child.finish();
@@ -48,9 +48,9 @@ class FdbClientMissingTest {
         .contains("com/apple/foundationdb/", "org.foundationdb:fdb-java"));
   }
 
-  /** A machine that has the native client where the system looks for libraries opens the store even so. */
+  /** Also accepts a successful open, because the native client may be installed in a system library directory. */
   @Test
-  void withoutTheNativeClientItIsNamed() throws Exception {
+  void a_missing_native_client_is_reported_with_installation_advice() throws Exception {
     List<String> output;
     try (ChildJvm child = ChildJvm.start(Main.class, Map.of("LD_LIBRARY_PATH", "no-such-directory"))) {
       output = child.finish();
@@ -64,9 +64,9 @@ class FdbClientMissingTest {
             .contains("foundationdb-clients", "libfdb_c.so", "LD_LIBRARY_PATH")));
   }
 
-  /** The binding chooses its library by this property. */
+  /** Simulates Windows through {@code os.name}, from which the binding chooses its native library. */
   @Test
-  void when_the_system_is_windows_then_the_message_says_that_there_is_no_library() throws Exception {
+  void on_windows_the_error_says_that_no_native_library_exists() throws Exception {
     try (ChildJvm child = ChildJvm.start(Main.class, Map.of("JAVA_TOOL_OPTIONS", "-Dos.name=Windows"))) {
       assertThat(child.finish()).filteredOn(line -> line.startsWith("missing: ")).hasSize(2)
           .allSatisfy(line -> assertThat(line).contains("no library for Windows").doesNotContain("libfdb_c.so"));
@@ -74,7 +74,7 @@ class FdbClientMissingTest {
   }
 
   @Test
-  void anUnsatisfiedLinkIsTheNativeClients() {
+  void an_unsatisfied_link_error_is_reported_as_a_missing_native_client() {
     UnsatisfiedLinkError error = new UnsatisfiedLinkError("libfdb_c.so: cannot open shared object file");
     assertThat(ClientMissingException.from(error, false)).hasCause(error)
         .hasMessageContaining("native client").hasMessageContaining("cannot open shared object file")
@@ -82,27 +82,27 @@ class FdbClientMissingTest {
   }
 
   @Test
-  void aClassThatIsNotThereIsTheBindings() {
+  void a_missing_class_is_reported_as_a_missing_java_binding() {
     NoClassDefFoundError error = new NoClassDefFoundError("com/apple/foundationdb/FDB");
     assertThat(ClientMissingException.from(error, false)).hasCause(error)
         .hasMessageContaining("Java binding").hasMessageContaining("org.foundationdb:fdb-java");
   }
 
   @Test
-  void when_a_modular_application_lacks_the_binding_then_the_module_is_named() {
+  void a_missing_binding_on_the_module_path_is_reported_with_the_module_name() {
     NoClassDefFoundError error = new NoClassDefFoundError("com/apple/foundationdb/FDB");
     assertThat(ClientMissingException.from(error, true))
         .hasMessageContaining("module path").hasMessageContaining("--add-modules fdb.java");
   }
 
   @Test
-  void aClassThatFailedToStartBeforeIsStillTheNativeClients() {
+  void a_failed_class_initialization_is_reported_as_a_missing_native_client() {
     NoClassDefFoundError error = new NoClassDefFoundError("Could not initialize class com.apple.foundationdb.FDB");
     assertThat(ClientMissingException.from(error, false)).hasMessageContaining("native client");
   }
 
   @Test
-  void when_another_class_loader_has_loaded_the_client_then_the_message_says_what_to_do() {
+  void the_error_for_a_client_loaded_twice_advises_a_restart() {
     assertThat(FdbClient.refused(new FDBException("API version may be set only once", 2201), "settings"))
         .isInstanceOf(IllegalStateException.class).hasMessageContaining("start the process again");
     assertThat(FdbClient.refused(new FDBException("Invalid option", 2007), "settings"))
@@ -110,7 +110,7 @@ class FdbClientMissingTest {
   }
 
   @Test
-  void anErrorWithoutAMessageIsToldEvenSo() {
+  void a_linkage_error_without_a_message_is_still_explained() {
     assertThat(ClientMissingException.from(new UnsatisfiedLinkError(), false)).hasMessageContaining("native client");
   }
 }

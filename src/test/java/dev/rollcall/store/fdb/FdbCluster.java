@@ -24,15 +24,15 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The live cluster that {@code FDB_CLUSTER_FILE} names. Each test gets places of its own in it, which are emptied
- * afterwards. Without a cluster the tests are not run, and with {@code -Pfdb} that is a failure.
+ * A JUnit extension for the live cluster in {@code FDB_CLUSTER_FILE}. Each test gets its own key prefixes, which are
+ * cleared afterwards. Without a cluster the tests are skipped, or fail under {@code -Pfdb}.
  */
 public final class FdbCluster implements ExecutionCondition {
   private static final String FILE = System.getenv("FDB_CLUSTER_FILE");
   private static final List<Bytes> USED = new ArrayList<>();
   private static final Set<String> SAID = ConcurrentHashMap.newKeySet();
 
-  /** For tests of what any store does, each with a {@link Place} as parameter of its constructor. */
+  /** Runs a test class once per available store. Its constructor takes a {@link Place}. */
   @Target(ElementType.TYPE)
   @Retention(RetentionPolicy.RUNTIME)
   @ParameterizedClass
@@ -40,17 +40,17 @@ public final class FdbCluster implements ExecutionCondition {
   @ExtendWith(Emptying.class)
   public @interface OrEmbedded {}
 
-  /** Where a test of any store has its stores. */
+  /** The store implementation that a test runs on. */
   public enum Place {
     EMBEDDED, FOUNDATION_DB;
 
-    /** A store that holds nothing yet. */
+    /** Opens an empty store. */
     public Store open() {
       return this == EMBEDDED ? new MemoryStore() : freshStore();
     }
   }
 
-  /** Empties the places that a test has used. */
+  /** Clears the key prefixes that a test has used. */
   public static final class Emptying implements AfterEachCallback {
     @Override
     public void afterEach(ExtensionContext context) {
@@ -58,7 +58,7 @@ public final class FdbCluster implements ExecutionCondition {
     }
   }
 
-  /** The embedded store in every build, so that no test waits for a live cluster to be run for the first time. */
+  /** Returns the stores to test. The embedded store is always included, so every build runs these tests. */
   static List<Place> places() {
     ConditionEvaluationResult live = evaluate(FILE, Boolean.getBoolean("rollcall.fdb.required"));
     if (live.isDisabled()) {
@@ -68,13 +68,13 @@ public final class FdbCluster implements ExecutionCondition {
     return List.of(Place.values());
   }
 
-  /** For tests that need a live cluster. */
+  /** Marks a test class that requires a live FoundationDB cluster. */
   @Target(ElementType.TYPE)
   @Retention(RetentionPolicy.RUNTIME)
   @ExtendWith({FdbCluster.class, Emptying.class})
   public @interface Needed {}
 
-  /** The build tool's log gives no reasons for what is skipped, so they are printed. */
+  /** Skips a test if there is no cluster, and prints the reason because Maven's log omits it. */
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
     ConditionEvaluationResult result = evaluate(FILE, Boolean.getBoolean("rollcall.fdb.required"));
@@ -101,19 +101,19 @@ public final class FdbCluster implements ExecutionCondition {
     }
   }
 
-  /** Options for a store that holds nothing yet. */
+  /** Returns the options for an empty store under a new prefix. */
   public static FdbOptions freshPlace() {
     return at(freshPrefix());
   }
 
-  /** A prefix below which nothing is yet. */
+  /** Returns an unused key prefix, which is cleared after the test. */
   public static synchronized Bytes freshPrefix() {
     Bytes prefix = Bytes.utf8("rollcall-test/" + UUID.randomUUID() + "/");
     USED.add(prefix);
     return prefix;
   }
 
-  /** Options for a store at this prefix, on the cluster that the environment names; also for child processes. */
+  /** Returns the options for a store at this prefix of the live cluster. Also works in child processes. */
   public static FdbOptions at(Bytes prefix) {
     return FdbOptions.DEFAULT.withClusterFile(file()).withPrefix(prefix);
   }

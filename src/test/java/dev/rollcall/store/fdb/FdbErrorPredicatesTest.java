@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The native client says of each code whether a commit that failed so may have been applied; the table agrees. */
+/** Checks the error table in {@link FdbErrors} against the native client's error predicates. */
 @FdbCluster.Needed
 class FdbErrorPredicatesTest {
   private static final Set<Meaning> MAYBE = EnumSet.of(Meaning.MAYBE, Meaning.MAYBE_STILL);
@@ -25,7 +25,7 @@ class FdbErrorPredicatesTest {
 
   @ParameterizedTest
   @EnumSource(FdbErrors.class)
-  void whatMayHaveBeenAppliedIsUnknown(FdbErrors error) {
+  void maybe_committed_errors_map_to_an_unknown_outcome(FdbErrors error) {
     if (new FDBException("", error.code()).isMaybeCommitted()) {
       assertThat(FdbErrors.duringCommit(error.code())).isIn(MAYBE);
     }
@@ -33,7 +33,7 @@ class FdbErrorPredicatesTest {
 
   @ParameterizedTest
   @EnumSource(FdbErrors.class)
-  void whatWasNotAppliedIsNotUnknown(FdbErrors error) {
+  void not_committed_errors_never_map_to_an_unknown_outcome(FdbErrors error) {
     if (new FDBException("", error.code()).isRetryableNotCommitted()) {
       assertThat(FdbErrors.duringCommit(error.code())).isIn(Meaning.NOTHING, Meaning.CONFLICT);
     }
@@ -41,7 +41,7 @@ class FdbErrorPredicatesTest {
 
   @ParameterizedTest
   @EnumSource(FdbErrors.class)
-  void theCallersFaultIsNotToBeTriedAgain(FdbErrors error) {
+  void caller_errors_are_not_retryable(FdbErrors error) {
     if (EnumSet.of(Meaning.CALLER, Meaning.MISUSE).contains(FdbErrors.duringCommit(error.code()))) {
       assertThat(new FDBException("", error.code()).isRetryable()).isFalse();
     }

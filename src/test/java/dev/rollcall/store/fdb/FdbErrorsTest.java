@@ -13,24 +13,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What codes come to, as far as no client is needed to tell. */
+/** Tests the translation of FoundationDB's error codes, without the native client. */
 class FdbErrorsTest {
   private static final int UNLISTED = 1500;
 
   @Test
-  void eachCodeIsListedOnce() {
+  void each_error_code_is_listed_once() {
     assertThat(Arrays.stream(FdbErrors.values()).map(FdbErrors::code)).doesNotHaveDuplicates();
   }
 
   @ParameterizedTest
   @EnumSource(FdbErrors.class)
-  void aReadThatFailedAppliedNothing(FdbErrors error) {
+  void a_read_error_never_maps_to_a_commit_outcome(FdbErrors error) {
     assertThat(FdbErrors.duringRead(error.code())).isIn(Meaning.NOTHING, Meaning.CALLER, Meaning.MISUSE);
   }
 
   @ParameterizedTest
   @EnumSource(FdbErrors.class)
-  void theCallersFaultIsTheSameWhereverItIsFound(FdbErrors error) {
+  void caller_errors_are_classified_the_same_for_reads_and_commits(FdbErrors error) {
     EnumSet<Meaning> faults = EnumSet.of(Meaning.CALLER, Meaning.MISUSE);
     Meaning read = FdbErrors.duringRead(error.code());
     Meaning commit = FdbErrors.duringCommit(error.code());
@@ -38,13 +38,13 @@ class FdbErrorsTest {
   }
 
   @Test
-  void ofACommitThatFailedInAnUnknownWayNothingIsKnown() {
+  void an_unlisted_commit_error_means_that_the_commit_may_be_in_flight() {
     assertThat(FdbErrors.duringCommit(UNLISTED)).isEqualTo(Meaning.MAYBE_STILL);
     assertThat(FdbErrors.duringRead(UNLISTED)).isEqualTo(Meaning.NOTHING);
   }
 
   @Test
-  void theCallersFaultIsToldAsTheSpiHasIt() {
+  void errors_map_to_the_exception_types_of_the_store_interface() {
     FDBException error = new FDBException("it says", UNLISTED);
     assertThat(FdbErrors.exception(Meaning.CALLER, error, "a call"))
         .isInstanceOf(IllegalArgumentException.class).hasCause(error);
@@ -56,7 +56,7 @@ class FdbErrorsTest {
   }
 
   @Test
-  void onlyFoundationDbsErrorsAreTranslated() {
+  void only_foundationdb_errors_are_translated() {
     FDBException error = new FDBException("it says", UNLISTED);
     assertThat(FdbErrors.cause(new CompletionException(error))).isSameAs(error);
     CompletionException other = new CompletionException(new IllegalStateException("a bug"));

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.apple.foundationdb.FDBException;
 import org.junit.jupiter.api.Test;
 
-/** Work of the application and the check of a fence in one transaction; on a database that only writes it down. */
+/** Tests {@link FdbStore#callFenced} against a fake database. */
 class FdbFencedCallTest {
   private final FakeDatabase database = new FakeDatabase();
   private final FdbStore store = database.store();
 
   @Test
-  void when_the_fence_is_stale_then_its_exception_needs_no_unwrapping() {
+  void the_exception_of_a_stale_fence_propagates_unwrapped() {
     IllegalStateException stale = new IllegalStateException("the term is over");
     assertThatThrownBy(() -> store.callFenced(view -> {
       throw stale;
@@ -21,7 +21,7 @@ class FdbFencedCallTest {
   }
 
   @Test
-  void when_the_commit_conflicts_then_fence_and_work_run_again_in_one_transaction() {
+  void a_conflict_retries_both_the_fence_check_and_the_work() {
     database.failsCommitsWith(FdbErrors.NOT_COMMITTED.code());
     int[] checks = {0};
     int result = store.callFenced(view -> checks[0]++, transaction -> checks[0] * 10);
@@ -30,7 +30,7 @@ class FdbFencedCallTest {
   }
 
   @Test
-  void when_the_cluster_refuses_the_work_then_the_exception_is_foundation_dbs() {
+  void a_fenced_call_propagates_foundationdb_errors_untranslated() {
     database.failsCommitsWith(FdbErrors.TRANSACTION_TIMED_OUT.code());
     assertThatThrownBy(() -> store.callFenced(view -> {}, transaction -> 1)).isInstanceOf(FDBException.class);
   }

@@ -23,7 +23,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Stores as handles: what those of one process share, and where in the cluster each is. */
+/** Tests connection sharing and key space isolation between the stores of one process. */
 @FdbCluster.Needed
 class FdbHandlesTest {
 
@@ -36,7 +36,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void storesOfOneClusterShareAConnectionUntilTheLastIsClosed() {
+  void stores_of_one_cluster_share_a_connection_until_the_last_is_closed() {
     try (Store store = FdbCluster.freshStore()) {
       assertThat(store).isNotNull();
       Database shared = database();
@@ -56,7 +56,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void aFileNamedInTwoWaysIsOneCluster() {
+  void different_paths_to_the_same_cluster_file_share_a_connection() {
     Path roundabout = FdbCluster.file().getParent().resolve("x").resolve("..").resolve(FdbCluster.file().getFileName());
     Connection one = connect();
     Connection other = connect(roundabout);
@@ -66,7 +66,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void closingOneStoreLeavesTheOtherWorking() {
+  void closing_one_store_leaves_the_other_working() {
     FdbOptions place = FdbCluster.freshPlace();
     try (Store kept = FdbStore.open(place)) {
       Store closed = FdbStore.open(place);
@@ -79,7 +79,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void aClosedStoreCanBeOpenedAgain() {
+  void a_closed_store_can_be_opened_again() {
     FdbOptions place = FdbCluster.freshPlace();
     for (int i = 0; i < 5; i++) {
       long before = i;
@@ -91,7 +91,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void closingAStoreEndsOnlyItsOwnWatches() {
+  void closing_a_store_fails_only_its_own_watches() {
     FdbOptions place = FdbCluster.freshPlace();
     try (Store kept = FdbStore.open(place)) {
       CompletableFuture<Void> watch = watch(kept);
@@ -114,7 +114,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void anotherNetworkSettingIsRefusedNamingBoth() {
+  void conflicting_network_settings_are_rejected_with_both_values() {
     FdbOptions place = FdbCluster.freshPlace();
     FdbStore.open(place).close();
     FdbNetwork other = FdbNetwork.DEFAULT.withApiVersion(710);
@@ -123,7 +123,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void aClusterFileThatIsNotThereIsNamed() {
+  void a_missing_cluster_file_is_reported_with_its_path() {
     Path missing = Path.of("no-such-directory", "no.cluster");
     assertThatIllegalArgumentException()
         .isThrownBy(() -> FdbStore.open(FdbCluster.freshPlace().withClusterFile(missing)))
@@ -131,7 +131,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void twoPrefixesAreApart() {
+  void stores_with_different_prefixes_are_isolated() {
     try (Store one = FdbCluster.freshStore(); Store other = FdbCluster.freshStore()) {
       commit(one, t -> t.set(A, ONE));
       commit(other, t -> t.set(A, TWO));
@@ -142,7 +142,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void aDirectoryOpenedTwiceIsOnePlace() {
+  void stores_in_the_same_directory_share_their_data() {
     String name = "rollcall-test-" + UUID.randomUUID();
     FdbOptions options = FdbCluster.at(Bytes.EMPTY).withDirectory(name, "place");
     FdbOptions elsewhere = options.withDirectory(name, "elsewhere");
@@ -160,7 +160,7 @@ class FdbHandlesTest {
   }
 
   @Test
-  void aDirectoryThatMustBeThereIsNotCreated() {
+  void requiring_an_existing_directory_does_not_create_it() {
     String name = "rollcall-test-" + UUID.randomUUID();
     FdbOptions existing = FdbCluster.at(Bytes.EMPTY).withExistingDirectory(name, "place");
     assertThatExceptionOfType(DirectoryMissingException.class).isThrownBy(() -> FdbStore.open(existing))

@@ -19,11 +19,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Applications that use FoundationDB themselves, each in a process of its own. */
+/** Tests applications that also use FoundationDB directly. Each runs in a child process. */
 @FdbCluster.Needed
 class FdbOwnDatabaseTest {
 
-  /** Starts the client before Rollcall does. */
+  /** An application that starts the FoundationDB client before Rollcall does. */
   static final class First {
     private First() {}
 
@@ -48,7 +48,7 @@ class FdbOwnDatabaseTest {
   }
 
   @Test
-  void when_the_application_starts_the_client_then_stores_share_it() throws Exception {
+  void stores_share_a_client_that_the_application_started() throws Exception {
     try (ChildJvm child = ChildJvm.start(First.class, FdbCluster.freshPrefix().toUtf8())) {
       assertThat(child.finish()).containsExactly("after the store: one",
           "refused: the application has started FoundationDB's client with API version 710, and this store asks for "
@@ -75,7 +75,7 @@ class FdbOwnDatabaseTest {
   }
 
   @Test
-  void when_tls_is_set_after_the_network_has_started_then_there_is_a_warning_and_not_before() throws Exception {
+  void setting_tls_logs_a_warning_only_after_the_network_has_started() throws Exception {
     try (ChildJvm child = ChildJvm.start(Late.class)) {
       assertThat(child.finish()).hasSize(2).startsWith("starting").last().asString()
           .contains("TLS configuration is ignored");
@@ -109,7 +109,7 @@ class FdbOwnDatabaseTest {
   }
 
   @Test
-  void when_a_second_class_loader_loads_the_client_then_the_message_says_what_to_do() throws Exception {
+  void loading_the_client_in_a_second_class_loader_fails_with_advice_to_restart() throws Exception {
     try (ChildJvm child = ChildJvm.start(Twice.class, FdbCluster.freshPrefix().toUtf8())) {
       assertThat(child.finish()).hasSize(2).startsWith("opened").last().asString()
           .contains("another class loader", "start the process again");

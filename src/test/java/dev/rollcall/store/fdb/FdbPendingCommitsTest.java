@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is sent so that a commit that was given up is not applied later; on a database that only writes it down. */
+/** Tests the barrier transaction that keeps an abandoned commit from being applied later, on a fake database. */
 class FdbPendingCommitsTest {
   private static final int TIMED_OUT = FdbErrors.TRANSACTION_TIMED_OUT.code();
   private static final int CONFLICT = FdbErrors.NOT_COMMITTED.code();
@@ -36,14 +36,14 @@ class FdbPendingCommitsTest {
     return database.transactions.get(index);
   }
 
-  /** The key that a commit counts as read, by which it can be made to fail. */
+  /** Returns the unique read conflict key through which a barrier can abort the given transaction. */
   private Bytes mark(int index) {
     assertThat(sent(index).readConflicts).hasSize(1);
     return sent(index).readConflicts.get(0);
   }
 
   @Test
-  void eachCommitHasAMarkOfItsOwnAndNoBarrierIfAllIsWell() {
+  void successful_commits_have_distinct_conflict_keys_and_need_no_barrier() {
     write();
     write();
     assertThat(database.transactions).hasSize(2);
@@ -53,7 +53,7 @@ class FdbPendingCommitsTest {
 
   /** The client ignores a conflict on a key that the transaction itself has cleared. */
   @Test
-  void when_a_transaction_clears_the_whole_store_then_its_commit_still_has_a_mark() {
+  void a_transaction_that_clears_the_whole_store_keeps_its_conflict_key() {
     database.failsCommitsWith(TIMED_OUT);
     try (Transaction transaction = store.begin()) {
       transaction.clearRange(KeyRange.ALL);
@@ -63,10 +63,10 @@ class FdbPendingCommitsTest {
     assertThat(sent(1).writeConflicts).containsExactly(mark(0));
   }
 
-  /** Version 7.4 has both codes, and says that it has not applied the transaction. */
+  /** FoundationDB 7.4 returns these codes for a hot shard and a locked range, without applying the transaction. */
   @ParameterizedTest
   @ValueSource(ints = {1235, 1242})
-  void when_a_server_rejects_a_commit_then_it_is_run_again(int code) {
+  void a_commit_that_the_server_rejects_is_retried(int code) {
     database.failsCommitsWith(code);
     store.run(transaction -> transaction.set(A, ONE));
     assertThat(database.transactions).hasSize(2);
@@ -74,7 +74,7 @@ class FdbPendingCommitsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1031, 1004, 1025, 1101, 1039, 1030, 1500})
-  void beforeTheNextTransactionAGivenUpCommitIsMadeToFail(int code) {
+  void an_abandoned_commit_is_fenced_off_before_the_next_transaction(int code) {
     database.failsCommitsWith(code);
     assertThat(write()).isEqualTo(CommitOutcome.Unknown.INSTANCE);
     assertThat(database.transactions).hasSize(1);
@@ -91,7 +91,7 @@ class FdbPendingCommitsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1021, 1022})
-  void whatTheClientHasSettledItselfNeedsNoBarrier(int code) {
+  void an_unknown_commit_that_is_no_longer_in_flight_needs_no_barrier(int code) {
     database.failsCommitsWith(code);
     assertThat(write()).isEqualTo(CommitOutcome.Unknown.INSTANCE);
     write();
@@ -99,7 +99,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void a_speculative_transaction_begins_only_after_the_barrier() {
+  void a_speculative_transaction_begins_only_after_abandoned_commits_are_fenced_off() {
     database.failsCommitsWith(TIMED_OUT, TIMED_OUT);
     write();
     assertThatExceptionOfType(StoreUnavailableException.class)
@@ -111,7 +111,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void aConflictNeedsNoBarrier() {
+  void a_conflict_needs_no_barrier_transaction() {
     database.failsCommitsWith(CONFLICT);
     assertThat(write()).isEqualTo(CommitOutcome.Conflict.INSTANCE);
     write();
@@ -119,7 +119,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void whileABarrierFailsNothingBegins() {
+  void no_transaction_begins_until_the_barrier_has_committed() {
     database.failsCommitsWith(TIMED_OUT, TIMED_OUT, TIMED_OUT);
     write();
     for (int barriers = 1; barriers <= 2; barriers++) {
@@ -135,7 +135,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void oneBarrierSettlesAll() {
+  void one_barrier_fences_off_all_pending_commits() {
     database.failsCommitsWith(TIMED_OUT, TIMED_OUT);
     try (Transaction one = store.begin(); Transaction other = store.begin()) {
       one.set(A, ONE);
@@ -148,7 +148,7 @@ class FdbPendingCommitsTest {
   }
 
   @Test
-  void aTransactionThatOnlyReadHasNoMarkAndNothingToSettle() {
+  void a_timed_out_read_only_transaction_needs_no_barrier() {
     database.failsCommitsWith(TIMED_OUT);
     try (Transaction transaction = store.begin()) {
       assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(transaction::commit);

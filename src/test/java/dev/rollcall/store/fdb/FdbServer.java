@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A FoundationDB of a test's own, one process, which may be stopped and started without harm to others. */
+/** A private single-process FoundationDB server that a test can stop and restart without affecting other tests. */
 public final class FdbServer implements AutoCloseable {
   private static final Duration READY = Duration.ofSeconds(60);
 
@@ -27,8 +27,8 @@ public final class FdbServer implements AutoCloseable {
   private Process process;
 
   /**
-   * @param binary fdbserver; fdbcli is beside it or on the path
-   * @param directory an empty one, where all its files go
+   * @param binary the fdbserver executable; fdbcli must be in the same directory or on the path
+   * @param directory an empty directory for the server's files
    */
   public FdbServer(Path binary, Path directory) throws IOException, InterruptedException {
     this.binary = binary;
@@ -47,11 +47,7 @@ public final class FdbServer implements AutoCloseable {
     }
   }
 
-  /**
-   * A server for a test that starts and stops one. Without a binary the test is not run, and says so.
-   *
-   * @param test as it is named where that is said
-   */
+  /** Starts a server, or skips the named test with a message if no fdbserver executable is found. */
   public static FdbServer orNotRun(String test, Path directory) throws IOException, InterruptedException {
     Optional<Path> binary = binary();
     if (binary.isEmpty()) {
@@ -61,7 +57,7 @@ public final class FdbServer implements AutoCloseable {
     return new FdbServer(binary.get(), directory);
   }
 
-  /** The server's binary: what {@code FDB_SERVER} names, or else what is on the path. */
+  /** Locates the fdbserver executable through {@code FDB_SERVER}, or else on the path. */
   private static Optional<Path> binary() {
     String named = System.getenv("FDB_SERVER");
     return named != null ? Optional.of(Path.of(named)).filter(Files::isExecutable) : onPath("fdbserver");
@@ -81,28 +77,28 @@ public final class FdbServer implements AutoCloseable {
     return directory.resolve("fdb.cluster");
   }
 
-  /** Starts it on what it held before. */
+  /** Starts the server with its existing data. */
   public void start() throws IOException {
     Path logs = Files.createDirectories(directory.resolve("logs"));
     List<String> command = List.of(binary.toString(), "-p", address, "-C", clusterFile().toString(),
         "-d", directory.resolve("data").toString(), "-L", logs.toString());
     process = new ProcessBuilder(command).redirectErrorStream(true)
         .redirectOutput(logs.resolve("output").toFile()).start();
-    // Should the tests be ended before they end it.
+    // Kill the server even if the test JVM exits before close() is called.
     Runtime.getRuntime().addShutdownHook(new Thread(process::destroyForcibly));
   }
 
-  /** It answers nobody any more, though its connections stay. */
+  /** Suspends the server with SIGSTOP. Its connections stay open but get no replies. */
   public void freeze() throws IOException, InterruptedException {
     run("kill", "-STOP", Long.toString(process.pid()));
   }
 
-  /** It goes on where it was frozen. */
+  /** Resumes the suspended server with SIGCONT. */
   public void thaw() throws IOException, InterruptedException {
     run("kill", "-CONT", Long.toString(process.pid()));
   }
 
-  /** It is gone; what it had committed is on disk. */
+  /** Kills the server. Committed data stays on disk. */
   public void kill() {
     process.destroyForcibly().onExit().join();
   }

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which settings there are, and which are refused and how. */
+/** Tests the defaults and validation of {@link FdbOptions} and {@link FdbNetwork}. */
 class FdbSettingsTest {
   private static final Path SOME = Path.of("some");
 
   @Test
-  void theDefaultIsADirectoryOfTheDefaultCluster() {
+  void the_default_options_use_the_rollcall_directory_of_the_default_cluster() {
     assertThat(FdbOptions.DEFAULT.clusterFile()).isEmpty();
     assertThat(FdbOptions.DEFAULT.location()).isEqualTo(new FdbOptions.Directory(List.of("rollcall")));
     assertThat(FdbOptions.DEFAULT.timeout()).isEqualTo(Duration.ofSeconds(5));
@@ -28,7 +28,7 @@ class FdbSettingsTest {
   }
 
   @Test
-  void eachOptionIsSetByItself() {
+  void each_option_can_be_changed_independently() {
     FdbNetwork network = FdbNetwork.DEFAULT.withApiVersion(710);
     FdbOptions options = FdbOptions.DEFAULT.withClusterFile(SOME).withDirectory("a", "b")
         .withTimeout(Duration.ofMillis(1)).withNetwork(network);
@@ -41,7 +41,7 @@ class FdbSettingsTest {
   }
 
   @Test
-  void eachNetworkSettingIsSetByItself() {
+  void each_network_setting_can_be_changed_independently() {
     FdbNetwork.Tls tls = tls();
     FdbNetwork network = FdbNetwork.DEFAULT.withApiVersion(610).withTls(tls).withTraceDirectory(SOME)
         .withExternalClients(Path.of("clients")).withKnob("b", "2").withKnob("a", "1");
@@ -59,14 +59,14 @@ class FdbSettingsTest {
   }
 
   @Test
-  void aPasswordIsNotPrinted() {
+  void the_tls_password_is_not_printed() {
     assertThat(FdbNetwork.DEFAULT.withTls(tls()).toString()).contains("cert.pem", "key.pem", "ca.pem")
         .doesNotContain("secret");
   }
 
-  /** FoundationDB's client has no authorities of its own, and does not ask the system for them. */
+  /** FoundationDB's client has no built-in certificate authorities and does not use the system's trust store. */
   @Test
-  void when_nothing_names_authorities_then_no_peer_is_trusted() {
+  void no_peer_is_trusted_without_a_certificate_authority() {
     FdbNetwork.Tls without = new FdbNetwork.Tls(SOME, SOME, Optional.empty(), Optional.empty(), Optional.empty());
     FdbNetwork.Tls unchecked =
         new FdbNetwork.Tls(SOME, SOME, Optional.empty(), Optional.of("Check.Valid=0"), Optional.empty());
@@ -78,32 +78,32 @@ class FdbSettingsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PT0S", "PT0.0009S", "PT-1S", "PT600H"})
-  void aTimeoutThatFoundationDbWouldTakeOtherwiseIsRefused(Duration timeout) {
+  void a_timeout_outside_the_range_of_foundationdb_is_rejected(Duration timeout) {
     assertThatIllegalArgumentException().isThrownBy(() -> FdbOptions.DEFAULT.withTimeout(timeout))
         .withMessage("timeout is " + timeout + ", but must be at least 1 ms and below 24 days");
   }
 
   @Test
-  void aDirectoryNeedsAName() {
+  void an_empty_directory_path_is_rejected() {
     assertThatIllegalArgumentException().isThrownBy(() -> FdbOptions.DEFAULT.withDirectory())
         .withMessageContaining("path is empty");
   }
 
   @Test
-  void aPrefixStaysOutOfFoundationDbsOwnKeys() {
+  void a_prefix_in_the_system_key_space_is_rejected() {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> FdbOptions.DEFAULT.withPrefix(Bytes.of(new byte[] {(byte) 0xff, 1})))
         .withMessageContaining("0xFF");
   }
 
   @Test
-  void anApiVersionWithOtherRulesIsRefused() {
+  void an_api_version_below_610_is_rejected() {
     assertThatIllegalArgumentException().isThrownBy(() -> FdbNetwork.DEFAULT.withApiVersion(600))
         .withMessage("API version 600 is too old; the oldest is 610");
   }
 
   @Test
-  void whatIsMissingIsNamed() {
+  void a_null_option_is_rejected_with_its_name() {
     assertThatNullPointerException().isThrownBy(() -> FdbOptions.DEFAULT.withNetwork(null)).withMessage("network");
     assertThatNullPointerException()
         .isThrownBy(() -> new FdbOptions(null, FdbOptions.DEFAULT.location(), Duration.ZERO, FdbNetwork.DEFAULT))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A process that ends does its last work in the store before FoundationDB's client stops, and then does end. */
+/** Tests that shutdown hooks can use the store before FoundationDB's client stops, and that the process exits. */
 @FdbCluster.Needed
 class FdbShutdownTest {
   private static final String CLUSTER = "shutdown";
@@ -30,7 +30,7 @@ class FdbShutdownTest {
     return member;
   }
 
-  /** A member that leaves when its process is told to end. */
+  /** A process whose member leaves the cluster in a shutdown hook. */
   static final class Leaving {
     private Leaving() {}
 
@@ -48,7 +48,7 @@ class FdbShutdownTest {
   }
 
   @RepeatedTest(5)
-  void when_a_member_leaves_in_a_shutdown_hook_then_its_record_is_gone() throws Exception {
+  void a_member_can_leave_gracefully_in_a_shutdown_hook() throws Exception {
     Bytes prefix = FdbCluster.freshPrefix();
     try (Store store = FdbStore.open(FdbCluster.at(prefix));
         ClusterMember other = join(store, "n1");
@@ -81,7 +81,7 @@ class FdbShutdownTest {
         if (use.equals("is closed in the hook")) {
           store.close();
         }
-        // Longer than an idle store keeps the client running.
+        // Wait longer than the idle period after which Rollcall would stop the client.
         new CompletableFuture<>().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
         database.readAsync(t -> t.get(prefix.toByteArray())).orTimeout(10, TimeUnit.SECONDS).join();
         System.out.println("answered");
@@ -95,13 +95,13 @@ class FdbShutdownTest {
   @ParameterizedTest(name = "a store {0}")
   @ValueSource(
       strings = {"is idle", "is closed early", "is closed in the hook", "has its own connection", "starts the client"})
-  void when_the_application_works_in_its_shutdown_hook_then_the_client_still_runs(String use) throws Exception {
+  void the_client_keeps_running_while_the_application_uses_it_in_a_shutdown_hook(String use) throws Exception {
     try (ChildJvm child = ChildJvm.start(Working.class, FdbCluster.freshPrefix().toUtf8(), use)) {
       assertThat(child.finish()).containsExactly("answered");
     }
   }
 
-  /** A program that forgets its store. */
+  /** A program that never closes its store. */
   static final class Forgetful {
     private Forgetful() {}
 
@@ -111,7 +111,7 @@ class FdbShutdownTest {
   }
 
   @Test
-  void when_a_program_never_closes_its_store_then_it_ends_all_the_same() throws Exception {
+  void a_program_that_never_closes_its_store_still_exits() throws Exception {
     try (ChildJvm child = ChildJvm.start(Forgetful.class, FdbCluster.freshPrefix().toUtf8())) {
       assertThat(child.finish()).isEmpty();
     }

@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
-/** What every store must do, on a live FoundationDB. */
+/** Runs the store contract tests on a live FoundationDB cluster. */
 @FdbCluster.Needed
 class FdbStoreContractTest extends StoreContract {
 
@@ -36,7 +36,7 @@ class FdbStoreContractTest extends StoreContract {
   }
 
   @Test
-  void when_the_latest_version_is_too_old_to_read_at_then_speculation_gets_another() throws InterruptedException {
+  void a_speculative_transaction_refreshes_an_expired_read_version() throws InterruptedException {
     try (Store store = newStore()) {
       store.run(transaction -> transaction.set(A, ONE));
       Thread.sleep(StoreLimits.TRANSACTION_AGE.plusSeconds(2).toMillis());

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Rules for certificates reach the client as they were written, whatever the platform's charset. */
+/** Tests that TLS peer verification rules reach the client as UTF-8, whatever the platform's charset. */
 class FdbTlsRulesTest {
   private static final String RULES = "S.O=B\u00fccher";
   private static final int VERIFY_PEERS_OPTION = 47;
@@ -30,7 +30,7 @@ class FdbTlsRulesTest {
   }
 
   @Test
-  void rulesAreTheSameUnderAnyDefaultCharset() throws Exception {
+  void peer_verification_rules_do_not_depend_on_the_default_charset() throws Exception {
     Map<String, String> latin = Map.of("JAVA_TOOL_OPTIONS", "-Dfile.encoding=ISO-8859-1");
     try (ChildJvm child = ChildJvm.start(Main.class, latin)) {
       assertThat(child.finish()).contains("rules are as written: true");

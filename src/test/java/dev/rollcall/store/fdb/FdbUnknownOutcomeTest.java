@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Commits that the client gives up for want of time: unknown, and what the next transaction sees of them stays. */
+/** Tests on a live cluster that the effect of a timed-out commit is final once the next transaction begins. */
 @FdbCluster.Needed
 class FdbUnknownOutcomeTest {
   private static final int ATTEMPTS = 1_000;
@@ -31,14 +31,14 @@ class FdbUnknownOutcomeTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void whatTheNextTransactionSeesOfAnUnknownCommitNeverChanges(long seed) throws Exception {
+  void an_unknown_commit_is_never_applied_after_the_next_transaction_begins(long seed) throws Exception {
     String repeat = Seeds.announce("unknownCommit", seed);
     Random random = new Random(seed);
     try (Store store = FdbCluster.freshStore()) {
       for (int i = 0; i < ATTEMPTS; i++) {
         attempt(store, Bytes.utf8("attempt-" + i), random, repeat);
       }
-      // Longer than a commit that was sent can be on its way here.
+      // Wait long enough for any commit that is still in flight to arrive.
       Thread.sleep(500);
       try (Transaction transaction = store.begin()) {
         Set<Bytes> inTheEnd = new TreeSet<>();
@@ -58,7 +58,7 @@ class FdbUnknownOutcomeTest {
     CommitOutcome outcome;
     try (Transaction transaction = store.begin(Duration.ofMillis(1 + random.nextInt(LONGEST_MILLIS)))) {
       transaction.set(key, ONE);
-      // Some have no time left when they come to commit, so that it is never sent.
+      // Make some transactions time out before their commit is sent.
       Thread.sleep(random.nextInt(2));
       outcome = transaction.tryCommit();
     } catch (StoreUnavailableException e) {
@@ -79,7 +79,7 @@ class FdbUnknownOutcomeTest {
     }
   }
 
-  /** What a speculative transaction has read counts only if it commits. */
+  /** Checks for the key in a speculative transaction, and reads again if that transaction fails to commit. */
   private static boolean isThereOnceValidated(Store store, Bytes key) {
     try (Transaction transaction = store.beginSpeculative(Duration.ofSeconds(5)).orElseGet(store::begin)) {
       boolean seen = transaction.get(key) != null;

@@ -20,11 +20,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster that nobody serves: every wait ends. */
+/** Tests that every blocking call times out when the FoundationDB cluster is unreachable. */
 @FdbCluster.Needed
 class FdbUnreachableTest {
   private static final Duration TIMEOUT = Duration.ofMillis(700);
-  /** That of the store, which is far longer. */
+  /** The store's default timeout, far longer than the per-transaction timeout under test. */
   private static final Duration OTHERWISE = Duration.ofMinutes(10);
 
   @TempDir
@@ -48,7 +48,7 @@ class FdbUnreachableTest {
   }
 
   @Test
-  void aReadIsUnavailableAfterTheTransactionsTimeout() {
+  void a_read_from_an_unreachable_cluster_fails_after_the_transaction_timeout() {
     try (Store store = FdbStore.open(options)) {
       endsInTime(() -> {
         try (Transaction transaction = store.begin(TIMEOUT)) {
@@ -60,7 +60,7 @@ class FdbUnreachableTest {
   }
 
   @Test
-  void theStoresOwnTimeoutHoldsWhereTheBeginnerNamesNone() {
+  void a_transaction_without_its_own_timeout_uses_that_of_the_store() {
     try (Store store = FdbStore.open(options.withTimeout(TIMEOUT))) {
       endsInTime(() -> {
         try (Transaction transaction = store.begin()) {
@@ -71,7 +71,7 @@ class FdbUnreachableTest {
   }
 
   @Test
-  void afterAnUnknownCommitNothingBeginsBeforeItCanBeSettled() {
+  void no_transaction_begins_while_an_unknown_commit_cannot_be_resolved() {
     try (Store store = FdbStore.open(options)) {
       endsInTime(() -> {
         try (Transaction transaction = store.begin(TIMEOUT)) {
@@ -85,7 +85,7 @@ class FdbUnreachableTest {
   }
 
   @Test
-  void aDirectoryIsNotOpened() {
+  void opening_a_directory_on_an_unreachable_cluster_times_out() {
     FdbOptions inDirectory = options.withDirectory("rollcall-test").withTimeout(TIMEOUT);
     endsInTime(() -> assertThatExceptionOfType(StoreUnavailableException.class)
         .isThrownBy(() -> FdbStore.open(inDirectory)).withMessageContaining("directory [rollcall-test]"));

@@ -10,7 +10,7 @@ import dev.rollcall.store.Transaction;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a transaction asks the client for, and what it conflicts with. */
+/** Tests that a transaction's read cache saves calls to the client without losing read conflicts. */
 class KnownValuesTest {
   private final FakeDatabase database = new FakeDatabase();
   private final Transaction transaction = database.store().begin();
@@ -21,7 +21,7 @@ class KnownValuesTest {
   }
 
   @Test
-  void when_a_key_is_read_again_then_the_client_is_not_asked() {
+  void a_repeated_read_is_served_from_the_cache() {
     transaction.getAll(List.of(A, B));
     transaction.get(A);
     transaction.snapshot().get(B);
@@ -29,7 +29,7 @@ class KnownValuesTest {
   }
 
   @Test
-  void when_a_key_was_read_from_the_snapshot_then_a_later_read_still_conflicts_with_changes() {
+  void reading_a_value_cached_by_a_snapshot_read_adds_a_read_conflict() {
     transaction.snapshot().getAll(List.of(A, B));
     assertThat(database.transactions.get(0).readConflicts).isEmpty();
     transaction.get(A);
@@ -39,7 +39,7 @@ class KnownValuesTest {
   }
 
   @Test
-  void when_a_snapshot_read_follows_a_write_then_it_does_not_answer_a_later_read() {
+  void a_snapshot_read_after_a_write_is_not_cached() {
     transaction.set(A, ONE);
     transaction.snapshot().get(A);
     transaction.get(A);
@@ -47,7 +47,7 @@ class KnownValuesTest {
   }
 
   @Test
-  void when_the_database_is_borrowed_then_snapshot_reads_are_told_to_see_own_writes() {
+  void snapshot_read_your_writes_is_enabled_on_a_borrowed_database() {
     int snapshotRywEnable = 600;
     FakeDatabase borrowed = new FakeDatabase(Connection::borrowed);
     borrowed.store().begin().close();
@@ -55,7 +55,7 @@ class KnownValuesTest {
   }
 
   @Test
-  void when_a_key_was_written_then_the_client_is_asked_again() {
+  void a_write_invalidates_the_cached_value() {
     transaction.get(A);
     transaction.set(A, ONE);
     transaction.get(A);

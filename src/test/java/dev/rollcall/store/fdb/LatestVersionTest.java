@@ -9,14 +9,14 @@ class LatestVersionTest {
   private final LatestVersion latest = new LatestVersion();
 
   @Test
-  void a_late_reply_never_brings_back_a_version_from_before_a_commit() {
+  void a_late_reply_does_not_lower_the_latest_version() {
     latest.saw(20, before);
     latest.saw(10, before);
     assertThat(latest.get()).hasValue(20);
   }
 
   @Test
-  void a_smaller_version_that_was_requested_later_is_of_a_new_cluster() {
+  void a_lower_version_from_a_later_request_is_accepted_as_a_replaced_cluster() {
     latest.saw(20, before);
     latest.saw(10, System.nanoTime() + 1);
     assertThat(latest.get()).hasValue(10);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Which network options reach the client, and which warnings the user gets. Needs no native client. */
+/** Tests which network options are passed to the client and which warnings are logged, without the native client. */
 class NetworkSetupTest {
   private static final int THREADS_OPTION = 65;
   private static final Path SOME = Path.of("some");
@@ -50,7 +50,7 @@ class NetworkSetupTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "max_backoff=1", "other_future_version_retry_delay=1"})
-  void when_nobody_sets_the_retry_delay_then_it_is_lowered(String variable) {
+  void the_retry_delay_knob_is_lowered_by_default(String variable) {
     environment = Map.of("FDB_NETWORK_OPTION_KNOB", variable);
     apply(FdbNetwork.DEFAULT, false);
     assertThat(values).containsExactly("future_version_retry_delay=0.002");
@@ -58,21 +58,21 @@ class NetworkSetupTest {
   }
 
   @Test
-  void when_the_settings_have_the_retry_delay_then_only_that_is_set() {
+  void a_configured_retry_delay_replaces_the_default() {
     apply(FdbNetwork.DEFAULT.withKnob("FUTURE_VERSION_RETRY_DELAY", "0.01"), false);
     assertThat(values).containsExactly("future_version_retry_delay=0.01");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"future_version_retry_delay=0.05", "max_backoff=1:future_version_retry_delay=0.05"})
-  void when_the_environment_sets_the_retry_delay_then_it_stays(String variable) {
+  void a_retry_delay_from_the_environment_is_not_overridden(String variable) {
     environment = Map.of("FDB_NETWORK_OPTION_KNOB", variable);
     apply(FdbNetwork.DEFAULT, false);
     assertThat(values).isEmpty();
   }
 
   @Test
-  void when_the_application_has_configured_the_client_then_its_knobs_and_tls_are_left_to_it() {
+  void a_client_configured_by_the_application_keeps_its_knobs_and_tls_settings() {
     owned = false;
     apply(FdbNetwork.DEFAULT, true);
     assertThat(values).isEmpty();
@@ -80,7 +80,7 @@ class NetworkSetupTest {
   }
 
   @Test
-  void when_the_network_has_not_started_then_tls_is_set_without_a_warning() {
+  void tls_is_set_without_a_warning_before_the_network_starts() {
     owned = false;
     apply(WITH_TLS, true);
     assertThat(values).hasSize(3);
@@ -88,7 +88,7 @@ class NetworkSetupTest {
   }
 
   @Test
-  void when_the_network_runs_then_each_setting_that_is_too_late_has_a_warning() {
+  void each_setting_ignored_by_a_running_network_logs_a_warning() {
     theApplicationHasStartedTheNetwork();
     apply(WITH_TLS.withTraceDirectory(SOME), true);
     assertThat(warnings).satisfiesExactly(
@@ -97,34 +97,34 @@ class NetworkSetupTest {
   }
 
   @Test
-  void when_the_network_runs_then_external_clients_are_refused() {
+  void external_clients_are_rejected_once_the_network_has_started() {
     theApplicationHasStartedTheNetwork();
     assertThatIllegalArgumentException().isThrownBy(() -> apply(FdbNetwork.DEFAULT.withExternalClients(SOME), false))
         .withMessageContaining("already started");
   }
 
   @Test
-  void when_the_client_fails_otherwise_then_that_is_not_taken_for_an_answer() {
+  void an_unexpected_client_error_during_network_setup_propagates() {
     errorForZeroThreads = 2022;
     assertThatExceptionOfType(FDBException.class).isThrownBy(() -> apply(FdbNetwork.DEFAULT, false));
   }
 
   @Test
-  void when_a_store_starts_the_network_for_a_tls_cluster_without_tls_then_it_warns_that_later_is_too_late() {
+  void connecting_to_a_tls_cluster_without_tls_settings_logs_a_warning() {
     apply(FdbNetwork.DEFAULT, true);
     assertThat(warnings).singleElement().asString().contains("ignores one that is set later", "FdbNetwork.withTls");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"FDB_TLS_CA_FILE", "FDB_NETWORK_OPTION_TLS_CA_PATH", "FDB_TLS_VERIFY_PEERS"})
-  void when_the_environment_configures_tls_then_there_is_no_warning(String variable) {
+  void tls_settings_from_the_environment_suppress_the_warning(String variable) {
     environment = Map.of(variable, "some");
     apply(FdbNetwork.DEFAULT, true);
     assertThat(warnings).isEmpty();
   }
 
   @Test
-  void when_tls_names_no_authorities_then_there_is_a_warning() {
+  void tls_settings_without_a_certificate_authority_log_a_warning() {
     apply(FdbNetwork.DEFAULT
         .withTls(new FdbNetwork.Tls(SOME, SOME, Optional.empty(), Optional.empty(), Optional.empty())), true);
     assertThat(warnings).singleElement().asString().contains("no certificate authorities");
@@ -132,7 +132,8 @@ class NetworkSetupTest {
 
   @ParameterizedTest
   @CsvSource({"a:b@127.0.0.1:4500:tls, true", "a:tls@127.0.0.1:4500, false", "a:b@127.0.0.1:4500 # was :tls, false"})
-  void when_a_coordinator_ends_with_tls_then_the_cluster_uses_it(String line, boolean tls, @TempDir Path directory)
+  void tls_is_detected_from_the_coordinator_suffix_in_the_cluster_file(
+      String line, boolean tls, @TempDir Path directory)
       throws IOException {
     assertThat(ClusterFile.usesTls(Files.writeString(directory.resolve("fdb.cluster"), line))).isEqualTo(tls);
   }

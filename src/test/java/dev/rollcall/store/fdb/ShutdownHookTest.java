@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** When the client stops as the process ends, in a time that passes only here, and what its stores do then. */
+/** Tests, in virtual time, when the client stops during JVM shutdown and how its stores behave afterwards. */
 class ShutdownHookTest {
   private final FakeDatabase database = new FakeDatabase();
   private final Connection connection = database.connection;
@@ -37,7 +37,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void when_a_store_is_closed_before_the_process_ends_then_the_client_goes_on() {
+  void closing_the_last_store_does_not_stop_the_client_before_shutdown() {
     close();
     assertThat(stops).isEmpty();
     hook.run();
@@ -45,7 +45,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void when_a_member_runs_then_the_client_stops_with_its_store_and_nothing_waits() {
+  void with_a_busy_store_the_hook_returns_and_the_client_stops_when_the_store_closes() {
     CompletableFuture<Void> watch = connection.await(new CompletableFuture<>());
     hook.run();
     assertThat(stops).isEmpty();
@@ -56,7 +56,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void when_a_hook_begins_to_use_a_store_then_the_client_goes_on_until_it_is_closed() {
+  void a_store_used_during_shutdown_keeps_the_client_running_until_it_is_closed() {
     events.put(100L, () -> connection.await(CompletableFuture.completedFuture("an answer")));
     hook.run();
     assertThat(stops).isEmpty();
@@ -65,7 +65,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void when_a_store_is_never_closed_but_idle_then_the_client_stops_soon() {
+  void the_client_stops_after_200_ms_if_all_open_stores_are_idle() {
     connection.await(CompletableFuture.completedFuture("an answer"));
     hook.run();
     assertThat(stops).containsExactly(200L);
@@ -73,7 +73,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void when_a_store_on_a_borrowed_database_is_idle_then_the_client_runs_until_it_is_closed() {
+  void an_idle_store_on_a_borrowed_database_keeps_the_client_running_until_it_is_closed() {
     Connection borrowed = new FakeDatabase(Connection::borrowed).connection;
     open.set(0, borrowed);
     hook.run();
@@ -84,7 +84,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void when_the_client_stops_during_a_commit_then_its_outcome_is_unknown_and_no_wait_begins() {
+  void stopping_the_client_makes_a_pending_commit_unknown_and_rejects_further_calls() {
     database.stopsDuringTheNextCommit();
     try (Transaction transaction = store.begin(); Transaction other = store.begin()) {
       transaction.set(A, ONE);
@@ -97,7 +97,7 @@ class ShutdownHookTest {
   }
 
   @Test
-  void when_the_client_stops_then_watches_say_that_the_store_is_unavailable() {
+  void stopping_the_client_fails_pending_watches_as_unavailable() {
     CompletableFuture<Void> watch = new OpenWatches(Runnable::run).open(connection.await(new CompletableFuture<>()));
     connection.stop();
     assertThat(watch).isCompletedExceptionally();

@@ -12,9 +12,8 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Which keys one transaction's steps read and wrote, by the rules of the SPI, key by key. A conflict range
- * that steps can make begins at one of the steps' keys or right after it, so these points tell any two
- * ranges apart.
+ * A reference model of one transaction's read and write conflicts. It tracks only the test keys and their successors,
+ * which suffices because every generated conflict range begins at one of them.
  */
 final class ConflictModel extends SerialModel {
 

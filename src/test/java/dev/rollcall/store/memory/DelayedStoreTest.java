@@ -24,7 +24,7 @@ import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
-/** Each call takes the round trips that it takes with FoundationDB. */
+/** Tests that each call to a {@link DelayedStore} takes as many round trips as with FoundationDB. */
 class DelayedStoreTest implements SpeculationContract {
   private static final Duration TRIP = Duration.ofMillis(10);
 
@@ -53,7 +53,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_read_version_takes_a_round_trip_and_its_delay_but_a_speculative_transaction_has_one_at_once() {
+  void begin_waits_for_a_read_version_unless_the_transaction_is_speculative() {
     takes(1, () -> store.begin().close());
     latency = new Latency(TRIP, TRIP.multipliedBy(4));
     takes(5, () -> store.begin(TIMEOUT).close());
@@ -61,7 +61,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_read_takes_a_round_trip_unless_the_transaction_knows_the_answer() {
+  void a_read_takes_a_round_trip_unless_it_is_cached() {
     try (Transaction t = store.begin()) {
       takes(1, () -> t.get(A));
       takes(0, () -> t.snapshot().get(A));
@@ -76,7 +76,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_prefetch_takes_one_round_trip_for_all_that_it_names() {
+  void a_prefetch_takes_one_round_trip_for_all_its_reads() {
     commit(shared, t -> List.of(B, C).forEach(key -> t.set(key, ONE)));
     try (Transaction t = store.begin()) {
       takes(1, () -> t.prefetch(reads -> {
@@ -103,7 +103,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_watch_reports_after_half_a_round_trip_and_a_read_version() {
+  void a_watch_fires_after_one_and_a_half_round_trips() {
     CompletableFuture<Void> watch = store.call(t -> t.watch(A));
     commit(shared, t -> t.set(A, ONE));
     timer.sleep(TRIP.toNanos() * 3 / 2 - 1);
@@ -137,7 +137,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_version_is_offered_until_it_is_too_old_and_is_then_renewed_in_one_round_trip() {
+  void the_speculative_read_version_is_reused_until_it_expires_and_then_renewed_in_one_round_trip() {
     read(store, A);
     timer.sleep(StoreLimits.SPECULATION_AGE.minus(TRIP.multipliedBy(3)).toNanos());
     try (Transaction t = store.beginSpeculative(TIMEOUT).orElseThrow()) {
@@ -149,7 +149,7 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_closed_client_and_one_without_latency_keep_no_version() {
+  void a_closed_or_zero_latency_client_retains_no_old_store_version() {
     Store closed = new DelayedStore(shared, () -> latency, timer);
     read(closed, A);
     read(store, A);
@@ -161,14 +161,14 @@ class DelayedStoreTest implements SpeculationContract {
   }
 
   @Test
-  void a_negative_or_endless_delay_is_rejected() {
+  void a_negative_or_excessive_delay_is_rejected() {
     assertThatIllegalArgumentException().isThrownBy(() -> new Latency(Duration.ofNanos(-1), TRIP));
     assertThatIllegalArgumentException().isThrownBy(() -> new Latency(TRIP, Duration.ofDays(2)));
   }
 
   @Nested
   class WithoutLatency extends StoreContract {
-    /** A client does not close its store, but the contract expects that of what it closes. */
+    /** Returns a client that also closes its underlying store, as the contract tests expect. */
     @Override
     public Store newStore() {
       MemoryStore own = new MemoryStore(MemorySnapshot.EMPTY, timer::nanos);

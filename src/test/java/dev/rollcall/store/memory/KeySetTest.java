@@ -9,7 +9,7 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Few entries and many, against a set of numbers. */
+/** Compares both representations of {@link KeySet}, list and tree, with a {@link BitSet}. */
 class KeySetTest {
 
   private static final int POINTS = 200;
@@ -38,7 +38,7 @@ class KeySetTest {
   }
 
   @Property(tries = 200)
-  void itHoldsWhatWasAddedAndNothingElse(@ForAll Random random) {
+  void a_key_set_contains_exactly_the_added_keys_and_ranges(@ForAll Random random) {
     KeySetTest made = random(random);
     assertSame(made);
     assertThat(made.set.isEmpty()).isEqualTo(made.model.isEmpty());
@@ -56,7 +56,7 @@ class KeySetTest {
   }
 
   @Property
-  void twoSetsIntersectIfTheyHaveAKeyInCommon(@ForAll Random random) {
+  void two_sets_intersect_if_they_have_a_key_in_common(@ForAll Random random) {
     KeySetTest one = random(random);
     KeySetTest other = random(random);
     boolean expected = one.model.intersects(other.model);
@@ -65,7 +65,7 @@ class KeySetTest {
   }
 
   @Property(tries = 500)
-  void aRangeIsAddedExceptForWhatAnotherSetHolds(@ForAll Random random) {
+  void a_range_can_be_added_without_the_keys_of_another_set(@ForAll Random random) {
     KeySetTest made = random(random);
     KeySetTest except = random(random);
     int begin = random.nextInt(POINTS);
@@ -82,7 +82,7 @@ class KeySetTest {
   }
 
   @Example
-  void whatIsAddedAgainTakesNoMoreRoom() {
+  void adding_keys_again_does_not_increase_the_size() {
     for (int i = 0; i < 2 * KeySet.FEW; i++) {
       set.add(key(i));
       set.add(key(100 + i), key(102 + i));

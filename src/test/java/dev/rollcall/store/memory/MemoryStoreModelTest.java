@@ -18,7 +18,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** The memory store against plain models: what it reads, and exactly which commits conflict. */
+/** Compares the read results and conflicts of the memory store with reference models. */
 class MemoryStoreModelTest {
 
   @Provide
@@ -34,7 +34,7 @@ class MemoryStoreModelTest {
   }
 
   @Property
-  void transactionsOneByOneReadWhatAPlainSortedMapHolds(@ForAll("transactions") List<List<Step>> transactions) {
+  void serial_transactions_behave_like_a_sorted_map(@ForAll("transactions") List<List<Step>> transactions) {
     SerialModel model = new SerialModel();
     try (MemoryStore store = new MemoryStore()) {
       for (List<Step> steps : transactions) {
@@ -54,7 +54,7 @@ class MemoryStoreModelTest {
   }
 
   @Property
-  void aTransactionConflictsExactlyIfAnotherWroteWhatItLearnt(
+  void a_transaction_conflicts_exactly_if_another_wrote_a_key_that_it_read(
       @ForAll("transactions") List<List<Step>> interleaved, @ForAll Random random) {
     try (MemoryStore store = new MemoryStore(); Transaction seed = store.begin()) {
       SerialModel initial = new SerialModel();

@@ -15,10 +15,10 @@ import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
 import org.junit.jupiter.api.Test;
 
-/** Transactions of two threads, interleaved at each access to what they share: they are as if one came after the other. */
+/** Model-checks with Lincheck that transactions of two threads are serializable under different interleavings. */
 @Param(name = "key", gen = IntGen.class, conf = "0:1")
 public class MemoryStoreSchedulesTest {
-  /** Values that are not shared, or are a transaction's own. */
+  /** Immutable or transaction-local classes, inside which Lincheck need not switch threads. */
   private static final String[] NOT_SHARED = {
       "dev.rollcall.store.Bytes", "dev.rollcall.store.StoreLimits", "dev.rollcall.store.memory.KeySet",
       "dev.rollcall.store.memory.SortedEntries", "dev.rollcall.store.memory.MemoryTransaction"};
@@ -26,7 +26,7 @@ public class MemoryStoreSchedulesTest {
   private final MemoryStore store = new MemoryStore(MemorySnapshot.EMPTY, () -> 0);
 
   @Test
-  void transactionsAreSerializable() {
+  void transactions_are_serializable() {
     new ModelCheckingOptions()
         .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(NOT_SHARED).allMethods().ignore())
         .iterations(20).invocationsPerIteration(200).threads(2).actorsPerThread(2).actorsBefore(0).actorsAfter(1)
@@ -43,7 +43,7 @@ public class MemoryStoreSchedulesTest {
     });
   }
 
-  /** Writes without reading. */
+  /** Increments a key atomically, without a read conflict. */
   @Operation
   public void add(@Param(name = "key") int to) {
     committed(transaction -> {
@@ -82,7 +82,7 @@ public class MemoryStoreSchedulesTest {
     return value == null ? 0 : value.littleEndianLong();
   }
 
-  /** The same on a map, for one thread. */
+  /** The sequential specification: the same operations on a plain map. */
   public static final class OneAfterTheOther {
     private final SortedMap<Integer, Long> all = new TreeMap<>();
 

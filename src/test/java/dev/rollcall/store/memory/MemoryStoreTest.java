@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class MemoryStoreTest extends StoreContract {
 
-  /** Enough for its square to take minutes. */
+  /** A key count at which a quadratic algorithm would take minutes. */
   private static final int MANY = 40_000;
 
   private final AtomicLong nanos = new AtomicLong();
@@ -44,7 +44,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void aSnapshotKeepsWhatTheStoreHeldWhenItWasTaken() {
+  void a_snapshot_is_unaffected_by_later_commits() {
     try (MemoryStore store = new MemoryStore()) {
       commit(store, t -> t.set(A, ONE));
       MemorySnapshot snapshot = store.snapshot();
@@ -59,7 +59,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void aRestoredStoreHoldsTheSnapshotAndRepeatsItsVersionstamps() {
+  void restoring_a_snapshot_resets_both_contents_and_versionstamps() {
     try (MemoryStore store = new MemoryStore()) {
       commit(store, t -> t.set(A, ONE));
       MemorySnapshot snapshot = store.snapshot();
@@ -71,7 +71,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void storesStartedFromOneSnapshotGoTheirOwnWays() {
+  void stores_created_from_the_same_snapshot_are_independent() {
     try (MemoryStore first = new MemoryStore()) {
       commit(first, t -> t.set(A, ONE));
       try (MemoryStore second = new MemoryStore(first.snapshot())) {
@@ -83,7 +83,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void snapshotsAreEqualByContentsHoweverTheyCameAbout() {
+  void snapshots_with_equal_contents_are_equal_regardless_of_history() {
     try (MemoryStore first = new MemoryStore(); MemoryStore second = new MemoryStore()) {
       commit(first, t -> t.set(A, ONE));
       commit(first, t -> t.set(B, ONE));
@@ -101,7 +101,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void restoringFailsOpenTransactionsThatReadAndSparesBlindWrites() {
+  void a_restore_conflicts_with_open_read_write_transactions_but_not_with_blind_writes() {
     try (MemoryStore store = new MemoryStore(); Transaction reader = store.begin(); Transaction blind = store.begin()) {
       reader.get(A);
       reader.set(B, ONE);
@@ -114,7 +114,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void restoringFiresWatchesOfKeysItChanges() {
+  void a_restore_fires_the_watches_of_changed_keys() {
     try (MemoryStore store = new MemoryStore(); Transaction t = store.begin()) {
       MemorySnapshot empty = store.snapshot();
       t.set(A, ONE);
@@ -128,7 +128,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void aTransactionOpenForTooManyCommitsConflictsIfItReadAndWrote() {
+  void a_transaction_open_for_too_many_commits_conflicts_if_it_read_and_wrote() {
     try (MemoryStore store = new MemoryStore(); Transaction old = store.begin(); Transaction blind = store.begin()) {
       old.get(A);
       old.set(B, ONE);
@@ -142,7 +142,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void aTransactionAsOldAsOneMayBeReadsAndCommits() {
+  void a_transaction_exactly_at_the_age_limit_can_read_and_commit() {
     try (Store store = newStore(); Transaction t = store.begin()) {
       nanos.addAndGet(StoreLimits.TRANSACTION_AGE.toNanos());
       assertThat(t.get(A)).isNull();
@@ -152,7 +152,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void aStoreWithoutLimitsTakesAnySize() {
+  void a_store_without_limits_accepts_oversized_keys_and_values() {
     Bytes key = Bytes.of(new byte[StoreLimits.KEY_BYTES + 1]);
     Bytes value = Bytes.of(new byte[StoreLimits.TRANSACTION_BYTES + 1]);
     try (Store store = MemoryStore.withoutLimits()) {
@@ -162,9 +162,9 @@ class MemoryStoreTest extends StoreContract {
     }
   }
 
-  /** What a commit does under the store's lock, all others wait for. */
+  /** A commit holds the store's lock, so a slow one would block all other transactions. */
   @Test
-  void largeTransactionsCostLittleMoreForEachKeyThanSmallOnes() {
+  void large_transactions_do_not_take_quadratic_time() {
     List<Bytes> keys = IntStream.range(0, MANY).mapToObj(i -> Bytes.bigEndian(i * 31L % MANY)).toList();
     try (Store store = MemoryStore.withoutLimits();
         Transaction reader = store.begin();
@@ -191,7 +191,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Test
-  void historyIsDroppedOnceTheTransactionsThatNeedItAreClosed() {
+  void history_is_dropped_once_the_transactions_that_need_it_are_closed() {
     try (MemoryStore store = new MemoryStore()) {
       try (Transaction early = store.begin()) {
         early.get(A);

@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-/** Without faults a scripted store is a store like any other; with them it does as the script says. */
+/** Tests that a scripted store meets the store contract without faults, and injects each scripted fault. */
 class ScriptedStoreTest extends StoreContract {
 
   private final MemoryStore memory = new MemoryStore();
@@ -44,25 +44,25 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Test
-  void aScriptedConflictAppliesNothing() {
+  void a_scripted_conflict_applies_nothing() {
     assertThat(setA(scripted(Fault.CONFLICT))).isEqualTo(CommitOutcome.Conflict.INSTANCE);
     assertThat(read(memory, A)).isNull();
   }
 
   @Test
-  void anUnknownOutcomeCanBeACommit() {
+  void a_commit_can_be_applied_and_reported_as_unknown() {
     assertThat(setA(scripted(Fault.UNKNOWN_COMMITTED))).isEqualTo(CommitOutcome.Unknown.INSTANCE);
     assertThat(read(memory, A)).isEqualTo(ONE);
   }
 
   @Test
-  void anUnknownOutcomeCanBeNoCommit() {
+  void a_commit_can_be_discarded_and_reported_as_unknown() {
     assertThat(setA(scripted(Fault.UNKNOWN_NOT_COMMITTED))).isEqualTo(CommitOutcome.Unknown.INSTANCE);
     assertThat(read(memory, A)).isNull();
   }
 
   @Test
-  void aTrueConflictIsReportedAlsoWhereACommitWouldHaveBeenUnknown() {
+  void a_real_conflict_overrides_a_scripted_unknown_outcome() {
     try (Transaction t = scripted(Fault.UNKNOWN_COMMITTED).begin()) {
       t.get(A);
       t.set(B, ONE);
@@ -72,7 +72,7 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Test
-  void readOnlyTransactionsCommitWhateverOutcomeIsScripted() {
+  void read_only_transactions_commit_whatever_outcome_is_scripted() {
     Store store = scripted(Fault.CONFLICT, Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED);
     for (int i = 0; i < 3; i++) {
       commit(store, t -> t.get(A));
@@ -80,13 +80,13 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Test
-  void anUnavailableStoreIsNotEvenBegun() {
+  void begin_throws_if_the_store_is_unavailable() {
     assertThatThrownBy(scripted(Fault.UNAVAILABLE)::begin).isInstanceOf(StoreUnavailableException.class)
         .hasMessageContaining("call 0 of transaction 0");
   }
 
   @Test
-  void aStoreLostAtACallStaysLostForThatTransactionAndAppliesNothing() {
+  void an_outage_lasts_for_the_rest_of_the_transaction_and_nothing_is_applied() {
     try (Transaction t = scripted(Fault.unavailableAt(3)).begin()) {
       t.set(A, ONE);
       t.get(B);
@@ -100,13 +100,13 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Test
-  void aStoreLostAtTheCommitAppliesNothing() {
+  void an_outage_at_commit_applies_nothing() {
     assertThatThrownBy(() -> setA(scripted(Fault.unavailableAt(2)))).isInstanceOf(StoreUnavailableException.class);
     assertThat(read(memory, A)).isNull();
   }
 
   @Test
-  void faultsFollowTheScriptsOrderAndThenEnd() {
+  void faults_are_injected_in_order_until_the_script_ends() {
     Store store = scripted(Fault.NONE, Fault.CONFLICT);
     assertThat(setA(store)).isInstanceOf(CommitOutcome.Committed.class);
     assertThat(setA(store)).isInstanceOf(CommitOutcome.Conflict.class);
@@ -114,7 +114,7 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Test
-  void aFaultIsCountedWhereItIsMet() {
+  void each_injected_fault_is_counted_once() {
     ScriptedStore store = new ScriptedStore(memory, FaultScript.inOrder(Fault.UNAVAILABLE,
         Fault.unavailableAt(1), Fault.CONFLICT, Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED));
     assertThatThrownBy(() -> setA(store)).isInstanceOf(StoreUnavailableException.class);
@@ -130,7 +130,7 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Test
-  void aFaultThatNothingMeetsIsNotCounted() {
+  void a_fault_that_is_never_triggered_is_not_counted() {
     ScriptedStore store = new ScriptedStore(memory,
         FaultScript.inOrder(Fault.CONFLICT, Fault.unavailableAt(9), Fault.UNKNOWN_COMMITTED));
     commit(store, t -> t.get(A));
@@ -145,7 +145,7 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Test
-  void watchesOfATransactionThatIsNotAppliedAreCancelled() {
+  void watches_of_a_transaction_that_is_not_applied_are_cancelled() {
     try (Transaction t = scripted(Fault.UNKNOWN_NOT_COMMITTED).begin()) {
       CompletableFuture<Void> watch = t.watch(A);
       t.set(B, ONE);

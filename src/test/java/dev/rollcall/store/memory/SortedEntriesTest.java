@@ -13,12 +13,12 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
-/** Many keys, so that nodes split, join and vanish, and there are nodes above nodes. */
+/** Tests the B+ tree with enough keys to split, merge and remove nodes on several levels. */
 class SortedEntriesTest {
 
   private static final int KEYS = 8_000;
 
-  /** More than two levels hold. */
+  /** More entries than a two-level tree can hold. */
   private static final int MANY = 2 * SortedEntries.NODE_MAX * SortedEntries.NODE_MAX;
 
   private static Bytes key(int number) {
@@ -32,13 +32,13 @@ class SortedEntriesTest {
   }
 
   @Property(tries = 10)
-  void randomChangesHoldWhatATreeMapHolds(@ForAll Random random) {
+  void random_updates_give_the_same_contents_as_a_tree_map(@ForAll Random random) {
     SortedEntries entries = SortedEntries.EMPTY;
     TreeMap<Bytes, Bytes> model = new TreeMap<>();
     for (int i = 0; i < 9_000; i++) {
       Bytes key = key(random.nextInt(KEYS));
       int action = random.nextInt(100);
-      // At first there are but few, and later so many that a node cannot name all leaves.
+      // Keep the tree small at first, then grow it until it needs a third level.
       if (action < (i < 2_000 ? 60 : 80)) {
         entries = entries.put(new KeyValue(key, key(i)));
         model.put(key, key(i));
@@ -77,7 +77,7 @@ class SortedEntriesTest {
   }
 
   @Example
-  void earlierVersionsDoNotChange() {
+  void updates_do_not_modify_earlier_versions_of_the_tree() {
     SortedEntries before = SortedEntries.EMPTY.put(new KeyValue(key(1), key(1))).put(new KeyValue(key(2), key(2)));
     before.put(new KeyValue(key(1), key(9)));
     before.remove(key(2));
@@ -86,7 +86,7 @@ class SortedEntriesTest {
   }
 
   @Example
-  void appendingFillsLeavesAndRemovingKeyByKeyJoinsThem() {
+  void appending_fills_leaves_and_removing_keys_merges_them() {
     SortedEntries entries = SortedEntries.EMPTY;
     for (int i = 0; i < MANY; i++) {
       entries = entries.put(new KeyValue(key(i), key(i)));
