@@ -45,7 +45,7 @@ class DeadNodeTest {
   @Test
   void a_live_node_is_not_removed() throws Exception {
     try (ClusterMember member = joined()) {
-      assertThat(DeadNode.remove(store, "orders", N1, CONFIG)).isFalse();
+      assertThat(DeadNode.remove(store, "orders", N1, CONFIG.withFailureTimeout(Duration.ofMinutes(1)))).isFalse();
       assertThat(member.details(N1)).isPresent();
     }
   }

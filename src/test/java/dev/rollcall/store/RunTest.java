@@ -50,7 +50,8 @@ class RunTest {
   @Test
   void persistent_conflicts_are_retried_until_the_deadline() {
     Store hopeless = new ScriptedStore(store, transaction -> Fault.CONFLICT);
-    assertThatThrownBy(() -> new Retries(Duration.ofMillis(20)).call(hopeless, transaction -> {
+    Retries retries = new Retries(Duration.ofMillis(20), () -> Duration.ofMillis(5L * runs).toNanos());
+    assertThatThrownBy(() -> retries.call(hopeless, transaction -> {
       write(transaction);
       return null;
     })).isInstanceOf(ConflictException.class);

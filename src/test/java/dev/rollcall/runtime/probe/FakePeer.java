@@ -56,7 +56,8 @@ final class FakePeer implements AutoCloseable {
   /** Reads the bytes of the next frame without verifying its MAC. */
   static byte[] readFrame(Socket connection) throws IOException, FrameRefusedException {
     DataInputStream in = new DataInputStream(connection.getInputStream());
-    byte[] header = in.readNBytes(FrameCodec.HEADER_BYTES);
+    byte[] header = new byte[FrameCodec.HEADER_BYTES];
+    in.readFully(header);
     byte[] frame = Arrays.copyOf(header, FrameCodec.lengthOf(ByteBuffer.wrap(header)));
     in.readFully(frame, header.length, frame.length - header.length);
     return frame;

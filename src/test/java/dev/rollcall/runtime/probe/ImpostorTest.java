@@ -160,10 +160,17 @@ class ImpostorTest {
 
   @Test
   void a_replayed_answer_is_rejected() throws IOException {
-    TcpProbes a = members.joined(A);
+    ManualClock clock = new ManualClock();
+    ProbeEnvironment real = ProbeEnvironment.real();
+    TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(),
+        new ProbeEnvironment(clock, () -> 0, real.nonces(), real.names()));
     try (FakePeer replayer = replayer()) {
       a.probe(Map.of(B, replayer.address()));
-      awaitUnanswered(a, ProbeRefusal.OTHER_PROBE, 2);
+      awaitAnswer(a, B, true);
+      for (int replays = 1; replays <= 2; replays++) {
+        clock.advance(Members.INTERVAL);
+        awaitUnanswered(a, ProbeRefusal.OTHER_PROBE, replays);
+      }
       awaitAnswer(a, B, false);
       assertThat(a.counters().answered()).isEqualTo(1);
     }

@@ -45,7 +45,7 @@ class OneWayTest {
     b.probe(Map.of(A, closedPort()));
     awaitAnswer(b, A, false);
     awaitAnswer(a, B, false);
-    assertThat(a.counters().unanswered(ProbeRefusal.ONE_WAY)).isGreaterThanOrEqualTo(2);
+    awaitUnanswered(a, ProbeRefusal.ONE_WAY, 2);
     b.probe(Map.of(A, a.address()));
     awaitAnswer(b, A, true);
     awaitAnswer(a, B, true);

@@ -120,7 +120,7 @@ class TcpProbesTest {
       a.probe(Map.of(B, silent.address()));
       awaitAnswer(a, B, false);
       awaitUnanswered(a, ProbeRefusal.TOO_SLOW, 3);
-      assertThat(silent.connections()).isGreaterThanOrEqualTo(3);
+      Await.until("the peer has accepted three connections", () -> silent.connections() >= 3);
     }
   }
 
