@@ -17,6 +17,8 @@
     <Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/>
     <Class name="~dev\.rollcall\.runtime\.(loop|ownership|dispatch|core|view|detect|primary|actors|election|membership|observer)\..*"/>
   </Match>
+  <!-- A wrapper keeps the object that it forwards to. -->
+  <Match><Bug pattern="EI_EXPOSE_REP2"/><Class name="~dev\.rollcall\.store\.forwarding\..*"/></Match>
   <!-- A test shares its stores, members and links with the kit. -->
   <Match><Bug pattern="EI_EXPOSE_REP,EI_EXPOSE_REP2"/><Class name="~dev\.rollcall\.testkit\..*"/></Match>
   <!-- What one transaction has read; its own package adds to it what the transaction writes. -->

@@ -26,9 +26,9 @@ import dev.rollcall.protocol.schema.Suspicion;
 import dev.rollcall.protocol.schema.WritablePlacements;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.store.Bytes;
-import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.FaultScript;
 import dev.rollcall.store.memory.MemorySnapshot;
@@ -438,12 +438,11 @@ class DoctorTest {
     sound();
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.heartbeat(C), new Heartbeat(3, 1).encode()));
     Defect orphan = defects().get(0);
-    Doctor interrupted = new Doctor(new Store() {
+    Doctor interrupted = new Doctor(new ForwardingStore(store) {
       private boolean joined;
 
       @Override
-      public Transaction begin() {
-        Transaction begun = store.begin();
+      protected Transaction wrap(Transaction begun) {
         if (!joined) {
           joined = true;
           StoreFixture.commit(store, transaction -> Registry.writable(transaction, KEYS).putRecord(C,
@@ -451,9 +450,6 @@ class DoctorTest {
         }
         return begun;
       }
-
-      @Override
-      public void close() {}
     }, KEYS.cluster());
     assertThat(interrupted.remove(orphan)).isEqualTo(Removal.CHANGED);
     assertThat(StoreFixture.read(store, KEYS.heartbeat(C))).isNotNull();

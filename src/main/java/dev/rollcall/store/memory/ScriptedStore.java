@@ -2,19 +2,17 @@ package dev.rollcall.store.memory;
 
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
-import dev.rollcall.store.KeyRange;
-import dev.rollcall.store.KeyValue;
-import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jetbrains.lincheck.datastructures.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,49 +74,48 @@ public final class ScriptedStore implements Store {
   }
 
   /** A transaction that counts its calls and injects one scripted fault. */
-  private final class ScriptedTransaction implements Transaction {
+  private final class ScriptedTransaction extends ForwardingTransaction {
 
-    private final Transaction transaction;
     private final Fault fault;
     private final long number;
     private int calls;
-    private boolean writes;
     private boolean isStruck;
 
     ScriptedTransaction(Transaction transaction, Fault fault, long number) {
-      this.transaction = transaction;
+      super(transaction);
       this.fault = fault;
       this.number = number;
     }
 
-    /** Returns the underlying transaction, unless the script makes this call fail. */
-    private Transaction call() {
-      calls++;
-      if (fault.kind() == Fault.Kind.UNAVAILABLE && calls >= fault.call()) {
+    /** Fails the call if the script says so. A prefetch is only a hint, so it does not count as a call. */
+    @Override
+    protected void before(Operation operation) {
+      if (operation != Operation.PREFETCH && ++calls >= fault.call() && fault.kind() == Fault.Kind.UNAVAILABLE) {
         strike();
         throw unavailable(number, calls);
       }
-      return transaction;
     }
 
-    private Transaction write() {
-      Transaction reached = call();
-      writes = true;
-      return reached;
+    /** Counts each key of a batch as a call, so that a fault can interrupt the batch. */
+    @Override
+    protected List<@Nullable Bytes> getAll(ReadView view, List<Bytes> keys) {
+      List<@Nullable Bytes> values = new ArrayList<>(keys.size());
+      keys.forEach(key -> values.add(get(view, key)));
+      return values;
     }
 
     @Override
     public CommitOutcome tryCommit() {
-      Transaction reached = call();
-      if (!writes) {
-        return reached.tryCommit();
+      before(Operation.COMMIT);
+      if (!hasWrites()) {
+        return delegate.tryCommit();
       }
       return switch (fault.kind()) {
-        case NONE, UNAVAILABLE -> reached.tryCommit();
+        case NONE, UNAVAILABLE -> delegate.tryCommit();
         case CONFLICT -> giveUp(CommitOutcome.Conflict.INSTANCE);
         case UNKNOWN_NOT_COMMITTED -> giveUp(CommitOutcome.Unknown.INSTANCE);
         case UNKNOWN_COMMITTED -> {
-          CommitOutcome outcome = reached.tryCommit();
+          CommitOutcome outcome = delegate.tryCommit();
           if (!(outcome instanceof CommitOutcome.Committed)) {
             yield outcome;
           }
@@ -137,103 +134,8 @@ public final class ScriptedStore implements Store {
 
     private CommitOutcome giveUp(CommitOutcome outcome) {
       strike();
-      transaction.close();
+      delegate.close();
       return outcome;
-    }
-
-    @Override
-    public @Nullable Bytes get(Bytes key) {
-      return call().get(key);
-    }
-
-    @Override
-    public List<KeyValue> getRange(KeyRange range, int limit, boolean reverse) {
-      return call().getRange(range, limit, reverse);
-    }
-
-    /** A hint, which does not count as a call. */
-    @Override
-    public void prefetch(Consumer<ReadSet> reads) {
-      transaction.prefetch(reads);
-    }
-
-    /** Only reads through the view call the store, not the creation of the view. */
-    @Override
-    public ReadView snapshot() {
-      ReadView view = transaction.snapshot();
-      return new ReadView() {
-        @Override
-        public @Nullable Bytes get(Bytes key) {
-          call();
-          return view.get(key);
-        }
-
-        @Override
-        public List<KeyValue> getRange(KeyRange range, int limit, boolean reverse) {
-          call();
-          return view.getRange(range, limit, reverse);
-        }
-
-        @Override
-        public void prefetch(Consumer<ReadSet> reads) {
-          view.prefetch(reads);
-        }
-      };
-    }
-
-    @Override
-    public void set(Bytes key, Bytes value) {
-      write().set(key, value);
-    }
-
-    @Override
-    public void clear(Bytes key) {
-      write().clear(key);
-    }
-
-    @Override
-    public void clearRange(KeyRange range) {
-      write().clearRange(range);
-    }
-
-    @Override
-    public void add(Bytes key, long delta) {
-      write().add(key, delta);
-    }
-
-    @Override
-    public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
-      write().setVersionstampedKey(prefix, suffix, value);
-    }
-
-    @Override
-    public void addReadConflict(KeyRange range) {
-      call().addReadConflict(range);
-    }
-
-    @Override
-    public void addReadConflict(Bytes key) {
-      call().addReadConflict(key);
-    }
-
-    @Override
-    public void addWriteConflict(KeyRange range) {
-      write().addWriteConflict(range);
-    }
-
-    @Override
-    public void addWriteConflict(Bytes key) {
-      write().addWriteConflict(key);
-    }
-
-    @Override
-    public CompletableFuture<Void> watch(Bytes key) {
-      return call().watch(key);
-    }
-
-    @Override
-    public void close() {
-      transaction.close();
     }
   }
 }

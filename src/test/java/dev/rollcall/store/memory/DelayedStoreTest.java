@@ -15,10 +15,10 @@ import dev.rollcall.store.StoreContract;
 import dev.rollcall.store.StoreLimits;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Nested;
@@ -173,22 +173,7 @@ class DelayedStoreTest implements SpeculationContract {
     public Store newStore() {
       MemoryStore own = new MemoryStore(MemorySnapshot.EMPTY, timer::nanos);
       Store client = new DelayedStore(own, () -> Latency.NONE, timer);
-      return new Store() {
-        @Override
-        public Transaction begin() {
-          return client.begin();
-        }
-
-        @Override
-        public Transaction begin(Duration timeout) {
-          return client.begin(timeout);
-        }
-
-        @Override
-        public Optional<Transaction> beginSpeculative(Duration timeout) {
-          return client.beginSpeculative(timeout);
-        }
-
+      return new ForwardingStore(client) {
         @Override
         public void close() {
           client.close();
