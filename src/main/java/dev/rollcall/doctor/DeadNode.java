@@ -49,7 +49,7 @@ public final class DeadNode {
     Observation first = removal.poll();
     for (Observation seen = first; seen.record().isPresent(); seen = removal.advance()) {
       if (!seen.record().map(NodeRecord::incarnation).equals(first.record().map(NodeRecord::incarnation))
-          || hasBeaten(first.heartbeat(), seen.heartbeat())) {
+          || hasNewHeartbeat(first.heartbeat(), seen.heartbeat())) {
         return false;
       }
       if (seen.heartbeat().isEmpty() && !seen.isDead()) {
@@ -60,7 +60,7 @@ public final class DeadNode {
     return true;
   }
 
-  private static boolean hasBeaten(Optional<Heartbeat> before, Optional<Heartbeat> now) {
+  private static boolean hasNewHeartbeat(Optional<Heartbeat> before, Optional<Heartbeat> now) {
     return now.isPresent() && !now.equals(before);
   }
 }

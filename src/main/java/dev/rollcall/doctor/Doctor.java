@@ -116,14 +116,14 @@ public final class Doctor {
     if (!defect.removable()) {
       throw new IllegalArgumentException("key '" + defect.path() + "' may be needed, so it is not removed");
     }
-    for (int made = 0; made < ATTEMPTS; made++) {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       try (Transaction transaction = store.begin()) {
         Bytes value = transaction.get(defect.key());
         if (value == null) {
           // The key may also be gone because an earlier attempt with an unknown outcome removed it.
-          return made > 0 ? Removal.REMOVED : Removal.CHANGED;
+          return attempt > 0 ? Removal.REMOVED : Removal.CHANGED;
         }
-        if (!isStill(defect, new EntryCheck(transaction, keys).defects(new KeyValue(defect.key(), value)))) {
+        if (!isStillRemovable(defect, new EntryCheck(transaction, keys).defects(new KeyValue(defect.key(), value)))) {
           return Removal.CHANGED;
         }
         transaction.clear(defect.key());
@@ -134,9 +134,9 @@ public final class Doctor {
     }
     return Removal.CONFLICT;
   }
-  private static boolean isStill(Defect judged, List<Defect> now) {
-    return now.stream().anyMatch(defect -> defect.removable() && defect.key().equals(judged.key())
-        && defect.value().equals(judged.value()));
+  private static boolean isStillRemovable(Defect examined, List<Defect> now) {
+    return now.stream().anyMatch(defect -> defect.removable() && defect.key().equals(examined.key())
+        && defect.value().equals(examined.value()));
   }
 
   /** A read view that caches a batch of keys. Not thread-safe; valid for as long as the underlying view. */

@@ -41,9 +41,9 @@ import java.util.stream.IntStream;
  */
 final class EntryCheck {
   /** The maximum number of actors or elections counted per host. A longer scan might outlast its transaction. */
-  private static final int MOST_COUNTED = 200_000;
+  private static final int MAX_COUNTED = 200_000;
 
-  private static final int COUNTED_AT_ONCE = 10_000;
+  private static final int COUNT_BATCH_SIZE = 10_000;
 
   /** Members scan all keys of these kinds and report malformed ones, so no release can depend on a malformed one. */
   private static final Set<StoredKey.Kind> REMOVABLE_IF_MALFORMED = EnumSet.of(StoredKey.Kind.HEARTBEAT,
@@ -101,16 +101,16 @@ final class EntryCheck {
     if (stored.isEmpty()) {
       return List.of(malformed(entry));
     }
-    Judgement judgement = new Judgement(entry, stored.get());
+    KeyCheck keyCheck = new KeyCheck(entry, stored.get());
     try {
-      judgement.judge();
+      keyCheck.run();
     } catch (DamagedValueException e) {
       // Damage of another entry is reported for its own key. Until it is repaired, this entry cannot be checked.
       if (e.key().equals(entry.key())) {
-        judgement.damaged(e.problem());
+        keyCheck.damaged(e.problem());
       }
     }
-    return judgement.defects;
+    return keyCheck.defects;
   }
 
   private Defect malformed(KeyValue entry) {
@@ -126,11 +126,11 @@ final class EntryCheck {
     KeyRange range = index;
     long count = 0;
     while (true) {
-      List<KeyValue> read = reads.getRange(range, COUNTED_AT_ONCE, false);
+      List<KeyValue> read = reads.getRange(range, COUNT_BATCH_SIZE, false);
       count += read.size();
-      if (read.size() < COUNTED_AT_ONCE) {
+      if (read.size() < COUNT_BATCH_SIZE) {
         return OptionalLong.of(count);
-      } else if (count >= MOST_COUNTED) {
+      } else if (count >= MAX_COUNTED) {
         return OptionalLong.empty();
       }
       range = new KeyRange(read.get(read.size() - 1).key().successor(), range.end());
@@ -138,7 +138,7 @@ final class EntryCheck {
   }
 
   /** The check of one entry, and its findings so far. */
-  private final class Judgement {
+  private final class KeyCheck {
     private final KeyValue entry;
     private final StoredKey key;
     private final Keys keys;
@@ -147,7 +147,7 @@ final class EntryCheck {
     private final String placed;
     private final List<Defect> defects = new ArrayList<>(1);
 
-    Judgement(KeyValue entry, StoredKey key) {
+    KeyCheck(KeyValue entry, StoredKey key) {
       this.entry = entry;
       this.key = key;
       this.keys = key.keys();
@@ -159,7 +159,7 @@ final class EntryCheck {
       return keys.actors().areOfElections();
     }
 
-    private void judge() {
+    private void run() {
       switch (key.kind()) {
         case FORMAT -> registry.format();
         case NODE -> node(registry.existingRecord(key.node()));
@@ -183,20 +183,20 @@ final class EntryCheck {
         case VACANCIES -> vacancies(placements.vacanciesInAll());
         case GROUP_VACANCIES -> {
           placements.vacancies(key.group());
-          isThere(keys.actors().vacancies(), "elections became vacant", Advice.VACANCIES);
+          checkPresent(keys.actors().vacancies(), "elections became vacant", Advice.VACANCIES);
         }
         case JOURNAL -> JournalEntry.of(keys, entry);
       }
     }
 
     private void node(NodeRecord record) {
-      isGiven("its incarnation", record.incarnation());
-      isThere(keys.format(), "there are nodes", Advice.NO_FORMAT);
+      checkAssigned("its incarnation", record.incarnation());
+      checkPresent(keys.format(), "there are nodes", Advice.NO_FORMAT);
       if (record.state().isMember()) {
-        isThere(keys.viewNumber(), "there are members", Advice.above("a view number"));
+        checkPresent(keys.viewNumber(), "there are members", Advice.above("a view number"));
       }
       if (record.state().isAlive()) {
-        isThere(keys.heartbeat(key.node()), key.node() + " is " + record.state().specName(), Advice.HEARTBEAT);
+        checkPresent(keys.heartbeat(key.node()), key.node() + " is " + record.state().specName(), Advice.HEARTBEAT);
       }
     }
 
@@ -206,7 +206,7 @@ final class EntryCheck {
         removable(Kind.ORPHANED, key.node() + " is " + registry.state(key.node()).specName()
             + ", and such nodes send no heartbeats");
       } else if (heartbeat.incarnation() != record.incarnation()) {
-        found(Kind.INCONSISTENT, "it has incarnation " + heartbeat.incarnation() + ", but the record of "
+        report(Kind.INCONSISTENT, "it has incarnation " + heartbeat.incarnation() + ", but the record of "
             + key.node() + " has " + record.incarnation(), Advice.HEARTBEAT);
       }
     }
@@ -233,7 +233,7 @@ final class EntryCheck {
 
     private void view() {
       registry.viewNumber();
-      isThere(keys.primary(), "there was a view", Advice.PRIMARY);
+      checkPresent(keys.primary(), "there was a view", Advice.PRIMARY);
     }
 
     private void change(MembershipChange change) {
@@ -256,22 +256,22 @@ final class EntryCheck {
     private void holder(PrimaryRecord.Holder holder) {
       NodeRecord record = registry.record(holder.node());
       if (record == null || record.state() != NodeState.ACTIVE || record.incarnation() != holder.incarnation()) {
-        found(Kind.INCONSISTENT, "it is held by incarnation " + holder.incarnation() + " of " + holder.node()
+        report(Kind.INCONSISTENT, "it is held by incarnation " + holder.incarnation() + " of " + holder.node()
             + ", which is not Active", Advice.PRIMARY);
       }
     }
 
     private void placedAt(ActorHost host) {
-      isGiven("the incarnation of its host", host.incarnation());
-      isThere(keys.actors().placed(host, key.actor()), key.actor() + " is placed there",
+      checkAssigned("the incarnation of its host", host.incarnation());
+      checkPresent(keys.actors().placed(host, key.actor()), key.actor() + " is placed there",
           isOfElection() ? Advice.INDEX_OF_ELECTIONS : Advice.INDEX);
-      isThere(keys.actors().host(host), placed + " are placed there", Advice.COUNT);
+      checkPresent(keys.actors().host(host), placed + " are placed there", Advice.COUNT);
     }
 
-    private void vacancies(long inAll) {
+    private void vacancies(long total) {
       long sum = placements.vacancies().stream().mapToLong(Long::longValue).sum();
-      if (inAll != sum) {
-        found(Kind.INCONSISTENT, "it counts " + inAll + " vacancies, but the counters of all groups add up to " + sum,
+      if (total != sum) {
+        report(Kind.INCONSISTENT, "it counts " + total + " vacancies, but the counters of all groups add up to " + sum,
             Advice.VACANCIES);
       }
     }
@@ -290,7 +290,7 @@ final class EntryCheck {
     }
 
     private void host(long count) {
-      isGiven("the incarnation of the process", key.host().incarnation());
+      checkAssigned("the incarnation of the process", key.host().incarnation());
       OptionalLong counted = count(keys.actors().placed(key.host()));
       if (counted.isEmpty() || counted.getAsLong() == count) {
         return;
@@ -299,7 +299,7 @@ final class EntryCheck {
         removable(Kind.ORPHANED,
             "it counts " + count + " " + placed + " at a process that is gone, and none is placed there");
       } else {
-        found(Kind.INCONSISTENT,
+        report(Kind.INCONSISTENT,
             "it counts " + count + " " + placed + ", but " + counted.getAsLong() + " are placed there",
             Advice.COUNT);
       }
@@ -313,15 +313,15 @@ final class EntryCheck {
     }
 
     /** Reports an incarnation above the last one assigned, because another process could receive it later. */
-    private void isGiven(String what, long incarnation) {
+    private void checkAssigned(String what, long incarnation) {
       if (incarnation > registry.incarnation()) {
-        found(Kind.INCONSISTENT, what + " is " + incarnation + ", but the last one assigned is "
+        report(Kind.INCONSISTENT, what + " is " + incarnation + ", but the last one assigned is "
             + registry.incarnation() + " (key " + Keys.describe(keys.incarnation()) + ")",
             Advice.above("an incarnation"));
       }
     }
 
-    private void isThere(Bytes needed, String because, String advice) {
+    private void checkPresent(Bytes needed, String because, String advice) {
       if (reads.get(needed) == null) {
         defects.add(new Defect(
             Kind.INCONSISTENT, needed, Optional.empty(), "it is missing, although " + because, advice, false));
@@ -332,7 +332,7 @@ final class EntryCheck {
       if (isRemovableIfDamaged()) {
         removable(Kind.DAMAGED, problem);
       } else {
-        found(Kind.DAMAGED, problem, Advice.ofDamaged(key));
+        report(Kind.DAMAGED, problem, Advice.ofDamaged(key));
       }
     }
 
@@ -353,7 +353,7 @@ final class EntryCheck {
       defects.add(new Defect(kind, entry.key(), Optional.of(entry.value()), problem, Advice.REMOVE, true));
     }
 
-    private void found(Kind kind, String problem, String advice) {
+    private void report(Kind kind, String problem, String advice) {
       defects.add(new Defect(kind, entry.key(), Optional.of(entry.value()), problem, advice, false));
     }
   }

@@ -9,7 +9,7 @@ import java.util.function.DoubleSupplier;
  * Not thread-safe.
  */
 public final class Backoff {
-  private static final int ENOUGH_DOUBLING = 30;
+  private static final int MAX_DOUBLINGS = 30;
 
   private final Duration first;
   private final Duration longest;
@@ -32,7 +32,7 @@ public final class Backoff {
   /** Records a failure and returns the delay before the next attempt. */
   public Duration next() {
     double doubled = first.toNanos() * Math.pow(2, failures);
-    failures = Math.min(failures + 1, ENOUGH_DOUBLING);
+    failures = Math.min(failures + 1, MAX_DOUBLINGS);
     return Duration.ofNanos((long) (Math.min(doubled, (double) longest.toNanos()) * random.getAsDouble()));
   }
 

@@ -74,7 +74,7 @@ public interface Store extends AutoCloseable {
    * @return the result of the work in the transaction that was committed
    */
   default <T extends @Nullable Object> T call(Function<Transaction, T> work) {
-    return new Retries(Retries.LONGEST, System::nanoTime).call(this, work);
+    return new Retries(Retries.TIMEOUT, System::nanoTime).call(this, work);
   }
 
   /**

@@ -68,7 +68,7 @@ class DoctorTest {
    * Writes a healthy cluster: node a is primary and hosts the actors "cart" and "mail", b is Leaving, c is Failed, and
    * the actor "rest" is still placed on a departed node. It includes receipts and an obsolete suspicion.
    */
-  private void sound() {
+  private void writeHealthyCluster() {
     StoreFixture.commit(store, DoctorTest::write);
   }
 
@@ -269,7 +269,7 @@ class DoctorTest {
 
   @Test
   void a_healthy_cluster_has_no_defects() {
-    sound();
+    writeHealthyCluster();
     assertThat(defects()).isEmpty();
     assertThat(doctor.examine().orElseThrow().entries()).isEqualTo(store.snapshot().getRange(KEYS.all()).size());
   }
@@ -277,7 +277,7 @@ class DoctorTest {
   @ParameterizedTest
   @MethodSource("cases")
   void each_defect_is_reported_and_only_unneeded_entries_can_be_removed(Case of) {
-    sound();
+    writeHealthyCluster();
     StoreFixture.commit(store, of.harm);
     Defect defect = defects().get(0);
     assertThat(defects()).as("%s", defects()).filteredOn(d -> !d.path().equals(of.path)).isEmpty();
@@ -300,7 +300,7 @@ class DoctorTest {
 
   @Test
   void an_unassigned_incarnation_is_reported_in_every_entry_that_contains_it() {
-    sound();
+    writeHealthyCluster();
     ActorHost never = new ActorHost(GONE, 9);
     StoreFixture.commit(store, transaction -> {
       WritablePlacements placements = Placements.writable(transaction, KEYS);
@@ -317,7 +317,7 @@ class DoctorTest {
 
   @Test
   void a_damaged_journal_event_is_reported() {
-    sound();
+    writeHealthyCluster();
     Bytes event = store.snapshot().getRange(KEYS.journalRange()).get(0).key();
     StoreFixture.commit(store, transaction -> {
       transaction.set(event, JUNK);
@@ -332,7 +332,7 @@ class DoctorTest {
   /** If a node's record is unreadable, its other entries may still be needed. */
   @Test
   void entries_of_a_node_with_a_damaged_record_are_not_removable() {
-    sound();
+    writeHealthyCluster();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.node(A), JUNK);
       transaction.set(KEYS.heartbeat(A), JUNK);
@@ -347,7 +347,7 @@ class DoctorTest {
 
   @Test
   void a_missing_key_that_several_entries_require_is_reported_once() {
-    sound();
+    writeHealthyCluster();
     StoreFixture.commit(store, transaction -> transaction.clear(KEYS.format()));
     assertThat(defects()).singleElement().extracting(Defect::path).isEqualTo("cluster/orders/format");
   }
@@ -355,14 +355,14 @@ class DoctorTest {
   @Test
   void examining_an_unknown_cluster_returns_no_result() {
     assertThat(doctor.examine()).isEmpty();
-    sound();
+    writeHealthyCluster();
     assertThat(new Doctor(store, "order").examine()).isEmpty();
     assertThat(new Doctor(store, "orders1").examine()).isEmpty();
   }
 
   @Test
   void examining_a_newer_storage_format_is_rejected() {
-    sound();
+    writeHealthyCluster();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(2)));
       transaction.set(ACTORS.placement(CART), JUNK);
@@ -372,7 +372,7 @@ class DoctorTest {
 
   @Test
   void an_examination_does_not_modify_the_store() {
-    sound();
+    writeHealthyCluster();
     MemorySnapshot before = store.snapshot();
     doctor.examine();
     assertThat(store.snapshot()).isSameAs(before);
@@ -381,7 +381,7 @@ class DoctorTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 500})
   void the_findings_do_not_depend_on_the_page_size(int page) {
-    sound();
+    writeHealthyCluster();
     StoreFixture.commit(store, transaction -> {
       transaction.set(KEYS.heartbeat(GONE), JUNK);
       transaction.set(ACTORS.placed(AT_GONE, CART), Bytes.EMPTY);
@@ -396,7 +396,7 @@ class DoctorTest {
   /** Checking 500 entries reads up to 1,500 related keys, so a large cluster would not fit into one transaction. */
   @Test
   void a_large_cluster_is_read_in_many_transactions() {
-    sound();
+    writeHealthyCluster();
     for (int begin = 0; begin < 2_000; begin += 1_000) {
       int from = begin;
       StoreFixture.commit(store, transaction -> {
@@ -418,7 +418,7 @@ class DoctorTest {
 
   @Test
   void an_entry_that_changed_after_the_examination_is_not_removed() {
-    sound();
+    writeHealthyCluster();
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.heartbeat(C), new Heartbeat(3, 1).encode()));
     Defect orphan = defects().get(0);
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.heartbeat(C), new Heartbeat(3, 2).encode()));
@@ -435,7 +435,7 @@ class DoctorTest {
 
   @Test
   void a_removal_rechecks_the_defect_after_a_concurrent_change() {
-    sound();
+    writeHealthyCluster();
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.heartbeat(C), new Heartbeat(3, 1).encode()));
     Defect orphan = defects().get(0);
     Doctor interrupted = new Doctor(new ForwardingStore(store) {

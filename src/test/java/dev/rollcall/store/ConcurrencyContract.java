@@ -37,11 +37,12 @@ public interface ConcurrencyContract extends StoreFixture {
   default void transactions_of_many_threads_are_strictly_serializable(long seed) throws Exception {
     String repeat = Seeds.announce("transactionsOfManyThreads", seed);
     try (Store store = newStore()) {
-      List<List<Attempt>> runs = inParallel(thread -> () -> {
-        List<Attempt> attempts = new ArrayList<>();
+      List<List<RecordedTransaction>> runs = inParallel(thread -> () -> {
+        List<RecordedTransaction> attempts = new ArrayList<>();
         Random random = new Random(seed * 1_000 + thread);
         for (int i = 0; i < TRANSACTIONS; i++) {
-          Attempt attempt = new Attempt("t" + thread + "." + i, store, random, System.nanoTime());
+          RecordedTransaction attempt =
+              new RecordedTransaction("t" + thread + "." + i, store, random, System.nanoTime());
           for (int steps = 1 + random.nextInt(6); steps > 0; steps--) {
             attempt.step();
             // On few processors, transactions rarely interleave unless threads yield.
@@ -53,7 +54,7 @@ public interface ConcurrencyContract extends StoreFixture {
         }
         return attempts;
       });
-      judge(runs.stream().flatMap(List::stream).toList(), repeat);
+      assertSerializable(runs.stream().flatMap(List::stream).toList(), repeat);
     }
   }
 
@@ -63,13 +64,13 @@ public interface ConcurrencyContract extends StoreFixture {
     String repeat = Seeds.announce("interleavedTransactions", seed);
     Random random = new Random(seed);
     try (Store store = newStore()) {
-      List<Attempt> attempts = new ArrayList<>();
-      List<Attempt> open = new ArrayList<>();
+      List<RecordedTransaction> attempts = new ArrayList<>();
+      List<RecordedTransaction> open = new ArrayList<>();
       for (long now = 0; now < 20_000; now++) {
         if (open.size() < 5) {
-          open.add(new Attempt("t" + now, store, random, now));
+          open.add(new RecordedTransaction("t" + now, store, random, now));
         }
-        Attempt attempt = open.get(random.nextInt(open.size()));
+        RecordedTransaction attempt = open.get(random.nextInt(open.size()));
         attempt.step();
         if (random.nextInt(4) == 0) {
           attempt.commit();
@@ -78,13 +79,13 @@ public interface ConcurrencyContract extends StoreFixture {
           attempts.add(attempt);
         }
       }
-      open.forEach(Attempt::giveUp);
-      judge(attempts, repeat);
+      open.forEach(RecordedTransaction::abort);
+      assertSerializable(attempts, repeat);
     }
   }
 
-  private static void judge(List<Attempt> attempts, String repeat) {
-    assertThat(new History(attempts).violation()).as(repeat).isNull();
+  private static void assertSerializable(List<RecordedTransaction> attempts, String repeat) {
+    assertThat(new SerializabilityCheck(attempts).violation()).as(repeat).isNull();
     long conflicts = attempts.stream().filter(a -> a.outcome instanceof CommitOutcome.Conflict).count();
     assertThat(conflicts).as("the workload causes conflicts; %s", repeat).isPositive();
     assertThat(conflicts).as("conflicts; %s", repeat).isLessThan(attempts.size() * 9L / 10);

@@ -30,7 +30,7 @@ public interface LimitsContract extends StoreFixture {
   }
 
   /** Waits until a transaction that began before this call is too old for the store. */
-  default void growOld(Store store) throws InterruptedException {
+  default void expireOpenTransactions(Store store) throws InterruptedException {
     try (Transaction younger = store.begin(LONG)) {
       for (int i = 0;; i++) {
         younger.snapshot().get(Bytes.bigEndian(i));
@@ -59,27 +59,27 @@ public interface LimitsContract extends StoreFixture {
 
   @Test
   default void an_oversized_transaction_is_rejected_and_applies_nothing() {
-    isRefused(t -> repeat(LARGE_VALUES + 1, i -> t.set(Bytes.bigEndian(i), LARGE_VALUE)));
-    isRefused(t -> repeat(LARGE_VALUES + 1, i -> t.setVersionstampedKey(A, Bytes.EMPTY, LARGE_VALUE)));
-    isRefused(t -> repeat(400, i -> t.add(longKey(i), 1)));
-    isRefused(t -> repeat(400, i -> t.clear(longKey(i))));
-    isRefused(t -> repeat(400, i -> t.clearRange(KeyRange.single(longKey(i)))));
+    assertTooLarge(t -> repeat(LARGE_VALUES + 1, i -> t.set(Bytes.bigEndian(i), LARGE_VALUE)));
+    assertTooLarge(t -> repeat(LARGE_VALUES + 1, i -> t.setVersionstampedKey(A, Bytes.EMPTY, LARGE_VALUE)));
+    assertTooLarge(t -> repeat(400, i -> t.add(longKey(i), 1)));
+    assertTooLarge(t -> repeat(400, i -> t.clear(longKey(i))));
+    assertTooLarge(t -> repeat(400, i -> t.clearRange(KeyRange.single(longKey(i)))));
   }
 
   @Test
   default void conflict_ranges_count_towards_the_transaction_size() {
-    isRefused(t -> repeat(600, i -> t.get(longKey(i))));
-    isRefused(t -> repeat(600, i -> t.addReadConflict(KeyRange.single(longKey(i)))));
-    isRefused(t -> repeat(600, i -> t.addWriteConflict(longKey(i))));
+    assertTooLarge(t -> repeat(600, i -> t.get(longKey(i))));
+    assertTooLarge(t -> repeat(600, i -> t.addReadConflict(KeyRange.single(longKey(i)))));
+    assertTooLarge(t -> repeat(600, i -> t.addWriteConflict(longKey(i))));
   }
 
   /** FoundationDB's client adds 44 bytes to each write, and 24 to each conflict range. */
   @Test
   default void the_overhead_of_small_writes_counts_towards_the_transaction_size() {
-    isRefused(t -> repeat(110_000, i -> t.set(Bytes.bigEndian(i), Bytes.EMPTY)));
+    assertTooLarge(t -> repeat(110_000, i -> t.set(Bytes.bigEndian(i), Bytes.EMPTY)));
   }
 
-  private void isRefused(Consumer<Transaction> work) {
+  private void assertTooLarge(Consumer<Transaction> work) {
     try (Store store = newStore(); Transaction t = store.begin(LONG)) {
       t.set(B, ONE);
       work.accept(t);
@@ -146,7 +146,7 @@ public interface LimitsContract extends StoreFixture {
       assertThat(writer.get(A)).isNull();
       writer.set(B, ONE);
       blind.set(C, ONE);
-      growOld(store);
+      expireOpenTransactions(store);
       assertThatThrownBy(() -> reader.get(B)).isInstanceOf(StoreUnavailableException.class);
       assertThatThrownBy(() -> reader.getRange(KeyRange.ALL)).isInstanceOf(StoreUnavailableException.class);
       assertThatThrownBy(() -> reader.snapshot().get(C)).isInstanceOf(StoreUnavailableException.class);

@@ -39,7 +39,7 @@ class StoreLinkTest extends StoreContract {
   }
 
   @Override
-  public void growOld(Store store) {
+  public void expireOpenTransactions(Store store) {
     nanos.addAndGet(StoreLimits.TRANSACTION_AGE.toNanos() + 1);
   }
 

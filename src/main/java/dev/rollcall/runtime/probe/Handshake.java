@@ -16,7 +16,7 @@ record Handshake(NodeId self, String cluster, LongSupplier incarnation, Predicat
     RandomGenerator nonces) {
 
   /** Creates a probe request with a fresh nonce. */
-  ProbeFrame question(NodeId node) {
+  ProbeFrame request(NodeId node) {
     ProbeFrame.Nonce nonce = new ProbeFrame.Nonce(nonces.nextLong(), nonces.nextLong());
     return new ProbeFrame(ProbeFrame.Kind.PROBE, nonce, incarnation.getAsLong(), cluster, self, node);
   }
@@ -37,13 +37,13 @@ record Handshake(NodeId self, String cluster, LongSupplier incarnation, Predicat
   }
 
   /** Validates a peer's answer against the request. Returns false if the peer reports one-way connectivity. */
-  boolean isMutual(ProbeFrame question, byte[] sent) throws FrameRefusedException {
+  boolean isMutual(ProbeFrame request, byte[] sent) throws FrameRefusedException {
     ProbeFrame answer = codec.decode(sent);
     FrameRefusedException.unless(answer.kind() != ProbeFrame.Kind.PROBE, ProbeRefusal.MALFORMED);
     FrameRefusedException.unless(answer.cluster().equals(cluster), ProbeRefusal.OTHER_CLUSTER);
     FrameRefusedException.unless(
-        answer.from().equals(question.to()) && answer.to().equals(self), ProbeRefusal.OTHER_NODE);
-    FrameRefusedException.unless(answer.nonce().equals(question.nonce()), ProbeRefusal.OTHER_PROBE);
+        answer.from().equals(request.to()) && answer.to().equals(self), ProbeRefusal.OTHER_NODE);
+    FrameRefusedException.unless(answer.nonce().equals(request.nonce()), ProbeRefusal.OTHER_PROBE);
     FrameRefusedException.unless(answer.incarnation() > 0, ProbeRefusal.NOT_JOINED);
     return answer.kind() == ProbeFrame.Kind.ANSWER;
   }

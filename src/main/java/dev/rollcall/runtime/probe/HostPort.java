@@ -27,8 +27,8 @@ record HostPort(String host, int port) {
     }
     String host = matcher.group(1) != null ? matcher.group(1) : matcher.group(2);
     HostPort found = new HostPort(host, Integer.parseInt(matcher.group(3)));
-    boolean isOne = found.port <= MAX_PORT && (!found.isBracketed() || found.literal().isPresent());
-    return isOne ? Optional.of(found) : Optional.empty();
+    boolean isValid = found.port <= MAX_PORT && (!found.isBracketed() || found.literal().isPresent());
+    return isValid ? Optional.of(found) : Optional.empty();
   }
 
   static HostPort of(InetSocketAddress address) {

@@ -12,9 +12,9 @@ import java.util.Optional;
  * which must close the probe.
  */
 final class OutboundProbe implements SelectorLoop.Handler {
-  private final ProbeFrame question;
+  private final ProbeFrame request;
   private final Handshake handshake;
-  private final Ended ended;
+  private final ProbeCallback callback;
   private final ByteBuffer toSend;
   private final FrameCodec.Buffer received = new FrameCodec.Buffer();
   private final SocketChannel channel;
@@ -22,7 +22,7 @@ final class OutboundProbe implements SelectorLoop.Handler {
   private boolean connected;
 
   /** Receives the result of a probe. */
-  interface Ended {
+  interface ProbeCallback {
     /** Reports a valid answer; {@code mutual} is false if the peer's own probes of this process go unanswered. */
     void answered(boolean mutual);
 
@@ -34,12 +34,12 @@ final class OutboundProbe implements SelectorLoop.Handler {
    *
    * @throws IOException if no connection can be made
    */
-  OutboundProbe(InetSocketAddress to, ProbeFrame question, Handshake handshake, SelectorLoop loop, Ended ended)
-      throws IOException {
-    this.question = question;
+  OutboundProbe(InetSocketAddress to, ProbeFrame request, Handshake handshake, SelectorLoop loop,
+      ProbeCallback callback) throws IOException {
+    this.request = request;
     this.handshake = handshake;
-    this.ended = ended;
-    this.toSend = ByteBuffer.wrap(handshake.encode(question));
+    this.callback = callback;
+    this.toSend = ByteBuffer.wrap(handshake.encode(request));
     this.channel = SocketChannel.open();
     this.key = loop.register(channel, 0, this);
     try {
@@ -57,13 +57,13 @@ final class OutboundProbe implements SelectorLoop.Handler {
       if (isConnected() && isSent()) {
         Optional<byte[]> answer = received.read(channel);
         if (answer.isPresent()) {
-          ended.answered(handshake.isMutual(question, answer.get()));
+          callback.answered(handshake.isMutual(request, answer.get()));
         }
       }
     } catch (FrameRefusedException e) {
-      ended.unanswered(e.reason());
+      callback.unanswered(e.reason());
     } catch (IOException e) {
-      ended.unanswered(connected ? ProbeRefusal.CUT_OFF : ProbeRefusal.NO_CONNECTION);
+      callback.unanswered(connected ? ProbeRefusal.CUT_OFF : ProbeRefusal.NO_CONNECTION);
     }
   }
 

@@ -45,12 +45,12 @@ final class Peer {
    * Records the result of a probe, and returns whether it is conclusive: {@link Result#ONE_WAY} must occur twice in a
    * row. Must be called by one thread only.
    */
-  boolean ended(Result result) {
-    boolean counts = result != Result.ONE_WAY || latest.equals(Optional.of(Result.ONE_WAY));
-    if (counts) {
+  boolean recordResult(Result result) {
+    boolean isConclusive = result != Result.ONE_WAY || latest.equals(Optional.of(Result.ONE_WAY));
+    if (isConclusive) {
       reached = Optional.of(result == Result.MUTUAL);
     }
     latest = Optional.of(result);
-    return counts;
+    return isConclusive;
   }
 }

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  * @param intervalNanos the maximum delay
  */
 record ProbeSchedule(long intervalNanos, RandomGenerator jitter) {
-  private static final long DRAWN_PART = 4;
+  private static final long JITTER_DIVISOR = 4;
   /** Limits a member to 667 probes a second, which take a tenth of a processor. */
   static final long NANOS_PER_PEER = 2_000_000;
 
@@ -25,11 +25,11 @@ record ProbeSchedule(long intervalNanos, RandomGenerator jitter) {
 
   /** Returns the time between the starts of two probes: a random 75% to 100% of the interval. */
   long pauseNanos() {
-    return intervalNanos - jitter.nextLong(intervalNanos / DRAWN_PART + 1);
+    return intervalNanos - jitter.nextLong(intervalNanos / JITTER_DIVISOR + 1);
   }
 
   /** Returns the delay before confirming a one-way result, which gives the peer time to probe this process again. */
-  long secondPauseNanos() {
+  long recheckPauseNanos() {
     return intervalNanos / 2;
   }
 }

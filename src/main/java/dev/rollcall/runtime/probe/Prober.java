@@ -37,11 +37,11 @@ final class Prober {
   void probe(Collection<Peer> peers) {
     Set<Peer> wanted = Set.copyOf(peers);
     probed.entrySet().removeIf(entry -> {
-      boolean over = !wanted.contains(entry.getKey());
-      if (over) {
+      boolean removed = !wanted.contains(entry.getKey());
+      if (removed) {
         entry.getValue().stop();
       }
-      return over;
+      return removed;
     });
     List<Probing> added = new ArrayList<>();
     for (Peer peer : peers) {
@@ -57,20 +57,20 @@ final class Prober {
 
   /** Restarts probing after a selector loop failure. Results may be stale, so all peers start as unreachable. */
   void restart(Collection<Peer> peers) {
-    peers.forEach(peer -> peer.ended(Peer.Result.UNANSWERED));
+    peers.forEach(peer -> peer.recordResult(Peer.Result.UNANSWERED));
     probed.values().forEach(Probing::stop);
     probed.clear();
     probe(peers);
   }
 
   /** Probes one peer repeatedly until stopped, with one probe at a time. */
-  private final class Probing implements OutboundProbe.Ended {
+  private final class Probing implements OutboundProbe.ProbeCallback {
     private final Peer peer;
     private final PeerAddress address;
     private long begunNanos;
     /** The timer for the current probe's timeout, or for the start of the next probe. */
-    private TimerQueue.@Nullable Due next;
-    private boolean underWay;
+    private TimerQueue.@Nullable ScheduledTask next;
+    private boolean inFlight;
     private @Nullable OutboundProbe connection;
 
     Probing(Peer peer) {
@@ -83,7 +83,7 @@ final class Prober {
     }
 
     void stop() {
-      underWay = false;
+      inFlight = false;
       if (next != null) {
         loop.timers().cancel(next);
       }
@@ -95,12 +95,12 @@ final class Prober {
 
     private void begin() {
       begunNanos = loop.now();
-      underWay = true;
+      inFlight = true;
       next = loop.timers().at(begunNanos + timeoutNanos, () -> unanswered(ProbeRefusal.TOO_SLOW));
       // The lookup runs on a resolver thread, which posts its result back to the selector thread.
       address.beginLookup().ifPresent(host -> resolver.lookUp(host, found -> loop.post(() -> {
         address.found(found);
-        if (underWay && connection == null) {
+        if (inFlight && connection == null) {
           connect();
         }
       })));
@@ -116,7 +116,7 @@ final class Prober {
         return;
       }
       try {
-        connection = new OutboundProbe(to.get(), handshake.question(peer.node()), handshake, loop, this);
+        connection = new OutboundProbe(to.get(), handshake.request(peer.node()), handshake, loop, this);
       } catch (IOException e) {
         unanswered(ProbeRefusal.NO_CONNECTION);
       }
@@ -138,14 +138,14 @@ final class Prober {
     @Override
     public void unanswered(ProbeRefusal reason) {
       counters.countUnanswered(reason);
-      address.doubt();
+      address.markStale();
       end(Peer.Result.UNANSWERED);
     }
 
     private void end(Peer.Result result) {
       stop();
       ProbeSchedule pace = schedule.of(probed.size());
-      long pause = peer.ended(result) ? pace.pauseNanos() : pace.secondPauseNanos();
+      long pause = peer.recordResult(result) ? pace.pauseNanos() : pace.recheckPauseNanos();
       next = loop.timers().at(begunNanos + pause, this::begin);
     }
   }
@@ -193,7 +193,7 @@ final class Prober {
     }
 
     /** Requests a new lookup after an unanswered probe, because the name may have another address now. */
-    void doubt() {
+    void markStale() {
       stale = address.isPresent() && address.get().literal().isEmpty();
     }
   }

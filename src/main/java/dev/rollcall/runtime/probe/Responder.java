@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * oldest connection at the limit, so idle clients cannot lock out peers. Confined to the selector thread.
  */
 final class Responder implements SelectorLoop.Handler {
-  private static final int ACCEPTED_AT_ONCE = 64;
+  private static final int ACCEPT_BATCH_SIZE = 64;
   /** The delay before accepting connections again after {@code accept} has failed. */
   static final long PAUSE_NANOS = 100_000_000;
 
@@ -23,22 +23,22 @@ final class Responder implements SelectorLoop.Handler {
   private final SelectorLoop loop;
   private final ProbeSettings settings;
   private final ProbeCounters counters;
-  private final Acceptance acceptance;
+  private final Acceptor acceptor;
   private final SelectionKey key;
   private final Set<Connection> open = new LinkedHashSet<>();
 
   /** Accepts connections from the server socket; tests substitute an implementation that fails. */
-  interface Acceptance {
+  interface Acceptor {
     /** Returns the next pending connection, or null if there is none. */
     @Nullable
     SocketChannel accept() throws IOException;
   }
 
   /** Registers the server socket with the loop. Connections are accepted once the loop runs. */
-  Responder(Handshake handshake, ServerSocketChannel server, Acceptance acceptance, SelectorLoop loop,
+  Responder(Handshake handshake, ServerSocketChannel server, Acceptor acceptor, SelectorLoop loop,
       ProbeSettings settings, ProbeCounters counters) throws IOException {
     this.handshake = handshake;
-    this.acceptance = acceptance;
+    this.acceptor = acceptor;
     this.loop = loop;
     this.settings = settings;
     this.counters = counters;
@@ -48,10 +48,10 @@ final class Responder implements SelectorLoop.Handler {
   @Override
   public void ready() {
     try {
-      SocketChannel channel = acceptance.accept();
-      for (int lot = 1; channel != null; lot++) {
+      SocketChannel channel = acceptor.accept();
+      for (int accepted = 1; channel != null; accepted++) {
         admit(channel);
-        channel = lot < ACCEPTED_AT_ONCE ? acceptance.accept() : null;
+        channel = accepted < ACCEPT_BATCH_SIZE ? acceptor.accept() : null;
       }
     } catch (IOException e) {
       failed();
@@ -82,7 +82,7 @@ final class Responder implements SelectorLoop.Handler {
     private final SocketChannel channel;
     private final FrameCodec.Buffer received = new FrameCodec.Buffer();
     private final SelectionKey events;
-    private final TimerQueue.Due deadline;
+    private final TimerQueue.ScheduledTask deadline;
     private @Nullable ByteBuffer answer;
 
     Connection(SocketChannel channel) throws IOException {

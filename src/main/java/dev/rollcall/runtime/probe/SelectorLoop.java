@@ -21,7 +21,7 @@ final class SelectorLoop implements AutoCloseable {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /** The delay between recovery attempts after a failure of the loop. */
-  private static final long AFTER_FAILURE_NANOS = 500_000_000;
+  private static final long RECOVERY_DELAY_NANOS = 500_000_000;
 
   private final Selector selector;
   private final LongSupplier clock;
@@ -31,7 +31,7 @@ final class SelectorLoop implements AutoCloseable {
   private final Runnable recover;
   private final FailureLog failures;
   private volatile boolean closing;
-  private volatile boolean over;
+  private volatile boolean stopped;
   private volatile @Nullable Throwable failure;
 
   /** Handles the events of a channel. Its methods do not throw: a handler deals with the errors of its own channel. */
@@ -89,7 +89,7 @@ final class SelectorLoop implements AutoCloseable {
 
   /** Queues a task for the loop's thread, in FIFO order. The task is dropped if the loop has stopped. */
   void post(Runnable task) {
-    if (!over) {
+    if (!stopped) {
       posted.add(task);
       selector.wakeup();
     }
@@ -98,22 +98,22 @@ final class SelectorLoop implements AutoCloseable {
   private void run() {
     try {
       while (!closing) {
-        failure = turn(failure);
+        failure = iterate(failure);
       }
     } finally {
-      over = true;
+      stopped = true;
       release();
     }
   }
 
   /** Runs one loop iteration, after recovering from the previous failure, if any. Returns its own failure, or null. */
-  private @Nullable Throwable turn(@Nullable Throwable before) {
+  private @Nullable Throwable iterate(@Nullable Throwable before) {
     try {
       if (before != null) {
-        LockSupport.parkNanos(AFTER_FAILURE_NANOS);
+        LockSupport.parkNanos(RECOVERY_DELAY_NANOS);
         recover.run();
       }
-      turn();
+      iterate();
       return null;
     } catch (Throwable e) {
       failures.error("probes failed", "; all peers are probed again", e);
@@ -138,7 +138,7 @@ final class SelectorLoop implements AutoCloseable {
     }
   }
 
-  private void turn() throws IOException {
+  private void iterate() throws IOException {
     long nanos = timers.nanosToNext(now());
     if (nanos == 0) {
       selector.selectNow(SelectorLoop::handle);

@@ -22,14 +22,14 @@ final class ClusterFile {
    * @throws IllegalArgumentException if the file cannot be read
    */
   static Optional<Path> find(Optional<Path> named) {
-    Optional<Path> file = named.or(() -> unnamed(System.getenv("FDB_CLUSTER_FILE"), Path.of(""), INSTALLED))
+    Optional<Path> file = named.or(() -> defaultFile(System.getenv("FDB_CLUSTER_FILE"), Path.of(""), INSTALLED))
         .map(found -> found.toAbsolutePath().normalize());
     file.ifPresent(ClusterFile::requireReadable);
     return file;
   }
 
   /** Returns the default cluster file; {@code variable} is the value of {@code FDB_CLUSTER_FILE}. */
-  static Optional<Path> unnamed(@Nullable String variable, Path workingDirectory, Path installed) {
+  static Optional<Path> defaultFile(@Nullable String variable, Path workingDirectory, Path installed) {
     return variable != null
         ? Optional.of(Path.of(variable))
         : Stream.of(workingDirectory.resolve(NAME), installed).filter(Files::exists).findFirst();

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Connection {
   /** FoundationDB's error code {@code broken_promise}: a future will never complete. */
-  private static final int NO_ANSWER = 1100;
+  private static final int BROKEN_PROMISE = 1100;
 
   /**
    * Completes futures directly on the client's network thread, which saves a context switch per reply. This is safe for
@@ -33,7 +33,7 @@ final class Connection {
   private final Database database;
   private final boolean borrowed;
   private final Executor callbacks;
-  private final Set<CompletableFuture<?>> awaited = ConcurrentHashMap.newKeySet();
+  private final Set<CompletableFuture<?>> outstanding = ConcurrentHashMap.newKeySet();
   private volatile boolean used;
   private volatile boolean stopped;
   private int users;
@@ -101,14 +101,14 @@ final class Connection {
 
   /** Registers a future, so that it fails if the client stops before completing it. */
   @SuppressWarnings("CollectionUndefinedEquality") // The set compares futures by identity, which is intended.
-  <T> CompletableFuture<T> await(CompletableFuture<T> answer) {
+  <T> CompletableFuture<T> await(CompletableFuture<T> future) {
     used = true;
-    awaited.add(answer);
-    answer.whenComplete((value, failure) -> awaited.remove(answer));
+    outstanding.add(future);
+    future.whenComplete((value, failure) -> outstanding.remove(future));
     if (stopped) {
-      fail(answer);
+      fail(future);
     }
-    return answer;
+    return future;
   }
 
   /**
@@ -136,15 +136,15 @@ final class Connection {
     }
   }
 
-  private static void fail(CompletableFuture<?> answer) {
-    answer.completeExceptionally(
-        new FDBException("the JVM is shutting down, and FoundationDB's client has stopped", NO_ANSWER));
+  private static void fail(CompletableFuture<?> future) {
+    future.completeExceptionally(
+        new FDBException("the JVM is shutting down, and FoundationDB's client has stopped", BROKEN_PROMISE));
   }
 
   /** Fails all outstanding futures, and any that are registered later. */
   void stop() {
     stopped = true;
-    awaited.forEach(Connection::fail);
+    outstanding.forEach(Connection::fail);
   }
 
   boolean isStopped() {
@@ -158,6 +158,6 @@ final class Connection {
   boolean takeUsed() {
     boolean since = used;
     used = false;
-    return borrowed || since || !awaited.isEmpty();
+    return borrowed || since || !outstanding.isEmpty();
   }
 }

@@ -1,11 +1,11 @@
 package dev.rollcall.store.fdb;
 
-import static dev.rollcall.store.fdb.FdbErrors.Meaning.CALLER;
+import static dev.rollcall.store.fdb.FdbErrors.Meaning.BAD_ARGUMENT;
 import static dev.rollcall.store.fdb.FdbErrors.Meaning.CONFLICT;
-import static dev.rollcall.store.fdb.FdbErrors.Meaning.MAYBE;
-import static dev.rollcall.store.fdb.FdbErrors.Meaning.MAYBE_STILL;
+import static dev.rollcall.store.fdb.FdbErrors.Meaning.IN_FLIGHT;
 import static dev.rollcall.store.fdb.FdbErrors.Meaning.MISUSE;
-import static dev.rollcall.store.fdb.FdbErrors.Meaning.NOTHING;
+import static dev.rollcall.store.fdb.FdbErrors.Meaning.UNAPPLIED;
+import static dev.rollcall.store.fdb.FdbErrors.Meaning.UNKNOWN;
 
 import com.apple.foundationdb.FDBException;
 import dev.rollcall.store.StoreUnavailableException;
@@ -22,64 +22,64 @@ import java.util.concurrent.CompletionException;
 enum FdbErrors {
   // Commit failures that occur in normal operation.
   /** Another transaction wrote something that this transaction read. */
-  NOT_COMMITTED(1020, NOTHING, CONFLICT),
+  NOT_COMMITTED(1020, UNAPPLIED, CONFLICT),
   /** The client has ensured, with a conflicting transaction of its own, that the commit is no longer in flight. */
-  COMMIT_UNKNOWN_RESULT(1021, NOTHING, MAYBE),
+  COMMIT_UNKNOWN_RESULT(1021, UNAPPLIED, UNKNOWN),
   /** Occurs only with the client's idempotency ids, which this store does not use. It means the same as 1021. */
-  COMMIT_UNKNOWN_RESULT_FATAL(1022, NOTHING, MAYBE),
+  COMMIT_UNKNOWN_RESULT_FATAL(1022, UNAPPLIED, UNKNOWN),
 
   // The client abandoned the request, so a commit that it has sent may still arrive.
   /** The timeout of {@code begin} has elapsed. */
-  TRANSACTION_TIMED_OUT(1031, NOTHING, MAYBE_STILL),
+  TRANSACTION_TIMED_OUT(1031, UNAPPLIED, IN_FLIGHT),
   /** An internal operation of the client timed out. */
-  TIMED_OUT(1004, NOTHING, MAYBE_STILL),
+  TIMED_OUT(1004, UNAPPLIED, IN_FLIGHT),
   /** The store or the transaction was closed during the call. */
-  TRANSACTION_CANCELLED(1025, NOTHING, MAYBE_STILL),
+  TRANSACTION_CANCELLED(1025, UNAPPLIED, IN_FLIGHT),
   /** The client cancelled the operation internally. */
-  OPERATION_CANCELLED(1101, NOTHING, MAYBE_STILL),
+  OPERATION_CANCELLED(1101, UNAPPLIED, IN_FLIGHT),
   /** The client switched to another library because the servers were upgraded; the old library had sent the commit. */
-  CLUSTER_VERSION_CHANGED(1039, NOTHING, MAYBE_STILL),
+  CLUSTER_VERSION_CHANGED(1039, UNAPPLIED, IN_FLIGHT),
   /** The request may have been delivered, and the client has not converted this into {@code commit_unknown_result}. */
-  REQUEST_MAYBE_DELIVERED(1030, NOTHING, MAYBE_STILL),
+  REQUEST_MAYBE_DELIVERED(1030, UNAPPLIED, IN_FLIGHT),
 
   // The servers cannot serve this version of the data.
   /** The transaction is older than five seconds, so the servers can neither serve its reads nor check its conflicts. */
-  TRANSACTION_TOO_OLD(1007, NOTHING, CONFLICT),
+  TRANSACTION_TOO_OLD(1007, UNAPPLIED, CONFLICT),
   /** The server is behind the read version; the client has already waited for it. */
-  FUTURE_VERSION(1009, NOTHING, NOTHING),
+  FUTURE_VERSION(1009, UNAPPLIED, UNAPPLIED),
   /** The storage server is behind the read version and does not expect to catch up soon. */
-  PROCESS_BEHIND(1037, NOTHING, NOTHING),
+  PROCESS_BEHIND(1037, UNAPPLIED, UNAPPLIED),
 
   // The servers refuse the transaction and have applied nothing.
   /** An operator, a backup or a restore has locked the database. Trying again is useless until it is unlocked. */
-  DATABASE_LOCKED(1038, NOTHING, NOTHING),
-  COMMIT_PROXY_MEMORY_LIMIT_EXCEEDED(1042, NOTHING, NOTHING),
-  GRV_PROXY_MEMORY_LIMIT_EXCEEDED(1078, NOTHING, NOTHING),
-  BATCH_TRANSACTION_THROTTLED(1051, NOTHING, NOTHING),
-  TAG_THROTTLED(1213, NOTHING, NOTHING),
-  PROXY_TAG_THROTTLED(1223, NOTHING, NOTHING),
-  STORAGE_QUOTA_EXCEEDED(1225, NOTHING, NOTHING),
+  DATABASE_LOCKED(1038, UNAPPLIED, UNAPPLIED),
+  COMMIT_PROXY_MEMORY_LIMIT_EXCEEDED(1042, UNAPPLIED, UNAPPLIED),
+  GRV_PROXY_MEMORY_LIMIT_EXCEEDED(1078, UNAPPLIED, UNAPPLIED),
+  BATCH_TRANSACTION_THROTTLED(1051, UNAPPLIED, UNAPPLIED),
+  TAG_THROTTLED(1213, UNAPPLIED, UNAPPLIED),
+  PROXY_TAG_THROTTLED(1223, UNAPPLIED, UNAPPLIED),
+  STORAGE_QUOTA_EXCEEDED(1225, UNAPPLIED, UNAPPLIED),
   /** A hot shard throttled the transaction. Clients see this from version 7.4; in 7.3 the code is server-internal. */
-  TRANSACTION_THROTTLED_HOT_SHARD(1235, NOTHING, NOTHING),
+  TRANSACTION_THROTTLED_HOT_SHARD(1235, UNAPPLIED, UNAPPLIED),
   /** An operator has locked a key range, for example for a bulk load. Added in FoundationDB 7.4. */
-  TRANSACTION_REJECTED_RANGE_LOCKED(1242, NOTHING, NOTHING),
+  TRANSACTION_REJECTED_RANGE_LOCKED(1242, UNAPPLIED, UNAPPLIED),
 
   // The cluster requires tenants, so it never accepts a transaction of this store.
-  TENANT_NAME_REQUIRED(2130, NOTHING, NOTHING),
-  TENANT_NOT_FOUND(2131, NOTHING, NOTHING),
-  TENANTS_DISABLED(2136, NOTHING, NOTHING),
-  ILLEGAL_TENANT_ACCESS(2138, NOTHING, NOTHING),
-  TENANT_REMOVED(2142, NOTHING, NOTHING),
-  TENANT_LOCKED(2144, NOTHING, NOTHING),
+  TENANT_NAME_REQUIRED(2130, UNAPPLIED, UNAPPLIED),
+  TENANT_NOT_FOUND(2131, UNAPPLIED, UNAPPLIED),
+  TENANTS_DISABLED(2136, UNAPPLIED, UNAPPLIED),
+  ILLEGAL_TENANT_ACCESS(2138, UNAPPLIED, UNAPPLIED),
+  TENANT_REMOVED(2142, UNAPPLIED, UNAPPLIED),
+  TENANT_LOCKED(2144, UNAPPLIED, UNAPPLIED),
 
   // Errors of the caller, thrown as the store interface specifies.
-  KEY_OUTSIDE_LEGAL_RANGE(2004, CALLER, CALLER),
-  INVERTED_RANGE(2005, CALLER, CALLER),
-  RANGE_LIMITS_INVALID(2012, CALLER, CALLER),
+  KEY_OUTSIDE_LEGAL_RANGE(2004, BAD_ARGUMENT, BAD_ARGUMENT),
+  INVERTED_RANGE(2005, BAD_ARGUMENT, BAD_ARGUMENT),
+  RANGE_LIMITS_INVALID(2012, BAD_ARGUMENT, BAD_ARGUMENT),
   /** Writes and conflict ranges together exceed 10 MB. The client refuses this before it sends anything. */
-  TRANSACTION_TOO_LARGE(2101, CALLER, CALLER),
-  KEY_TOO_LARGE(2102, CALLER, CALLER),
-  VALUE_TOO_LARGE(2103, CALLER, CALLER),
+  TRANSACTION_TOO_LARGE(2101, BAD_ARGUMENT, BAD_ARGUMENT),
+  KEY_TOO_LARGE(2102, BAD_ARGUMENT, BAD_ARGUMENT),
+  VALUE_TOO_LARGE(2103, BAD_ARGUMENT, BAD_ARGUMENT),
   /** A read of a range that may contain the transaction's own versionstamped key. */
   ACCESSED_UNREADABLE(1036, MISUSE, MISUSE),
   USED_DURING_COMMIT(2017, MISUSE, MISUSE);
@@ -87,15 +87,15 @@ enum FdbErrors {
   /** The meaning of a failed call for the transaction. */
   enum Meaning {
     /** Nothing was applied, and a new transaction may succeed. */
-    NOTHING,
+    UNAPPLIED,
     /** Nothing was applied, because of another transaction. */
     CONFLICT,
     /** The transaction may or may not have been applied, and the commit is no longer in flight. */
-    MAYBE,
+    UNKNOWN,
     /** The transaction may or may not have been applied, and the commit may still arrive later. */
-    MAYBE_STILL,
+    IN_FLIGHT,
     /** Nothing was or will be applied: an argument is wrong. */
-    CALLER,
+    BAD_ARGUMENT,
     /** Nothing was or will be applied: the call is not allowed here. */
     MISUSE
   }
@@ -124,12 +124,12 @@ enum FdbErrors {
 
   static Meaning duringRead(int code) {
     FdbErrors listed = BY_CODE.get(code);
-    return listed == null ? NOTHING : listed.duringRead;
+    return listed == null ? UNAPPLIED : listed.duringRead;
   }
 
   static Meaning duringCommit(int code) {
     FdbErrors listed = BY_CODE.get(code);
-    return listed == null ? MAYBE_STILL : listed.duringCommit;
+    return listed == null ? IN_FLIGHT : listed.duringCommit;
   }
 
   /** Translates an error that occurred before the commit; {@code call} describes the operation for the message. */
@@ -139,11 +139,11 @@ enum FdbErrors {
 
   /** Wraps a FoundationDB error in the exception type that the store interface specifies. */
   static RuntimeException exception(Meaning meaning, FDBException error, String call) {
-    String told = call + ": FoundationDB: " + error.getMessage() + " (" + error.getCode() + ")";
+    String message = call + ": FoundationDB: " + error.getMessage() + " (" + error.getCode() + ")";
     return switch (meaning) {
-      case CALLER -> new IllegalArgumentException(told, error);
-      case MISUSE -> new IllegalStateException(told, error);
-      default -> new StoreUnavailableException(told, error);
+      case BAD_ARGUMENT -> new IllegalArgumentException(message, error);
+      case MISUSE -> new IllegalStateException(message, error);
+      default -> new StoreUnavailableException(message, error);
     };
   }
 

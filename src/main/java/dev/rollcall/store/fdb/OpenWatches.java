@@ -22,34 +22,35 @@ final class OpenWatches {
   /** Wraps a FoundationDB watch in a future that follows the contract of the store interface. */
   @SuppressWarnings("CollectionUndefinedEquality") // The set compares futures by identity, which is intended.
   CompletableFuture<Void> open(CompletableFuture<Void> watch) {
-    CompletableFuture<Void> shown = new CompletableFuture<>();
-    pending.add(shown);
-    shown.whenComplete((fired, failed) -> {
-      pending.remove(shown);
+    CompletableFuture<Void> result = new CompletableFuture<>();
+    pending.add(result);
+    result.whenComplete((fired, failed) -> {
+      pending.remove(result);
       watch.cancel(true);
     });
     watch.whenCompleteAsync((fired, failed) -> {
       if (failed == null) {
-        shown.complete(null);
+        result.complete(null);
       } else {
         Throwable cause = failed.getCause();
-        shown.completeExceptionally(told(failed instanceof CompletionException && cause != null ? cause : failed));
+        result.completeExceptionally(
+            translate(failed instanceof CompletionException && cause != null ? cause : failed));
       }
     }, executor);
-    return shown;
+    return result;
   }
 
   /** Translates a watch failure: a cancellation if its transaction ended, else an error such as too many watches. */
-  private static Throwable told(Throwable failed) {
+  private static Throwable translate(Throwable failed) {
     if (!(failed instanceof FDBException error)) {
       return failed;
     }
     FdbErrors.Meaning meaning = FdbErrors.duringCommit(error.getCode());
-    boolean endedWithIt = meaning == FdbErrors.Meaning.CONFLICT || meaning == FdbErrors.Meaning.MAYBE
+    boolean transactionEnded = meaning == FdbErrors.Meaning.CONFLICT || meaning == FdbErrors.Meaning.UNKNOWN
         || error.getCode() == FdbErrors.TRANSACTION_CANCELLED.code()
         || error.getCode() == FdbErrors.OPERATION_CANCELLED.code()
         || error.getCode() == FdbErrors.TRANSACTION_TIMED_OUT.code();
-    return endedWithIt ? new CancellationException(error.getMessage()) : FdbErrors.ofRead(error, "watch");
+    return transactionEnded ? new CancellationException(error.getMessage()) : FdbErrors.ofRead(error, "watch");
   }
 
   void failAll() {

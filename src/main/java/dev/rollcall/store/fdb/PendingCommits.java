@@ -74,7 +74,7 @@ final class PendingCommits {
       connection.await(barrier.commit()).join();
       latest.saw(barrier.getCommittedVersion(), began);
     } catch (CompletionException e) {
-      throw FdbErrors.exception(FdbErrors.Meaning.NOTHING, FdbErrors.cause(e), marksToSettle.isEmpty()
+      throw FdbErrors.exception(FdbErrors.Meaning.UNAPPLIED, FdbErrors.cause(e), marksToSettle.isEmpty()
           ? "getting a recent version" : "settling " + marksToSettle.size() + " commits of unknown outcome");
     }
     pending.removeAll(marksToSettle);

@@ -15,12 +15,12 @@ final class ShutdownHook implements Runnable {
   /** How long all stores must be idle before the client is stopped. */
   private static final Duration QUIET = Duration.ofMillis(200);
   private static final Duration STEP = Duration.ofMillis(10);
-  private static final Duration LONGEST_STOP = Duration.ofSeconds(1);
+  private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
   private final Collection<Connection> connections;
   private final Runnable stop;
   private final Pause pause;
-  private volatile boolean ending;
+  private volatile boolean shuttingDown;
 
   /** Sleeps for a duration; tests substitute virtual time. */
   @FunctionalInterface
@@ -40,18 +40,19 @@ final class ShutdownHook implements Runnable {
 
   /** @throws IllegalStateException if the JVM is already shutting down */
   static ShutdownHook register(Collection<Connection> connections, Runnable stop) {
-    ShutdownHook hook = new ShutdownHook(connections, () -> runBriefly(stop), time -> Thread.sleep(time.toMillis()));
+    ShutdownHook hook =
+        new ShutdownHook(connections, () -> runWithTimeout(stop), time -> Thread.sleep(time.toMillis()));
     Runtime.getRuntime().addShutdownHook(new Thread(hook, "rollcall-fdb-shutdown"));
     return hook;
   }
 
   /** Stops the client with a bounded wait, because stopping waits for callbacks, including the application's. */
-  private static void runBriefly(Runnable stop) {
+  private static void runWithTimeout(Runnable stop) {
     Thread stopper = new Thread(stop, "rollcall-fdb-stop");
     stopper.setDaemon(true);
     stopper.start();
     try {
-      stopper.join(LONGEST_STOP.toMillis());
+      stopper.join(STOP_TIMEOUT.toMillis());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -59,7 +60,7 @@ final class ShutdownHook implements Runnable {
 
   @Override
   public void run() {
-    ending = true;
+    shuttingDown = true;
     connections.forEach(Connection::takeUsed);
     try {
       for (Duration quiet = Duration.ZERO; !connections.isEmpty() && quiet.compareTo(QUIET) < 0; quiet =
@@ -78,7 +79,7 @@ final class ShutdownHook implements Runnable {
 
   /** Stops the client if the process is ending and the closed connection was the last. */
   void closed(Connection connection) {
-    if (ending) {
+    if (shuttingDown) {
       connection.stop();
       if (connections.isEmpty()) {
         stop.run();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class KeySet {
 
   /** The number of entries beyond which the set switches from a list to a tree. */
-  static final int FEW = 16;
+  static final int MAX_LIST_SIZE = 16;
 
   /** The per-range overhead, in bytes, that FoundationDB's client counts towards the transaction size. */
   static final int CONFLICT_OVERHEAD = 24;
@@ -30,10 +30,10 @@ final class KeySet {
   private int size;
 
   /** The tree representation: disjoint ranges, from begin key to end key. Null while the set uses the list. */
-  private @Nullable TreeMap<Bytes, @Nullable Bytes> many;
+  private @Nullable TreeMap<Bytes, @Nullable Bytes> tree;
 
   boolean isEmpty() {
-    return size == 0 && many == null;
+    return size == 0 && tree == null;
   }
 
   void add(Bytes key) {
@@ -47,15 +47,15 @@ final class KeySet {
   }
 
   private void append(Bytes begin, @Nullable Bytes end) {
-    if (many == null && size == FEW) {
-      becomeMany();
+    if (tree == null && size == MAX_LIST_SIZE) {
+      convertToTree();
     }
-    if (many != null) {
-      merge(many, begin, end);
+    if (tree != null) {
+      merge(tree, begin, end);
       return;
     }
     if (size == begins.length) {
-      int capacity = Math.max(FEW / 4, size * 2);
+      int capacity = Math.max(MAX_LIST_SIZE / 4, size * 2);
       begins = Arrays.copyOf(begins, capacity);
       ends = Arrays.copyOf(ends, capacity);
     }
@@ -64,10 +64,10 @@ final class KeySet {
     size++;
   }
 
-  private void becomeMany() {
-    many = new TreeMap<>();
+  private void convertToTree() {
+    tree = new TreeMap<>();
     for (int i = 0; i < size; i++) {
-      merge(many, begins[i], ends[i]);
+      merge(tree, begins[i], ends[i]);
     }
     begins = NONE;
     ends = NONE;
@@ -110,14 +110,14 @@ final class KeySet {
     for (int i = 0; i < size; i++) {
       action.accept(begins[i], ends[i]);
     }
-    if (many != null) {
-      many.forEach(action);
+    if (tree != null) {
+      tree.forEach(action);
     }
   }
 
   boolean contains(Bytes key) {
-    if (many != null) {
-      Map.Entry<Bytes, @Nullable Bytes> range = many.floorEntry(key);
+    if (tree != null) {
+      Map.Entry<Bytes, @Nullable Bytes> range = tree.floorEntry(key);
       return range != null && covers(range.getKey(), range.getValue(), key);
     }
     for (int i = 0; i < size; i++) {
@@ -133,8 +133,8 @@ final class KeySet {
   }
 
   boolean intersects(Bytes begin, Bytes end) {
-    if (many != null) {
-      Map.Entry<Bytes, @Nullable Bytes> range = many.lowerEntry(end);
+    if (tree != null) {
+      Map.Entry<Bytes, @Nullable Bytes> range = tree.lowerEntry(end);
       return range != null && endsAfter(range.getKey(), range.getValue(), begin);
     }
     for (int i = 0; i < size; i++) {
@@ -151,17 +151,17 @@ final class KeySet {
 
   /** Returns whether the sets overlap, by looking up each range of the smaller set in the larger. */
   boolean intersects(KeySet other) {
-    if (many != null && (other.many == null || other.many.size() < many.size())) {
+    if (tree != null && (other.tree == null || other.tree.size() < tree.size())) {
       return other.intersects(this);
     }
     for (int i = 0; i < size; i++) {
-      if (other.meets(begins[i], ends[i])) {
+      if (other.overlaps(begins[i], ends[i])) {
         return true;
       }
     }
-    if (many != null) {
-      for (Map.Entry<Bytes, @Nullable Bytes> range : many.entrySet()) {
-        if (other.meets(range.getKey(), range.getValue())) {
+    if (tree != null) {
+      for (Map.Entry<Bytes, @Nullable Bytes> range : tree.entrySet()) {
+        if (other.overlaps(range.getKey(), range.getValue())) {
           return true;
         }
       }
@@ -169,18 +169,18 @@ final class KeySet {
     return false;
   }
 
-  private boolean meets(Bytes begin, @Nullable Bytes end) {
+  private boolean overlaps(Bytes begin, @Nullable Bytes end) {
     return end == null ? contains(begin) : intersects(begin, end);
   }
 
   /** Returns the size of the ranges as FoundationDB's client counts it, with {@code overhead} bytes per range. */
   long bytes(int overhead) {
-    long bytes = (long) overhead * (many == null ? size : many.size());
+    long bytes = (long) overhead * (tree == null ? size : tree.size());
     for (int i = 0; i < size; i++) {
       bytes += bytes(begins[i], ends[i]);
     }
-    if (many != null) {
-      for (Map.Entry<Bytes, @Nullable Bytes> range : many.entrySet()) {
+    if (tree != null) {
+      for (Map.Entry<Bytes, @Nullable Bytes> range : tree.entrySet()) {
         bytes += bytes(range.getKey(), range.getValue());
       }
     }
@@ -195,14 +195,14 @@ final class KeySet {
   void addExcept(Bytes begin, Bytes end, KeySet except) {
     Bytes from = begin;
     if (except.size > 0) {
-      except.becomeMany();
+      except.convertToTree();
     }
-    if (except.many != null) {
-      Map.Entry<Bytes, @Nullable Bytes> before = except.many.floorEntry(begin);
+    if (except.tree != null) {
+      Map.Entry<Bytes, @Nullable Bytes> before = except.tree.floorEntry(begin);
       if (before != null) {
         from = max(from, end(before));
       }
-      for (Map.Entry<Bytes, @Nullable Bytes> hole : except.many.subMap(begin, false, end, false).entrySet()) {
+      for (Map.Entry<Bytes, @Nullable Bytes> hole : except.tree.subMap(begin, false, end, false).entrySet()) {
         add(from, hole.getKey());
         from = end(hole);
       }

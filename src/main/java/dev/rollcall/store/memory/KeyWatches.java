@@ -24,15 +24,15 @@ final class KeyWatches {
 
   /** The watches of one key. Completed ones are removed whenever the list has doubled. */
   private static final class OfKey {
-    private static final int FEW = 8;
+    private static final int MIN_SWEEP_SIZE = 8;
 
     private final List<Watch> watches = new ArrayList<>(1);
-    private int sweepAt = FEW;
+    private int sweepAt = MIN_SWEEP_SIZE;
 
     void add(Watch watch) {
       if (watches.size() >= sweepAt) {
         watches.removeIf(w -> w.future().isDone());
-        sweepAt = Math.max(FEW, 2 * watches.size());
+        sweepAt = Math.max(MIN_SWEEP_SIZE, 2 * watches.size());
       }
       watches.add(watch);
     }

@@ -29,19 +29,19 @@ final class MemoryTransaction implements Transaction {
   final KeySet writes = new KeySet();
   List<KeyWatches.Watch> watches = List.of();
 
-  private static final long MOST_NANOS = StoreLimits.TRANSACTION_AGE.toNanos();
+  private static final long MAX_AGE_NANOS = StoreLimits.TRANSACTION_AGE.toNanos();
 
   private final MemoryStore store;
   private final List<Mutation> mutations = new ArrayList<>(4);
 
   /** The keys that this transaction has set or cleared. Their values are its own, so reading them adds no conflict. */
-  private final KeySet known = new KeySet();
+  private final KeySet overwritten = new KeySet();
 
   private List<StampedWrite> stamped = List.of();
   private final KeySet unreadable = new KeySet();
   private SortedEntries view;
-  private long atMostWritten;
-  private boolean spoiled;
+  private long writtenUpperBound;
+  private boolean accessedUnreadable;
   private boolean done;
 
   private record StampedWrite(Bytes prefix, Bytes suffix, Bytes value) {
@@ -73,7 +73,7 @@ final class MemoryTransaction implements Transaction {
   public List<KeyValue> getRange(KeyRange range, int limit, boolean reverse) {
     List<KeyValue> entries = read(range, limit, reverse);
     KeyRange covered = covered(range, entries, limit, reverse);
-    reads.addExcept(covered.begin(), covered.end(), known);
+    reads.addExcept(covered.begin(), covered.end(), overwritten);
     return entries;
   }
 
@@ -97,7 +97,7 @@ final class MemoryTransaction implements Transaction {
     checkKey(key);
     checkAge();
     if (unreadable.contains(key)) {
-      spoiled = true;
+      accessedUnreadable = true;
       throw new IllegalStateException(
           "key '" + key + "' may equal a key that this transaction versionstamps at its commit");
     }
@@ -113,7 +113,7 @@ final class MemoryTransaction implements Transaction {
     List<KeyValue> entries = view.range(range, limit, reverse);
     KeyRange covered = covered(range, entries, limit, reverse);
     if (unreadable.intersects(covered.begin(), covered.end())) {
-      spoiled = true;
+      accessedUnreadable = true;
       throw new IllegalStateException("keys from '" + covered.begin() + "' to '" + covered.end()
           + "' may include a key that this transaction versionstamps at its commit");
     }
@@ -134,7 +134,7 @@ final class MemoryTransaction implements Transaction {
     checkValue(key, value);
     mutate(new Mutation.Put(new KeyValue(key, value)));
     writes.add(key);
-    known.add(key);
+    overwritten.add(key);
   }
 
   @Override
@@ -142,7 +142,7 @@ final class MemoryTransaction implements Transaction {
     checkKey(key);
     mutate(new Mutation.Clear(key, null));
     writes.add(key);
-    known.add(key);
+    overwritten.add(key);
   }
 
   @Override
@@ -153,7 +153,7 @@ final class MemoryTransaction implements Transaction {
     }
     mutate(new Mutation.Clear(range.begin(), range.end()));
     writes.add(range.begin(), range.end());
-    known.add(range.begin(), range.end());
+    overwritten.add(range.begin(), range.end());
   }
 
   @Override
@@ -165,7 +165,7 @@ final class MemoryTransaction implements Transaction {
 
   private void mutate(Mutation mutation) {
     mutations.add(mutation);
-    atMostWritten += mutation.bytes();
+    writtenUpperBound += mutation.bytes();
     view = mutation.applyTo(view);
   }
 
@@ -183,7 +183,7 @@ final class MemoryTransaction implements Transaction {
     }
     StampedWrite write = new StampedWrite(prefix, suffix, value);
     stamped.add(write);
-    atMostWritten += write.bytes();
+    writtenUpperBound += write.bytes();
     unreadable.add(prefix.concat(new Versionstamp(start.number, 0).toBytes()), prefix.concat(STAMP_END));
   }
 
@@ -194,13 +194,13 @@ final class MemoryTransaction implements Transaction {
   @Override
   public void addReadConflict(KeyRange range) {
     checkRange(range);
-    reads.addExcept(range.begin(), range.end(), known);
+    reads.addExcept(range.begin(), range.end(), overwritten);
   }
 
   @Override
   public void addReadConflict(Bytes key) {
     checkKey(key);
-    if (!known.contains(key)) {
+    if (!overwritten.contains(key)) {
       reads.add(key);
     }
   }
@@ -230,7 +230,7 @@ final class MemoryTransaction implements Transaction {
   @Override
   public CommitOutcome tryCommit() {
     checkUsable();
-    if (spoiled) {
+    if (accessedUnreadable) {
       throw new IllegalStateException("the transaction has read a range that may include its own versionstamped key");
     }
     if (store.isLimited() && !isReadOnly() && isTooLarge()) {
@@ -257,14 +257,14 @@ final class MemoryTransaction implements Transaction {
 
   /** Checks the transaction size limit. Deduplicating writes is slow, so a cheap upper bound is tested first. */
   private boolean isTooLarge() {
-    long most = StoreLimits.TRANSACTION_BYTES - reads.bytes(KeySet.CONFLICT_OVERHEAD)
+    long budget = StoreLimits.TRANSACTION_BYTES - reads.bytes(KeySet.CONFLICT_OVERHEAD)
         - writes.bytes(KeySet.CONFLICT_OVERHEAD);
-    return atMostWritten > most
-        && Mutation.bytes(mutations) + stamped.stream().mapToLong(StampedWrite::bytes).sum() > most;
+    return writtenUpperBound > budget
+        && Mutation.bytes(mutations) + stamped.stream().mapToLong(StampedWrite::bytes).sum() > budget;
   }
 
   boolean isTooOld() {
-    return store.nanoTime() - begunNanos > MOST_NANOS;
+    return store.nanoTime() - begunNanos > MAX_AGE_NANOS;
   }
 
   boolean isReadOnly() {

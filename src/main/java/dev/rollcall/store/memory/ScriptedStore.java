@@ -79,7 +79,7 @@ public final class ScriptedStore implements Store {
     private final Fault fault;
     private final long number;
     private int calls;
-    private boolean isStruck;
+    private boolean isCounted;
 
     ScriptedTransaction(Transaction transaction, Fault fault, long number) {
       super(transaction);
@@ -91,7 +91,7 @@ public final class ScriptedStore implements Store {
     @Override
     protected void before(Operation operation) {
       if (operation != Operation.PREFETCH && ++calls >= fault.call() && fault.kind() == Fault.Kind.UNAVAILABLE) {
-        strike();
+        countFault();
         throw unavailable(number, calls);
       }
     }
@@ -112,28 +112,28 @@ public final class ScriptedStore implements Store {
       }
       return switch (fault.kind()) {
         case NONE, UNAVAILABLE -> delegate.tryCommit();
-        case CONFLICT -> giveUp(CommitOutcome.Conflict.INSTANCE);
-        case UNKNOWN_NOT_COMMITTED -> giveUp(CommitOutcome.Unknown.INSTANCE);
+        case CONFLICT -> abort(CommitOutcome.Conflict.INSTANCE);
+        case UNKNOWN_NOT_COMMITTED -> abort(CommitOutcome.Unknown.INSTANCE);
         case UNKNOWN_COMMITTED -> {
           CommitOutcome outcome = delegate.tryCommit();
           if (!(outcome instanceof CommitOutcome.Committed)) {
             yield outcome;
           }
-          strike();
+          countFault();
           yield CommitOutcome.Unknown.INSTANCE;
         }
       };
     }
 
-    private void strike() {
-      if (!isStruck) {
-        isStruck = true;
+    private void countFault() {
+      if (!isCounted) {
+        isCounted = true;
         struck.incrementAndGet();
       }
     }
 
-    private CommitOutcome giveUp(CommitOutcome outcome) {
-      strike();
+    private CommitOutcome abort(CommitOutcome outcome) {
+      countFault();
       delegate.close();
       return outcome;
     }

@@ -15,16 +15,16 @@ final class FakePeer implements AutoCloseable {
   private static final int BACKLOG = 600;
 
   private final ServerSocket server = new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress());
-  private final List<Socket> taken = new CopyOnWriteArrayList<>();
-  private final Conduct conduct;
+  private final List<Socket> accepted = new CopyOnWriteArrayList<>();
+  private final ConnectionHandler handler;
   private final Thread thread = new Thread(this::run, "fake-peer");
 
-  interface Conduct {
-    void with(Socket connection) throws IOException, FrameRefusedException;
+  interface ConnectionHandler {
+    void handle(Socket connection) throws IOException, FrameRefusedException;
   }
 
-  FakePeer(Conduct conduct) throws IOException {
-    this.conduct = conduct;
+  FakePeer(ConnectionHandler handler) throws IOException {
+    this.handler = handler;
     thread.start();
   }
 
@@ -38,15 +38,15 @@ final class FakePeer implements AutoCloseable {
   }
 
   int connections() {
-    return taken.size();
+    return accepted.size();
   }
 
   private void run() {
     while (!server.isClosed()) {
       try {
         Socket connection = server.accept();
-        taken.add(connection);
-        conduct.with(connection);
+        accepted.add(connection);
+        handler.handle(connection);
       } catch (IOException | FrameRefusedException e) {
         // The server was closed or the prober disconnected; neither affects the next connection.
       }
@@ -66,7 +66,7 @@ final class FakePeer implements AutoCloseable {
   @Override
   public void close() throws IOException {
     server.close();
-    for (Socket connection : taken) {
+    for (Socket connection : accepted) {
       connection.close();
     }
   }

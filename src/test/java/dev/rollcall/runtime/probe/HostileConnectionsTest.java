@@ -34,14 +34,14 @@ class HostileConnectionsTest {
 
   private static byte[] probe() {
     Handshake a = Members.handshake(A, 1);
-    return a.encode(a.question(B));
+    return a.encode(a.request(B));
   }
 
   private void assertDropped(TcpProbes b, ProbeRefusal reason, byte[] sent) throws IOException {
     long before = b.counters().refused(reason);
-    try (Stranger stranger = new Stranger(b)) {
-      stranger.sends(sent);
-      assertThat(stranger.hears()).isEmpty();
+    try (RawClient client = new RawClient(b)) {
+      client.send(sent);
+      assertThat(client.readAll()).isEmpty();
     }
     awaitRefused(b, reason, before + 1);
   }
@@ -59,32 +59,32 @@ class HostileConnectionsTest {
   }
 
   private static void assertAnswered(TcpProbes b) throws IOException {
-    try (Stranger member = new Stranger(b)) {
-      member.sends(PROBE);
-      assertThat(member.hears()).hasSize(PROBE.length);
+    try (RawClient member = new RawClient(b)) {
+      member.send(PROBE);
+      assertThat(member.readAll()).hasSize(PROBE.length);
     }
   }
 
   @Test
   void a_valid_probe_is_answered() throws IOException {
-    assertAnswered(members.joined(B, Members.patient()));
+    assertAnswered(members.joined(B, Members.longTimeouts()));
   }
 
   @Test
   void a_probe_sent_byte_by_byte_and_followed_by_a_half_close_is_answered() throws IOException {
-    TcpProbes b = members.joined(B, Members.patient());
-    try (Stranger member = new Stranger(b)) {
+    TcpProbes b = members.joined(B, Members.longTimeouts());
+    try (RawClient member = new RawClient(b)) {
       for (byte part : PROBE) {
-        member.sends(new byte[] {part});
+        member.send(new byte[] {part});
       }
-      member.sendsNoMore();
-      assertThat(member.hears()).hasSize(PROBE.length);
+      member.shutdownOutput();
+      assertThat(member.readAll()).hasSize(PROBE.length);
     }
   }
 
   @Test
   void a_connection_with_an_invalid_header_is_dropped_before_the_frame_is_complete() throws IOException {
-    TcpProbes b = members.joined(B, Members.patient());
+    TcpProbes b = members.joined(B, Members.longTimeouts());
     assertDropped(b, ProbeRefusal.NO_FRAME, "GET / HTTP/1.1\r\n".getBytes(StandardCharsets.US_ASCII));
     assertDropped(b, ProbeRefusal.OTHER_VERSION, Arrays.copyOf(changed(4, 2), 8));
     assertDropped(b, ProbeRefusal.TOO_LONG, Arrays.copyOf(withLength(FrameCodec.MAX_BYTES + 1), 8));
@@ -97,7 +97,7 @@ class HostileConnectionsTest {
 
   @Test
   void a_frame_with_a_wrong_mac_is_dropped() throws IOException {
-    TcpProbes b = members.joined(B, Members.patient());
+    TcpProbes b = members.joined(B, Members.longTimeouts());
     assertDropped(b, ProbeRefusal.WRONG_MAC, changed(PROBE.length - 1, PROBE[PROBE.length - 1] ^ 1));
     assertDropped(b, ProbeRefusal.WRONG_MAC, changed(5, 2));
     assertDropped(b, ProbeRefusal.WRONG_MAC, Arrays.copyOf(withLength(PROBE.length - 1), PROBE.length - 1));
@@ -106,24 +106,24 @@ class HostileConnectionsTest {
 
   @Test
   void a_frame_with_trailing_bytes_is_dropped() throws IOException {
-    TcpProbes b = members.joined(B, Members.patient());
+    TcpProbes b = members.joined(B, Members.longTimeouts());
     assertDropped(b, ProbeRefusal.MALFORMED, Arrays.copyOf(PROBE, PROBE.length + 1));
     assertDropped(b, ProbeRefusal.MALFORMED, Arrays.copyOf(PROBE, 1 << 16));
   }
 
   @Test
   void an_unsolicited_answer_is_dropped() throws Exception {
-    TcpProbes b = members.joined(B, Members.patient());
+    TcpProbes b = members.joined(B, Members.longTimeouts());
     assertDropped(b, ProbeRefusal.MALFORMED, Members.handshake(B, 1).answer(PROBE));
   }
 
   @Test
   void a_connection_closed_mid_frame_is_counted_as_cut_off() throws IOException {
-    TcpProbes b = members.joined(B, Members.patient());
+    TcpProbes b = members.joined(B, Members.longTimeouts());
     for (int length = 0; length < PROBE.length; length += 7) {
-      try (Stranger stranger = new Stranger(b)) {
-        stranger.sends(Arrays.copyOf(PROBE, length));
-        stranger.hangsUp();
+      try (RawClient client = new RawClient(b)) {
+        client.send(Arrays.copyOf(PROBE, length));
+        client.disconnect();
       }
     }
     awaitRefused(b, ProbeRefusal.CUT_OFF, (PROBE.length + 6) / 7);
@@ -132,30 +132,30 @@ class HostileConnectionsTest {
   @Test
   void a_client_that_sends_too_slowly_is_dropped() throws IOException {
     TcpProbes b = members.joined(B);
-    try (Stranger nothing = new Stranger(b); Stranger half = new Stranger(b)) {
-      half.sends(Arrays.copyOf(PROBE, PROBE.length / 2));
-      assertThat(nothing.hears()).isEmpty();
-      assertThat(half.hears()).isEmpty();
+    try (RawClient nothing = new RawClient(b); RawClient half = new RawClient(b)) {
+      half.send(Arrays.copyOf(PROBE, PROBE.length / 2));
+      assertThat(nothing.readAll()).isEmpty();
+      assertThat(half.readAll()).isEmpty();
     }
     awaitRefused(b, ProbeRefusal.TOO_SLOW, 2);
   }
 
   @Test
   void idle_connections_cannot_lock_out_members() throws IOException {
-    TcpProbes b = members.joined(B, Members.patient().withMaxConnections(4, 50));
+    TcpProbes b = members.joined(B, Members.longTimeouts().withMaxConnections(4, 50));
     TcpProbes a = members.joined(A);
-    List<Stranger> idle = new ArrayList<>();
+    List<RawClient> idle = new ArrayList<>();
     try {
       for (int i = 0; i < 20; i++) {
-        idle.add(new Stranger(b));
+        idle.add(new RawClient(b));
       }
       a.probe(Map.of(B, b.address()));
       awaitAnswer(a, B, true);
       awaitRefused(b, ProbeRefusal.TOO_MANY, 17);
-      assertThat(idle.get(0).hears()).as("the oldest made room").isEmpty();
+      assertThat(idle.get(0).readAll()).as("the oldest made room").isEmpty();
     } finally {
-      for (Stranger stranger : idle) {
-        stranger.close();
+      for (RawClient client : idle) {
+        client.close();
       }
     }
   }
@@ -166,15 +166,15 @@ class HostileConnectionsTest {
     String run = Seeds.announce("garbage", seed);
     Random random = new Random(seed);
     TcpProbes b = members.joined(B, Members.settings().withTimes(Duration.ofSeconds(30), Duration.ofSeconds(10)));
-    int strangers = 300;
-    for (int i = 0; i < strangers; i++) {
-      try (Stranger stranger = new Stranger(b)) {
-        stranger.sends(garbage(random));
-        stranger.sendsNoMore();
-        assertThat(stranger.hears()).as("%s, stranger %d", run, i).isEmpty();
+    int clients = 300;
+    for (int i = 0; i < clients; i++) {
+      try (RawClient client = new RawClient(b)) {
+        client.send(garbage(random));
+        client.shutdownOutput();
+        assertThat(client.readAll()).as("%s, stranger %d", run, i).isEmpty();
       }
     }
-    Await.until("all are counted, " + run, () -> refusals(b) == strangers);
+    Await.until("all are counted, " + run, () -> refusals(b) == clients);
     assertThat(b.counters().accepted()).as(run).isZero();
     assertAnswered(b);
   }

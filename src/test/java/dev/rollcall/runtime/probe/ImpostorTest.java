@@ -6,7 +6,7 @@ import static dev.rollcall.runtime.probe.Members.C;
 import static dev.rollcall.runtime.probe.Members.awaitAnswer;
 import static dev.rollcall.runtime.probe.Members.awaitRefused;
 import static dev.rollcall.runtime.probe.Members.awaitUnanswered;
-import static dev.rollcall.runtime.probe.Members.surroundings;
+import static dev.rollcall.runtime.probe.Members.environment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -64,7 +64,7 @@ class ImpostorTest {
   @Test
   void a_probe_from_another_cluster_with_the_same_secret_is_not_answered() throws IOException {
     TcpProbes a = members.joined(A);
-    TcpProbes b = members.open(B, "invoices", Members.settings(), surroundings(1));
+    TcpProbes b = members.open(B, "invoices", Members.settings(), environment(1));
     b.become(1);
     a.probe(Map.of(B, b.address()));
     awaitAnswer(a, B, false);
@@ -90,7 +90,7 @@ class ImpostorTest {
     });
   }
 
-  private void assertUnbelieved(ProbeRefusal reason, UnaryOperator<ProbeFrame> lie)
+  private void assertRejected(ProbeRefusal reason, UnaryOperator<ProbeFrame> lie)
       throws IOException {
     TcpProbes a = members.joined(A, Members.settings());
     try (FakePeer liar = liar(lie)) {
@@ -103,38 +103,38 @@ class ImpostorTest {
 
   @Test
   void an_answer_from_another_node_is_rejected() throws IOException {
-    assertUnbelieved(ProbeRefusal.OTHER_NODE, probe -> new ProbeFrame(
+    assertRejected(ProbeRefusal.OTHER_NODE, probe -> new ProbeFrame(
         ProbeFrame.Kind.ANSWER, probe.nonce(), 1, probe.cluster(), C, probe.from()));
   }
 
   @Test
   void an_answer_addressed_to_another_node_is_rejected() throws IOException {
-    assertUnbelieved(ProbeRefusal.OTHER_NODE, probe -> new ProbeFrame(
+    assertRejected(ProbeRefusal.OTHER_NODE, probe -> new ProbeFrame(
         ProbeFrame.Kind.ANSWER, probe.nonce(), 1, probe.cluster(), probe.to(), C));
   }
 
   @Test
   void an_answer_from_another_cluster_is_rejected() throws IOException {
-    assertUnbelieved(ProbeRefusal.OTHER_CLUSTER, probe -> new ProbeFrame(
+    assertRejected(ProbeRefusal.OTHER_CLUSTER, probe -> new ProbeFrame(
         ProbeFrame.Kind.ANSWER, probe.nonce(), 1, "invoices", probe.to(), probe.from()));
   }
 
   @Test
   void an_answer_with_the_wrong_nonce_is_rejected() throws IOException {
-    assertUnbelieved(ProbeRefusal.OTHER_PROBE, probe -> new ProbeFrame(ProbeFrame.Kind.ANSWER,
+    assertRejected(ProbeRefusal.OTHER_PROBE, probe -> new ProbeFrame(ProbeFrame.Kind.ANSWER,
         new ProbeFrame.Nonce(probe.nonce().high(), probe.nonce().low() + 1), 1, probe.cluster(), probe.to(),
         probe.from()));
   }
 
   @Test
   void an_answer_from_a_node_that_has_not_joined_is_rejected() throws IOException {
-    assertUnbelieved(ProbeRefusal.NOT_JOINED, probe -> probe.answer(0));
+    assertRejected(ProbeRefusal.NOT_JOINED, probe -> probe.answer(0));
   }
 
   @Test
   void an_echoed_probe_is_not_accepted_as_an_answer() throws IOException {
-    assertUnbelieved(ProbeRefusal.MALFORMED, probe -> probe);
-    assertUnbelieved(ProbeRefusal.MALFORMED, probe -> new ProbeFrame(
+    assertRejected(ProbeRefusal.MALFORMED, probe -> probe);
+    assertRejected(ProbeRefusal.MALFORMED, probe -> new ProbeFrame(
         ProbeFrame.Kind.PROBE, probe.nonce(), 1, probe.cluster(), probe.to(), probe.from()));
   }
 
@@ -179,7 +179,7 @@ class ImpostorTest {
   /** A control test, which shows that replay protection depends on the nonce. */
   @Test
   void a_replayed_answer_is_accepted_if_nonces_repeat() throws IOException {
-    ProbeEnvironment real = surroundings(1);
+    ProbeEnvironment real = environment(1);
     RandomGenerator same = () -> 4;
     TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(),
         new ProbeEnvironment(real.clock(), real.jitter(), same, real.names()));

@@ -55,17 +55,17 @@ class ManyPeersTest {
   @Test
   void simultaneous_probes_from_500_peers_are_all_answered() throws IOException {
     try (Members members = new Members()) {
-      TcpProbes a = members.joined(A, Members.patient().withMaxConnections(PEERS, PEERS));
-      Stranger[] peers = new Stranger[PEERS];
+      TcpProbes a = members.joined(A, Members.longTimeouts().withMaxConnections(PEERS, PEERS));
+      RawClient[] peers = new RawClient[PEERS];
       for (int i = 0; i < PEERS; i++) {
-        peers[i] = new Stranger(a);
+        peers[i] = new RawClient(a);
       }
       for (int i = 0; i < PEERS; i++) {
         Handshake handshake = Members.handshake(peer(i), 1);
-        peers[i].sends(handshake.encode(handshake.question(A)));
+        peers[i].send(handshake.encode(handshake.request(A)));
       }
-      for (Stranger peer : peers) {
-        assertThat(peer.hears()).isNotEmpty();
+      for (RawClient peer : peers) {
+        assertThat(peer.readAll()).isNotEmpty();
         peer.close();
       }
       assertThat(threads("rollcall-orders-a-probes")).isEqualTo(1);

@@ -33,18 +33,18 @@ final class Members implements AutoCloseable {
   }
 
   /** Returns settings with a long interval and timeout, for tests in which no probe may time out. */
-  static ProbeSettings patient() {
+  static ProbeSettings longTimeouts() {
     return settings().withTimes(Duration.ofSeconds(30), Duration.ofSeconds(30));
   }
 
-  static ProbeEnvironment surroundings(long seed) {
+  static ProbeEnvironment environment(long seed) {
     ProbeEnvironment real = ProbeEnvironment.real();
     return new ProbeEnvironment(real.clock(), new SplittableRandom(seed), real.nonces(), real.names());
   }
 
   /** Opens the probes of a node and marks it as joined, so that it answers. */
   TcpProbes joined(NodeId node, ProbeSettings settings) throws IOException {
-    TcpProbes probes = open(node, CLUSTER, settings, surroundings(1));
+    TcpProbes probes = open(node, CLUSTER, settings, environment(1));
     probes.become(1);
     return probes;
   }

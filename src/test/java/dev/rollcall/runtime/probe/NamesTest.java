@@ -32,7 +32,7 @@ class NamesTest {
     members.close();
   }
 
-  private TcpProbes knowing(ProbeEnvironment.Names names) throws IOException {
+  private TcpProbes withResolver(ProbeEnvironment.Names names) throws IOException {
     ProbeEnvironment real = ProbeEnvironment.real();
     return members.open(A, Members.CLUSTER, Members.settings(),
         new ProbeEnvironment(real.clock(), () -> 0, real.nonces(), names));
@@ -43,7 +43,7 @@ class NamesTest {
   }
 
   /** Simulates a DNS lookup that hangs until the test ends. */
-  private InetAddress neverEnds() throws UnknownHostException {
+  private InetAddress hang() throws UnknownHostException {
     try {
       ended.await();
     } catch (InterruptedException e) {
@@ -62,7 +62,7 @@ class NamesTest {
 
   @Test
   void a_peer_with_an_unresolvable_name_is_unreachable() throws IOException {
-    TcpProbes a = knowing(host -> {
+    TcpProbes a = withResolver(host -> {
       throw new UnknownHostException(host);
     });
     a.probe(Map.of(B, "b.example:1", C, "999.1.1.1:1"));
@@ -76,7 +76,7 @@ class NamesTest {
     TcpProbes b = members.joined(B);
     TcpProbes c = members.joined(C);
     NodeId slow = NodeId.of("slow");
-    TcpProbes a = knowing(host -> host.equals("slow.example") ? neverEnds() : InetAddress.getLoopbackAddress());
+    TcpProbes a = withResolver(host -> host.equals("slow.example") ? hang() : InetAddress.getLoopbackAddress());
     a.probe(Map.of(slow, "slow.example:1", B, named("b.example", b), C, c.address()));
     awaitAnswer(a, slow, false);
     awaitAnswer(a, B, true);
@@ -88,7 +88,7 @@ class NamesTest {
   void peers_with_cached_or_literal_addresses_are_probed_while_all_lookups_hang() throws IOException {
     TcpProbes b = members.joined(B);
     TcpProbes c = members.joined(C);
-    TcpProbes a = knowing(host -> host.startsWith("slow") ? neverEnds() : InetAddress.getLoopbackAddress());
+    TcpProbes a = withResolver(host -> host.startsWith("slow") ? hang() : InetAddress.getLoopbackAddress());
     a.probe(Map.of(B, named("b.example", b)));
     awaitAnswer(a, B, true);
     Map<NodeId, String> all = new HashMap<>(Map.of(B, named("b.example", b), C, c.address()));
@@ -117,7 +117,7 @@ class NamesTest {
     AtomicReference<InetAddress> where = new AtomicReference<>(InetAddress.getByName("127.0.0.2"));
     AtomicInteger lookups = new AtomicInteger();
     TcpProbes b = members.joined(B);
-    TcpProbes a = knowing(host -> {
+    TcpProbes a = withResolver(host -> {
       lookups.incrementAndGet();
       return where.get();
     });
@@ -135,7 +135,7 @@ class NamesTest {
   void the_cached_address_is_used_if_a_name_no_longer_resolves() throws IOException {
     AtomicInteger failed = new AtomicInteger();
     TcpProbes b = members.joined(B);
-    TcpProbes a = knowing(host -> {
+    TcpProbes a = withResolver(host -> {
       if (failed.get() > 0) {
         failed.incrementAndGet();
         throw new UnknownHostException(host);
@@ -158,7 +158,7 @@ class NamesTest {
 
   @Test
   void an_unexpected_resolver_exception_counts_as_an_unresolved_name() throws IOException {
-    TcpProbes a = knowing(host -> {
+    TcpProbes a = withResolver(host -> {
       throw new IllegalStateException("a resolver that is broken");
     });
     a.probe(Map.of(B, "b.example:1"));
@@ -169,7 +169,7 @@ class NamesTest {
   void a_lookup_that_throws_an_error_is_retried() throws IOException {
     AtomicInteger lookups = new AtomicInteger();
     TcpProbes b = members.joined(B);
-    TcpProbes a = knowing(host -> {
+    TcpProbes a = withResolver(host -> {
       if (lookups.getAndIncrement() < 2) {
         throw new NoClassDefFoundError("a resolver that is broken");
       }
@@ -181,7 +181,7 @@ class NamesTest {
 
   @Test
   void a_saturated_resolver_reports_a_health_issue_until_it_recovers() {
-    Resolver resolver = new Resolver("names", host -> neverEnds(), System::nanoTime, Duration.ofDays(1));
+    Resolver resolver = new Resolver("names", host -> hang(), System::nanoTime, Duration.ofDays(1));
     CountDownLatch answered = new CountDownLatch(1);
     assertThat(resolver.complaint()).isEmpty();
     while (resolver.complaint().isEmpty()) {

@@ -64,8 +64,8 @@ class OneWayTest {
 
   @Test
   void members_that_probed_each_other_before_joining_become_reachable_after_joining() throws IOException {
-    TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(), Members.surroundings(1));
-    TcpProbes b = members.open(B, Members.CLUSTER, Members.settings(), Members.surroundings(2));
+    TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(), Members.environment(1));
+    TcpProbes b = members.open(B, Members.CLUSTER, Members.settings(), Members.environment(2));
     a.probe(Map.of(B, b.address()));
     b.probe(Map.of(A, a.address()));
     awaitAnswer(a, B, false);

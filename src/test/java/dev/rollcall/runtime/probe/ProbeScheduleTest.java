@@ -43,7 +43,7 @@ class ProbeScheduleTest {
     ProbeSchedule twoSeconds = new ProbeSchedule(2_000_000_000L, () -> 0);
     assertThat(twoSeconds.of(1_000).pauseNanos()).isEqualTo(twoSeconds.pauseNanos());
     assertThat(twoSeconds.of(10_000).pauseNanos()).isEqualTo(10 * twoSeconds.pauseNanos());
-    assertThat(twoSeconds.of(10_000).secondPauseNanos()).isEqualTo(10 * twoSeconds.secondPauseNanos());
+    assertThat(twoSeconds.of(10_000).recheckPauseNanos()).isEqualTo(10 * twoSeconds.recheckPauseNanos());
   }
 
   @ParameterizedTest

@@ -41,7 +41,7 @@ class ProbingMembersTest {
       LinkedProbes linked = LinkedProbes.open(node, SETTINGS);
       probes.put(node, linked);
       members.add(ClusterMember.builder("test", node, store).config(CONFIG).address(linked.address()).probes(linked)
-          .listener(new Troubles(node)).start());
+          .listener(new DisruptionRecorder(node)).start());
       members.get(members.size() - 1).join().get(30, TimeUnit.SECONDS);
     }
     Await.until("all reach each other", () -> members.stream().allMatch(
@@ -87,10 +87,10 @@ class ProbingMembersTest {
   }
 
   /** Records node failures, losses of the primary and lease losses. */
-  private final class Troubles implements MembershipListener {
+  private final class DisruptionRecorder implements MembershipListener {
     private final NodeId node;
 
-    Troubles(NodeId node) {
+    DisruptionRecorder(NodeId node) {
       this.node = node;
     }
 

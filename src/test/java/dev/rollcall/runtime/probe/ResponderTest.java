@@ -34,7 +34,7 @@ class ResponderTest {
     });
   }
 
-  private void triesAgainAfter(Responder.Acceptance failure) throws Exception {
+  private void triesAgainAfter(Responder.Acceptor failure) throws Exception {
     try (ServerSocketChannel server = ServerSocketChannel.open();
         SelectorLoop loop = new SelectorLoop("responder-test", clock, () -> {},
             new FailureLog(NOPLogger.NOP_LOGGER, "node=n1"))) {
@@ -45,25 +45,25 @@ class ResponderTest {
           return failure.accept();
         }
         return server.accept();
-      }, loop, Members.patient(), counters);
+      }, loop, Members.longTimeouts(), counters);
       loop.start();
-      try (Stranger member = new Stranger(HostPort.of((InetSocketAddress) server.getLocalAddress()).toString())) {
+      try (RawClient member = new RawClient(HostPort.of((InetSocketAddress) server.getLocalAddress()).toString())) {
         Handshake a = Members.handshake(A, 1);
-        member.sends(a.encode(a.question(B)));
+        member.send(a.encode(a.request(B)));
         Await.until("the first try has failed", () -> tries.get() == 1);
         for (int turn = 0; turn < 10; turn++) {
-          aTurnPasses(loop);
+          awaitIteration(loop);
         }
         assertThat(tries).hasValue(1);
         clock.advance(Duration.ofNanos(Responder.PAUSE_NANOS));
-        aTurnPasses(loop);
-        assertThat(member.hears()).isNotEmpty();
+        awaitIteration(loop);
+        assertThat(member.readAll()).isNotEmpty();
         Await.until("the answer is counted", () -> counters.accepted() == 1);
       }
     }
   }
 
-  private static void aTurnPasses(SelectorLoop loop) throws InterruptedException {
+  private static void awaitIteration(SelectorLoop loop) throws InterruptedException {
     CountDownLatch passed = new CountDownLatch(1);
     loop.post(passed::countDown);
     passed.await();

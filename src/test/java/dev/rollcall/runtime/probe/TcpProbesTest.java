@@ -57,7 +57,7 @@ class TcpProbesTest {
   @Test
   void a_node_answers_probes_only_while_it_is_joined() throws IOException {
     TcpProbes a = members.joined(A);
-    TcpProbes b = members.open(B, Members.CLUSTER, Members.settings(), Members.surroundings(2));
+    TcpProbes b = members.open(B, Members.CLUSTER, Members.settings(), Members.environment(2));
     a.probe(Map.of(B, b.address()));
     awaitAnswer(a, B, false);
     Members.awaitRefused(b, ProbeRefusal.NOT_JOINED, 1);
@@ -71,14 +71,14 @@ class TcpProbesTest {
 
   @Test
   void a_node_can_send_probes_before_it_joins() throws IOException {
-    TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(), Members.surroundings(2));
+    TcpProbes a = members.open(A, Members.CLUSTER, Members.settings(), Members.environment(2));
     a.probe(Map.of(B, members.joined(B).address()));
     awaitAnswer(a, B, true);
   }
 
   @Test
   void reachability_is_unknown_until_a_probe_has_finished() throws IOException {
-    TcpProbes a = members.joined(A, Members.patient());
+    TcpProbes a = members.joined(A, Members.longTimeouts());
     try (FakePeer silent = FakePeer.silent()) {
       assertThat(a.answered(B)).isEmpty();
       a.probe(Map.of(B, silent.address()));

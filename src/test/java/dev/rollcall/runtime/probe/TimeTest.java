@@ -121,15 +121,15 @@ class TimeTest {
   void sending_single_bytes_does_not_extend_the_connection_timeout() throws IOException {
     TcpProbes b = open(B);
     Handshake a = Members.handshake(A, 1);
-    byte[] probe = a.encode(a.question(B));
-    try (Stranger slow = new Stranger(b); Stranger member = new Stranger(b)) {
-      slow.sends(Arrays.copyOf(probe, 4));
-      member.sends(probe);
-      assertThat(member.hears()).as("connections are taken in their order").isNotEmpty();
+    byte[] probe = a.encode(a.request(B));
+    try (RawClient slow = new RawClient(b); RawClient member = new RawClient(b)) {
+      slow.send(Arrays.copyOf(probe, 4));
+      member.send(probe);
+      assertThat(member.readAll()).as("connections are taken in their order").isNotEmpty();
       clock.advance(TIMEOUT.minus(TICK));
-      slow.sends(Arrays.copyOfRange(probe, 4, 5));
+      slow.send(Arrays.copyOfRange(probe, 4, 5));
       advance(b, TICK, Map.of());
-      assertThat(slow.hears()).isEmpty();
+      assertThat(slow.readAll()).isEmpty();
     }
     awaitRefused(b, ProbeRefusal.TOO_SLOW, 1);
   }
@@ -146,9 +146,9 @@ class TimeTest {
 
   private static void assertAnswered(TcpProbes b) throws IOException {
     Handshake a = Members.handshake(A, 1);
-    try (Stranger member = new Stranger(b)) {
-      member.sends(a.encode(a.question(B)));
-      assertThat(member.hears()).isNotEmpty();
+    try (RawClient member = new RawClient(b)) {
+      member.send(a.encode(a.request(B)));
+      assertThat(member.readAll()).isNotEmpty();
     }
   }
 }

@@ -10,7 +10,7 @@ class TimerQueueTest {
   private final TimerQueue timers = new TimerQueue();
   private final List<String> done = new ArrayList<>();
 
-  private TimerQueue.Due at(long nanos, String name) {
+  private TimerQueue.ScheduledTask at(long nanos, String name) {
     return timers.at(nanos, () -> done.add(name));
   }
 
@@ -30,7 +30,7 @@ class TimerQueueTest {
 
   @Test
   void a_cancelled_task_does_not_run() {
-    TimerQueue.Due due = at(10, "cancelled");
+    TimerQueue.ScheduledTask due = at(10, "cancelled");
     at(10, "done");
     timers.cancel(due);
     timers.cancel(due);

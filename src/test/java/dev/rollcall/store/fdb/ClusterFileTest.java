@@ -25,22 +25,23 @@ class ClusterFileTest {
   @Test
   void the_cluster_file_from_the_environment_takes_precedence() throws IOException {
     Files.createFile(workingDirectory.resolve("fdb.cluster"));
-    assertThat(ClusterFile.unnamed("named.cluster", workingDirectory, installed)).hasValue(Path.of("named.cluster"));
+    assertThat(ClusterFile.defaultFile("named.cluster", workingDirectory, installed))
+        .hasValue(Path.of("named.cluster"));
   }
 
   @Test
   void a_cluster_file_in_the_working_directory_overrides_the_installed_one() throws IOException {
     Path near = Files.createFile(workingDirectory.resolve("fdb.cluster"));
-    assertThat(ClusterFile.unnamed(null, workingDirectory, installed)).hasValue(near);
+    assertThat(ClusterFile.defaultFile(null, workingDirectory, installed)).hasValue(near);
   }
 
   @Test
   void the_installed_cluster_file_is_the_fallback() {
-    assertThat(ClusterFile.unnamed(null, workingDirectory, installed)).hasValue(installed);
+    assertThat(ClusterFile.defaultFile(null, workingDirectory, installed)).hasValue(installed);
   }
 
   @Test
   void the_search_is_left_to_the_client_if_no_cluster_file_exists() {
-    assertThat(ClusterFile.unnamed(null, workingDirectory, etc.resolve("missing"))).isEmpty();
+    assertThat(ClusterFile.defaultFile(null, workingDirectory, etc.resolve("missing"))).isEmpty();
   }
 }

@@ -161,7 +161,8 @@ final class FakeDatabase {
     }
     int code = commits.isEmpty() ? COMMITTED : commits.remove();
     return code == COMMITTED
-        ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(new FDBException("scripted failure", code));
+        ? CompletableFuture.completedFuture(null)
+        : CompletableFuture.failedFuture(new FDBException("scripted failure", code));
   }
 
   @FunctionalInterface

@@ -56,8 +56,8 @@ class FdbClientMissingTest {
       output = child.finish();
     }
     assertThat(output).hasSizeGreaterThanOrEqualTo(3).contains("memory: value");
-    List<String> told = output.stream().filter(line -> line.startsWith("missing: ")).toList();
-    assertThat(told).satisfiesAnyOf(
+    List<String> errors = output.stream().filter(line -> line.startsWith("missing: ")).toList();
+    assertThat(errors).satisfiesAnyOf(
         none -> assertThat(output.subList(1, 3)).containsOnly("opened"),
         both -> assertThat(both).hasSize(2).allSatisfy(line -> assertThat(line)
             .startsWith("missing: FoundationDB's native client cannot be loaded")

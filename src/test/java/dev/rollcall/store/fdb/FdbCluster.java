@@ -37,7 +37,7 @@ public final class FdbCluster implements ExecutionCondition {
   @Retention(RetentionPolicy.RUNTIME)
   @ParameterizedClass
   @MethodSource("dev.rollcall.store.fdb.FdbCluster#places")
-  @ExtendWith(Emptying.class)
+  @ExtendWith(PrefixCleanup.class)
   public @interface OrEmbedded {}
 
   /** The store implementation that a test runs on. */
@@ -51,7 +51,7 @@ public final class FdbCluster implements ExecutionCondition {
   }
 
   /** Clears the key prefixes that a test has used. */
-  public static final class Emptying implements AfterEachCallback {
+  public static final class PrefixCleanup implements AfterEachCallback {
     @Override
     public void afterEach(ExtensionContext context) {
       empty();
@@ -71,7 +71,7 @@ public final class FdbCluster implements ExecutionCondition {
   /** Marks a test class that requires a live FoundationDB cluster. */
   @Target(ElementType.TYPE)
   @Retention(RetentionPolicy.RUNTIME)
-  @ExtendWith({FdbCluster.class, Emptying.class})
+  @ExtendWith({FdbCluster.class, PrefixCleanup.class})
   public @interface Needed {}
 
   /** Skips a test if there is no cluster, and prints the reason because Maven's log omits it. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Checks the error table in {@link FdbErrors} against the native client's error predicates. */
 @FdbCluster.Needed
 class FdbErrorPredicatesTest {
-  private static final Set<Meaning> MAYBE = EnumSet.of(Meaning.MAYBE, Meaning.MAYBE_STILL);
+  private static final Set<Meaning> MAYBE = EnumSet.of(Meaning.UNKNOWN, Meaning.IN_FLIGHT);
 
   @BeforeEach
   void theClientIsLoaded() {
@@ -35,14 +35,14 @@ class FdbErrorPredicatesTest {
   @EnumSource(FdbErrors.class)
   void not_committed_errors_never_map_to_an_unknown_outcome(FdbErrors error) {
     if (new FDBException("", error.code()).isRetryableNotCommitted()) {
-      assertThat(FdbErrors.duringCommit(error.code())).isIn(Meaning.NOTHING, Meaning.CONFLICT);
+      assertThat(FdbErrors.duringCommit(error.code())).isIn(Meaning.UNAPPLIED, Meaning.CONFLICT);
     }
   }
 
   @ParameterizedTest
   @EnumSource(FdbErrors.class)
   void caller_errors_are_not_retryable(FdbErrors error) {
-    if (EnumSet.of(Meaning.CALLER, Meaning.MISUSE).contains(FdbErrors.duringCommit(error.code()))) {
+    if (EnumSet.of(Meaning.BAD_ARGUMENT, Meaning.MISUSE).contains(FdbErrors.duringCommit(error.code()))) {
       assertThat(new FDBException("", error.code()).isRetryable()).isFalse();
     }
   }

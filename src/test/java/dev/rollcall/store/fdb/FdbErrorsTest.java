@@ -25,13 +25,13 @@ class FdbErrorsTest {
   @ParameterizedTest
   @EnumSource(FdbErrors.class)
   void a_read_error_never_maps_to_a_commit_outcome(FdbErrors error) {
-    assertThat(FdbErrors.duringRead(error.code())).isIn(Meaning.NOTHING, Meaning.CALLER, Meaning.MISUSE);
+    assertThat(FdbErrors.duringRead(error.code())).isIn(Meaning.UNAPPLIED, Meaning.BAD_ARGUMENT, Meaning.MISUSE);
   }
 
   @ParameterizedTest
   @EnumSource(FdbErrors.class)
   void caller_errors_are_classified_the_same_for_reads_and_commits(FdbErrors error) {
-    EnumSet<Meaning> faults = EnumSet.of(Meaning.CALLER, Meaning.MISUSE);
+    EnumSet<Meaning> faults = EnumSet.of(Meaning.BAD_ARGUMENT, Meaning.MISUSE);
     Meaning read = FdbErrors.duringRead(error.code());
     Meaning commit = FdbErrors.duringCommit(error.code());
     assertThat(faults.contains(read) || faults.contains(commit)).isEqualTo(read == commit && faults.contains(read));
@@ -39,18 +39,18 @@ class FdbErrorsTest {
 
   @Test
   void an_unlisted_commit_error_means_that_the_commit_may_be_in_flight() {
-    assertThat(FdbErrors.duringCommit(UNLISTED)).isEqualTo(Meaning.MAYBE_STILL);
-    assertThat(FdbErrors.duringRead(UNLISTED)).isEqualTo(Meaning.NOTHING);
+    assertThat(FdbErrors.duringCommit(UNLISTED)).isEqualTo(Meaning.IN_FLIGHT);
+    assertThat(FdbErrors.duringRead(UNLISTED)).isEqualTo(Meaning.UNAPPLIED);
   }
 
   @Test
   void errors_map_to_the_exception_types_of_the_store_interface() {
     FDBException error = new FDBException("it says", UNLISTED);
-    assertThat(FdbErrors.exception(Meaning.CALLER, error, "a call"))
+    assertThat(FdbErrors.exception(Meaning.BAD_ARGUMENT, error, "a call"))
         .isInstanceOf(IllegalArgumentException.class).hasCause(error);
     assertThat(FdbErrors.exception(Meaning.MISUSE, error, "a call"))
         .isInstanceOf(IllegalStateException.class).hasCause(error);
-    assertThat(FdbErrors.exception(Meaning.NOTHING, error, "a call"))
+    assertThat(FdbErrors.exception(Meaning.UNAPPLIED, error, "a call"))
         .isInstanceOf(StoreUnavailableException.class).hasCause(error)
         .hasMessage("a call: FoundationDB: it says (1500)");
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class FdbUnreachableTest {
   private static final Duration TIMEOUT = Duration.ofMillis(700);
   /** The store's default timeout, far longer than the per-transaction timeout under test. */
-  private static final Duration OTHERWISE = Duration.ofMinutes(10);
+  private static final Duration STORE_TIMEOUT = Duration.ofMinutes(10);
 
   @TempDir
   Path directory;
@@ -38,13 +38,13 @@ class FdbUnreachableTest {
       port = free.getLocalPort();
     }
     Path file = Files.writeString(directory.resolve("nobody.cluster"), "nobody:nobody@127.0.0.1:" + port + "\n");
-    options = FdbOptions.DEFAULT.withClusterFile(file).withPrefix(Bytes.EMPTY).withTimeout(OTHERWISE);
+    options = FdbOptions.DEFAULT.withClusterFile(file).withPrefix(Bytes.EMPTY).withTimeout(STORE_TIMEOUT);
   }
 
   private static void endsInTime(Runnable call) {
     long began = System.nanoTime();
     call.run();
-    assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(TIMEOUT.minusMillis(50), OTHERWISE);
+    assertThat(Duration.ofNanos(System.nanoTime() - began)).isBetween(TIMEOUT.minusMillis(50), STORE_TIMEOUT);
   }
 
   @Test

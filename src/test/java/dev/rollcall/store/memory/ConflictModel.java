@@ -4,7 +4,7 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.SerialModel;
-import dev.rollcall.store.Step;
+import dev.rollcall.store.StoreOperation;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -30,8 +30,8 @@ final class ConflictModel extends SerialModel {
   }
 
   private static void forEachPoint(KeyRange range, Consumer<Bytes> action) {
-    for (int i = 0; i < Step.KEYS; i++) {
-      for (Bytes point : List.of(Step.key(i), Step.key(i).successor())) {
+    for (int i = 0; i < StoreOperation.KEYS; i++) {
+      for (Bytes point : List.of(StoreOperation.key(i), StoreOperation.key(i).successor())) {
         if (range.contains(point)) {
           action.accept(point);
         }

@@ -183,7 +183,7 @@ class DelayedStoreTest implements SpeculationContract {
     }
 
     @Override
-    public void growOld(Store any) {
+    public void expireOpenTransactions(Store any) {
       timer.sleep(StoreLimits.TRANSACTION_AGE.toNanos() + 1);
     }
   }

@@ -23,7 +23,7 @@ class KeySetTest {
 
   private static KeySetTest random(Random random) {
     KeySetTest made = new KeySetTest();
-    for (int left = random.nextInt(4 * KeySet.FEW); left > 0; left--) {
+    for (int left = random.nextInt(4 * KeySet.MAX_LIST_SIZE); left > 0; left--) {
       int begin = random.nextInt(POINTS);
       int length = random.nextInt(8);
       if (length > 5) {
@@ -83,12 +83,12 @@ class KeySetTest {
 
   @Example
   void adding_keys_again_does_not_increase_the_size() {
-    for (int i = 0; i < 2 * KeySet.FEW; i++) {
+    for (int i = 0; i < 2 * KeySet.MAX_LIST_SIZE; i++) {
       set.add(key(i));
       set.add(key(100 + i), key(102 + i));
     }
     long bytes = set.bytes(KeySet.CONFLICT_OVERHEAD);
-    for (int i = 0; i < 2 * KeySet.FEW; i++) {
+    for (int i = 0; i < 2 * KeySet.MAX_LIST_SIZE; i++) {
       set.add(key(i));
       set.add(key(100), key(101 + i));
     }

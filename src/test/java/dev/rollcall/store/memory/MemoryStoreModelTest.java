@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.KeyRange;
 import dev.rollcall.store.SerialModel;
-import dev.rollcall.store.Step;
 import dev.rollcall.store.StoreFixture;
+import dev.rollcall.store.StoreOperation;
 import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,28 +22,28 @@ import net.jqwik.api.Provide;
 class MemoryStoreModelTest {
 
   @Provide
-  Arbitrary<List<List<Step>>> transactions() {
-    Arbitrary<Step> steps = Arbitraries.randomValue(MemoryStoreModelTest::randomStep);
+  Arbitrary<List<List<StoreOperation>>> transactions() {
+    Arbitrary<StoreOperation> steps = Arbitraries.randomValue(MemoryStoreModelTest::randomStep);
     return steps.list().ofMaxSize(8).list().ofMaxSize(8);
   }
 
-  private static Step randomStep(Random random) {
+  private static StoreOperation randomStep(Random random) {
     return random.nextBoolean()
-        ? Step.randomRead(random)
-        : Step.randomWrite(random, "v" + random.nextInt(1000));
+        ? StoreOperation.randomRead(random)
+        : StoreOperation.randomWrite(random, "v" + random.nextInt(1000));
   }
 
   @Property
-  void serial_transactions_behave_like_a_sorted_map(@ForAll("transactions") List<List<Step>> transactions) {
+  void serial_transactions_behave_like_a_sorted_map(@ForAll("transactions") List<List<StoreOperation>> transactions) {
     SerialModel model = new SerialModel();
     try (MemoryStore store = new MemoryStore()) {
-      for (List<Step> steps : transactions) {
+      for (List<StoreOperation> steps : transactions) {
         // An aborted transaction first: it must leave no trace.
         try (Transaction aborted = store.begin()) {
-          steps.forEach(step -> step.runs(aborted));
+          steps.forEach(step -> step.applyTo(aborted));
         }
         try (Transaction transaction = store.begin()) {
-          for (Step step : steps) {
+          for (StoreOperation step : steps) {
             assertThat(step.call().apply(transaction)).as(step.name()).isEqualTo(step.call().apply(model));
           }
           StoreFixture.committed(transaction);
@@ -55,22 +55,22 @@ class MemoryStoreModelTest {
 
   @Property
   void a_transaction_conflicts_exactly_if_another_wrote_a_key_that_it_read(
-      @ForAll("transactions") List<List<Step>> interleaved, @ForAll Random random) {
+      @ForAll("transactions") List<List<StoreOperation>> interleaved, @ForAll Random random) {
     try (MemoryStore store = new MemoryStore(); Transaction seed = store.begin()) {
       SerialModel initial = new SerialModel();
-      for (int i = 0; i < Step.KEYS; i += 2) {
-        seed.set(Step.key(i), Step.key(i));
-        initial.set(Step.key(i), Step.key(i));
+      for (int i = 0; i < StoreOperation.KEYS; i += 2) {
+        seed.set(StoreOperation.key(i), StoreOperation.key(i));
+        initial.set(StoreOperation.key(i), StoreOperation.key(i));
       }
       StoreFixture.committed(seed);
       List<Transaction> open = new ArrayList<>();
       List<ConflictModel> models = new ArrayList<>();
-      for (List<Step> steps : interleaved) {
+      for (List<StoreOperation> steps : interleaved) {
         Transaction transaction = store.begin();
         ConflictModel model = new ConflictModel(initial);
-        for (Step step : steps) {
-          step.runs(transaction);
-          step.runs(model);
+        for (StoreOperation step : steps) {
+          step.applyTo(transaction);
+          step.applyTo(model);
         }
         open.add(transaction);
         models.add(model);

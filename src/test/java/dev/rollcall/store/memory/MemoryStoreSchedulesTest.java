@@ -30,7 +30,7 @@ public class MemoryStoreSchedulesTest {
     new ModelCheckingOptions()
         .addGuarantee(ManagedStrategyGuaranteeKt.forClasses(NOT_SHARED).allMethods().ignore())
         .iterations(20).invocationsPerIteration(200).threads(2).actorsPerThread(2).actorsBefore(0).actorsAfter(1)
-        .sequentialSpecification(OneAfterTheOther.class).check(MemoryStoreSchedulesTest.class);
+        .sequentialSpecification(SequentialStore.class).check(MemoryStoreSchedulesTest.class);
   }
 
   /** Reads one key and writes the other. */
@@ -83,7 +83,7 @@ public class MemoryStoreSchedulesTest {
   }
 
   /** The sequential specification: the same operations on a plain map. */
-  public static final class OneAfterTheOther {
+  public static final class SequentialStore {
     private final SortedMap<Integer, Long> all = new TreeMap<>();
 
     public long copy(int from) {

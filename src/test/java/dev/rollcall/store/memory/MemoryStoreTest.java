@@ -34,7 +34,7 @@ class MemoryStoreTest extends StoreContract {
   }
 
   @Override
-  public void growOld(Store store) {
+  public void expireOpenTransactions(Store store) {
     nanos.addAndGet(StoreLimits.TRANSACTION_AGE.toNanos() + 1);
   }
 

@@ -28,7 +28,7 @@ class ScriptedStoreTest extends StoreContract {
   }
 
   @Override
-  public void growOld(Store store) {
+  public void expireOpenTransactions(Store store) {
     nanos.addAndGet(StoreLimits.TRANSACTION_AGE.toNanos() + 1);
   }
 

@@ -9,18 +9,19 @@ import java.util.stream.Collectors;
  * Checks a history for strict serializability: a serial replay in versionstamp order must reproduce every read, and
  * that order must be consistent with real time.
  */
-final class History {
+final class SerializabilityCheck {
 
-  private final List<Attempt> writers;
-  private final List<Attempt> readers;
+  private final List<RecordedTransaction> writers;
+  private final List<RecordedTransaction> readers;
 
   /** The store states of the serial replay; element i is the state after i writing transactions. */
   private final List<SerialModel> states = new ArrayList<>();
 
-  History(List<Attempt> attempts) {
-    List<Attempt> committed =
+  SerializabilityCheck(List<RecordedTransaction> attempts) {
+    List<RecordedTransaction> committed =
         attempts.stream().filter(a -> a.outcome instanceof CommitOutcome.Committed).collect(Collectors.toList());
-    writers = committed.stream().filter(Attempt::wrote).sorted(Comparator.comparing(Attempt::versionstamp)).toList();
+    writers = committed.stream().filter(RecordedTransaction::wrote)
+        .sorted(Comparator.comparing(RecordedTransaction::versionstamp)).toList();
     readers = committed.stream().filter(a -> !a.wrote()).toList();
   }
 
@@ -29,7 +30,7 @@ final class History {
     states.add(new SerialModel());
     long latestBegin = Long.MIN_VALUE;
     for (int i = 0; i < writers.size(); i++) {
-      Attempt writer = writers.get(i);
+      RecordedTransaction writer = writers.get(i);
       if (i > 0 && writer.versionstamp().equals(writers.get(i - 1).versionstamp())) {
         return writer + " has the versionstamp of " + writers.get(i - 1);
       }
@@ -48,7 +49,7 @@ final class History {
   }
 
   /** Explains why a read-only transaction fits nowhere in the serial order, or returns null if it fits. */
-  private String misplaced(Attempt reader) {
+  private String misplaced(RecordedTransaction reader) {
     int from = 0;
     int to = writers.size();
     for (int i = 0; i < writers.size(); i++) {

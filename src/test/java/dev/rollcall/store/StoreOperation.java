@@ -4,10 +4,10 @@ import java.util.Random;
 import java.util.function.Function;
 
 /** One transaction operation that can be applied to both a store and the reference model. */
-public record Step(String name, boolean writes, Function<Transaction, Object> call) {
+public record StoreOperation(String name, boolean writes, Function<Transaction, Object> call) {
 
   /** Applies the operation, and returns the result of a read or null for a write. */
-  public Object runs(Transaction transaction) {
+  public Object applyTo(Transaction transaction) {
     return call.apply(transaction);
   }
 
@@ -18,25 +18,26 @@ public record Step(String name, boolean writes, Function<Transaction, Object> ca
     return Bytes.of((byte) ('k' + index));
   }
 
-  private static Step write(String name, Function<Transaction, Runnable> call) {
-    return new Step(name, true, t -> {
+  private static StoreOperation write(String name, Function<Transaction, Runnable> call) {
+    return new StoreOperation(name, true, t -> {
       call.apply(t).run();
       return null;
     });
   }
 
-  public static Step randomRead(Random random) {
+  public static StoreOperation randomRead(Random random) {
     Bytes key = key(random.nextInt(KEYS));
     KeyRange range = randomRange(random);
     int limit = random.nextInt(4);
     boolean reverse = random.nextBoolean();
     return random.nextInt(3) > 0
-        ? new Step("get " + key, false, t -> t.get(key))
-        : new Step("getRange " + range + " " + limit + " " + reverse, false, t -> t.getRange(range, limit, reverse));
+        ? new StoreOperation("get " + key, false, t -> t.get(key))
+        : new StoreOperation("getRange " + range + " " + limit + " " + reverse, false,
+            t -> t.getRange(range, limit, reverse));
   }
 
   /** Returns a random clear, range clear, atomic add, or set of {@code value}. */
-  public static Step randomWrite(Random random, String value) {
+  public static StoreOperation randomWrite(Random random, String value) {
     Bytes key = key(random.nextInt(KEYS));
     KeyRange range = randomRange(random);
     int delta = random.nextInt(1000) - 300;

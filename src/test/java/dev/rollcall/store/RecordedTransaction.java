@@ -6,10 +6,10 @@ import java.util.Objects;
 import java.util.Random;
 
 /** Runs one random transaction and records its operations, read results, timing and outcome. */
-final class Attempt {
+final class RecordedTransaction {
 
   final String name;
-  final List<Step> steps = new ArrayList<>();
+  final List<StoreOperation> steps = new ArrayList<>();
   final List<Object> seen = new ArrayList<>();
   final boolean readOnly;
 
@@ -22,7 +22,7 @@ final class Attempt {
   private final Transaction transaction;
   private final Random random;
 
-  Attempt(String name, Store store, Random random, long now) {
+  RecordedTransaction(String name, Store store, Random random, long now) {
     this.name = name;
     this.random = random;
     this.readOnly = random.nextInt(5) == 0;
@@ -32,7 +32,8 @@ final class Attempt {
 
   void step() {
     boolean read = readOnly || random.nextBoolean();
-    Step step = read ? Step.randomRead(random) : Step.randomWrite(random, name + "." + steps.size());
+    StoreOperation step = read ? StoreOperation.randomRead(random)
+        : StoreOperation.randomWrite(random, name + "." + steps.size());
     steps.add(step);
     seen.add(step.call().apply(transaction));
   }
@@ -42,7 +43,7 @@ final class Attempt {
     transaction.close();
   }
 
-  void giveUp() {
+  void abort() {
     transaction.close();
   }
 
@@ -51,7 +52,7 @@ final class Attempt {
   }
 
   boolean wrote() {
-    return steps.stream().anyMatch(Step::writes) && !versionstamp().equals(Versionstamp.NONE);
+    return steps.stream().anyMatch(StoreOperation::writes) && !versionstamp().equals(Versionstamp.NONE);
   }
 
   /** Replays the operations on the model, and describes the first differing result; null if all results match. */

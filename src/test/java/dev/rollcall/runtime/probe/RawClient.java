@@ -6,23 +6,23 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 
 /** A TCP client that sends arbitrary bytes to a probe port. */
-final class Stranger implements AutoCloseable {
+final class RawClient implements AutoCloseable {
   private static final int LIMIT_MILLIS = 30_000;
 
   private final Socket socket;
 
-  Stranger(TcpProbes probes) throws IOException {
+  RawClient(TcpProbes probes) throws IOException {
     this(probes.address());
   }
 
-  Stranger(String address) throws IOException {
+  RawClient(String address) throws IOException {
     HostPort at = HostPort.parse(address).orElseThrow();
     socket = new Socket(at.host(), at.port());
     socket.setSoTimeout(LIMIT_MILLIS);
   }
 
   /** Sends bytes, ignoring a connection that the server has already closed. */
-  void sends(byte[] bytes) throws IOException {
+  void send(byte[] bytes) throws IOException {
     try {
       socket.getOutputStream().write(bytes);
     } catch (SocketException e) {
@@ -30,16 +30,16 @@ final class Stranger implements AutoCloseable {
     }
   }
 
-  void hangsUp() throws IOException {
+  void disconnect() throws IOException {
     socket.close();
   }
 
-  void sendsNoMore() throws IOException {
+  void shutdownOutput() throws IOException {
     socket.shutdownOutput();
   }
 
   /** Reads until the server closes the connection, and fails the test on a timeout. */
-  byte[] hears() throws IOException {
+  byte[] readAll() throws IOException {
     try {
       return socket.getInputStream().readAllBytes();
     } catch (SocketTimeoutException e) {
