@@ -97,7 +97,7 @@ fn main() -> io::Result<()> {
     let mut out = io::stdout().lock();
     for line in io::stdin().lock().lines() {
         let request = line?;
-        let news = match between(&request, r#""op":""#, '"') {
+        let fields = match between(&request, r#""op":""#, '"') {
             "reset" => {
                 lock = Lock::default();
                 for client in between(&request, r##""Clients":{"#set":["##, ']').split(',') {
@@ -112,7 +112,7 @@ fn main() -> io::Result<()> {
             "project" => String::new(),
             op => panic!("unknown request {op}"),
         };
-        let answer = format!("{{{news}\"state\":{}}}\n", lock.project());
+        let answer = format!("{{{fields}\"state\":{}}}\n", lock.project());
         out.write_all(answer.as_bytes())?;
         out.flush()?;
     }

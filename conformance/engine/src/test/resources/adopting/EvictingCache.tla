@@ -1,5 +1,5 @@
 ---- MODULE EvictingCache ----
-\* A cache of limited size. Which entry makes room for another is left to whoever builds it.
+\* A cache of limited size. The implementation chooses which entry to evict.
 EXTENDS FiniteSets, Naturals
 CONSTANTS Keys, Values, Size, None
 VARIABLE entries
@@ -8,14 +8,14 @@ Held == {k \in Keys : entries[k] # None}
 
 Init == entries = [k \in Keys |-> None]
 
-\* An entry is written in the place of an older one, or while there is room, or when another goes.
+\* A put overwrites an entry, uses a free slot, or evicts another entry.
 Put(k, v) ==
   /\ v # entries[k]
   /\ IF k \in Held \/ Cardinality(Held) < Size
      THEN entries' = [entries EXCEPT ![k] = v]
      ELSE \E old \in Held : entries' = [entries EXCEPT ![old] = None, ![k] = v]
 
-\* Memory is short: any entry may go.
+\* Under memory pressure, any entry may be evicted.
 Shrink(k) ==
   /\ k \in Held
   /\ entries' = [entries EXCEPT ![k] = None]

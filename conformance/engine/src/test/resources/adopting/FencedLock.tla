@@ -1,6 +1,6 @@
 ---- MODULE FencedLock ----
-\* A lock that expires, and a token that rises with each holder: what it guards
-\* takes no write with an older token than it has seen.
+\* A lock that expires, with a fencing token that rises with each holder. The guarded
+\* resource rejects a write whose token is older than one that it has seen.
 EXTENDS Naturals
 CONSTANTS Clients, None, MaxToken
 VARIABLES holder, token, held, written
@@ -25,7 +25,7 @@ Release(c) ==
   /\ held' = [held EXCEPT ![c] = 0]
   /\ UNCHANGED <<token, written>>
 
-\* Time passes. The holder does not hear of it, and may still write.
+\* The lock expires. The holder is not notified, and may still write.
 Expire ==
   /\ holder # None
   /\ holder' = None
@@ -44,7 +44,7 @@ WritesAreFenced == [][written' >= written]_vars
 TokensAreUnique == \A c, d \in Clients : c # d /\ held[c] > 0 => held[c] # held[d]
 Bounds == token <= MaxToken
 
-\* For the proof: the set of each variable, and what the next token rests on.
+\* For the proof: the type of each variable, and a bound on the tokens in use.
 ASSUME None \notin Clients
 TypeOK ==
   /\ holder \in Clients \union {None}

@@ -1,5 +1,5 @@
 ---- MODULE Fifo ----
-\* What was put in first comes out first.
+\* A bounded first-in, first-out queue.
 EXTENDS Naturals, Sequences
 CONSTANTS Items, Size
 VARIABLE held

@@ -1,5 +1,5 @@
 ---- MODULE Office ----
-\* Small steps in the shapes in which people write them.
+\* Small actions that use common specification idioms.
 EXTENDS Naturals, FiniteSets
 CONSTANT Rooms
 VARIABLES open, coin, clock
@@ -11,7 +11,7 @@ Toss == coin' \in {"heads", "tails"} /\ UNCHANGED open
 Close(r) == open' = open \ {r} /\ UNCHANGED coin
 Reopen == open = {} /\ open' = {CHOOSE r \in Rooms : TRUE} /\ UNCHANGED coin
 
-\* A set that depends on the state, below a guard, beside a step that goes with all.
+\* A state-dependent quantifier under a guard, conjoined with a step that all actions share.
 Next ==
   /\ Cardinality(open) <= Cardinality(Rooms)
   /\ \/ \E r \in open : Close(r)

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.opentest4j.TestAbortedException;
 
-/** Which of the generated tests pass, fail and are aborted. */
+/** Checks which of the generated JUnit tests pass, fail or are aborted. */
 class ConformanceTestsTest {
   private static final String SPEC = """
       ---- MODULE Level ----
@@ -112,7 +112,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void when_the_class_conforms_then_all_tests_pass_and_share_one_exploration() throws Throwable {
+  void all_tests_of_a_conforming_class_pass_and_share_one_exploration() throws Throwable {
     AtomicInteger created = new AtomicInteger();
     Conformance conformance = of("Max = 3", () -> {
       created.incrementAndGet();
@@ -129,7 +129,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void a_selected_action_runs_alone_and_is_not_skipped_for_a_failure_of_another() throws IOException {
+  void a_selected_action_runs_alone_and_reports_failures_of_other_actions() throws IOException {
     try {
       System.setProperty("rollcall.action", "Up");
       assertThat(results(ConformanceTests.perAction(of("Max = 3", () -> new Level(0, 3, 0)))))
@@ -145,7 +145,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void when_an_action_diverges_then_its_test_fails_alone_with_the_shortest_path_and_no_other_passes()
+  void a_diverging_action_fails_its_own_test_and_aborts_the_others()
       throws IOException {
     List<DynamicTest> tests = ConformanceTests.perAction(of("Max = 3", () -> new Level(0, 3, 1))).toList();
     assertThatThrownBy(tests.get(1).getExecutable()::execute).hasMessageContaining("at step 4, Drop");
@@ -154,13 +154,13 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void when_a_guard_is_missing_then_the_action_that_was_tried_fails_and_not_the_one_before() throws IOException {
+  void a_missing_guard_fails_the_test_of_the_action_that_lacks_it() throws IOException {
     assertThat(results(ConformanceTests.perAction(of("Max = 0", () -> new Level(0, 1, 0)))))
         .containsExactly("Down aborted", "Drop aborted", "Up failed", "the whole model aborted");
   }
 
   @Test
-  void when_the_initial_state_or_a_property_fails_then_the_last_test_does() throws IOException {
+  void a_wrong_initial_state_or_violated_property_fails_the_whole_model_test() throws IOException {
     List<String> expected = List.of("Down aborted", "Drop aborted", "Up aborted", "the whole model failed");
     assertThat(results(ConformanceTests.perAction(of("Max = 3", () -> new Level(1, 3, 0))))).isEqualTo(expected);
     assertThat(results(ConformanceTests.perAction(of("Max = 3 INVARIANT Low", () -> new Level(0, 3, 0)))))
@@ -168,7 +168,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void when_an_action_is_never_taken_then_it_fails_or_if_declared_rare_is_aborted() throws IOException {
+  void the_test_of_an_untaken_action_fails_or_is_aborted_if_declared_rare() throws IOException {
     Conformance small = of("Max = 2", () -> new Level(0, 2, 0));
     assertThat(results(ConformanceTests.perAction(small)))
         .containsExactly("Down passed", "Drop failed", "Up passed", "the whole model passed");
@@ -177,7 +177,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void when_the_model_is_at_fault_or_has_no_step_then_no_tests_are_generated() throws IOException {
+  void no_tests_are_generated_for_an_invalid_or_empty_model() throws IOException {
     Conformance unloadable = of("Other = 1", () -> new Level(0, 3, 0));
     assertThatThrownBy(() -> ConformanceTests.perAction(unloadable)).isInstanceOf(AssertionError.class)
         .hasMessageContaining("Max");
@@ -188,7 +188,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void when_a_transition_or_a_guard_is_wrong_then_a_covering_trace_fails() throws IOException {
+  void a_wrong_transition_or_guard_fails_a_covering_trace() throws IOException {
     assertThat(results(ConformanceTests.perTrace(of("Max = 3", () -> new Level(0, 3, 1)))))
         .anyMatch(result -> result.endsWith(" failed"));
     assertThat(results(ConformanceTests.perTrace(of("Max = 3", () -> new Level(0, 4, 0)))))
@@ -196,7 +196,7 @@ class ConformanceTestsTest {
   }
 
   @Test
-  void when_a_directory_has_traces_then_each_is_a_test_and_without_any_the_factory_fails() throws IOException {
+  void each_trace_file_becomes_a_test_and_an_empty_directory_is_an_error() throws IOException {
     var factory = AnnotatedSystem.forReplay(LevelSpec.class, () -> new Level(0, 3, 0));
     assertThatThrownBy(() -> ConformanceTests.perTrace(directory, factory)).hasMessageContaining("no *.itf.json file");
     writeStepUp("b.itf.json", 1);

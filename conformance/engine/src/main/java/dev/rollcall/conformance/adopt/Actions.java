@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Takes steps by calling the methods that stand for them. Immutable. */
+/** Performs steps by invoking the {@link SpecAction} methods of an adapter. Immutable. */
 record Actions(Map<String, SpecMember<SpecAction>> byName) {
 
   StepResult perform(Object driven, String name, Map<String, Value> params, Map<String, Value> wanted) {
@@ -81,7 +81,7 @@ record Actions(Map<String, SpecMember<SpecAction>> byName) {
         }
       } else {
         Map.Entry<String, Value> param = inOrder.next();
-        // A step is known by its text, so that parameters in another order would be another step.
+        // Steps are identified by their text, so the order of the parameters matters.
         if (!parameter.name().equals(param.getKey())) {
           throw otherParameters(action, params);
         }
@@ -114,7 +114,7 @@ record Actions(Map<String, SpecMember<SpecAction>> byName) {
     return action == null ? Set.of() : Set.of(action.annotation().chooses());
   }
 
-  /** Returns every step that the class can be asked for. */
+  /** Returns every non-environment action with every combination of its arguments. */
   List<ActionInstance> instances(Domains domains) {
     List<ActionInstance> instances = new ArrayList<>();
     byName.values().stream().filter(action -> !action.annotation().environment()).forEach(action -> {

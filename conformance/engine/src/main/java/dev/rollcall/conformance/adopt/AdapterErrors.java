@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Collects all errors of an adapter, so that one message names them. Not thread-safe. */
+/** Collects the errors of an adapter, so that one exception reports them all. Not thread-safe. */
 final class AdapterErrors {
   private final Class<?> adapter;
   private final Set<String> found = new TreeSet<>();
@@ -16,7 +16,7 @@ final class AdapterErrors {
     this.adapter = adapter;
   }
 
-  /** Returns a member as messages name it. */
+  /** Formats a field or method for error messages. */
   static String name(Member member) {
     String name = member.getDeclaringClass().getSimpleName() + "." + member.getName();
     return member instanceof Method method
@@ -33,11 +33,10 @@ final class AdapterErrors {
     found.add(where + ": " + problem);
   }
 
-  /** @throws BadAdapterException if there is any */
   void throwIfAny() {
     if (!found.isEmpty()) {
       throw new BadAdapterException(
-          adapter.getName() + " cannot be driven by its annotations:\n  " + String.join("\n  ", found));
+          adapter.getName() + " has invalid annotations:\n  " + String.join("\n  ", found));
     }
   }
 }

@@ -27,15 +27,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the annotations say, with all reflection done. Everything is sorted by its name, as Java does not keep the order
- * of members. Immutable.
+ * The parsed annotations of an adapter. Members are sorted by name, because reflection returns them in no fixed order.
+ * Immutable.
  *
- * @param state what goes back to where it was; empty if nothing does
- * @param constants the fields that the adapter takes for constants
- * @param init starts an object in an initial state
- * @param store gives the {@link StoreFailures}
- * @param mayDiffer the fields that are declared to make no difference
- * @param immutable the classes whose objects are declared never to change
+ * @param state the fields that snapshots save and restore; empty without {@link SpecState}
+ * @param constants the final fields of the adapter, whose contents must not change
+ * @param init puts an object into an initial state
+ * @param store returns the {@link StoreFailures}
+ * @param mayDiffer the fields declared as {@link MayDiffer}
+ * @param immutable the classes declared as immutable
  */
 record AdapterSpec(
     SortedMap<String, SpecMember<SpecAction>> actions, SortedMap<String, SpecMember<SpecVariable>> variables,
@@ -44,10 +44,10 @@ record AdapterSpec(
     Optional<Call> store, Set<Field> mayDiffer, Set<Class<?>> immutable) {
 
   /**
-   * Reads the annotations.
+   * Parses the annotations of an adapter.
    *
-   * @param driven an object to be driven, as new
-   * @throws BadAdapterException if they do not make sense
+   * @param driven a new instance of the class under test
+   * @throws BadAdapterException if the annotations are invalid
    */
   static AdapterSpec of(Class<?> spec, Object driven) {
     AdapterErrors errors = new AdapterErrors(spec);
@@ -68,7 +68,7 @@ record AdapterSpec(
         .findFirst().map(declared -> Set.copyOf(List.of(declared.value()))).orElse(Set.of());
   }
 
-  /** Returns the sets that parameters range over and that the spec has to know. */
+  /** Returns the parameter domains that TLC must evaluate, because no {@link SpecDomain} provides them. */
   Set<String> sets() {
     Set<String> sets = new TreeSet<>();
     Stream.of(actions, variables, invariants).flatMap(members -> members.values().stream())
@@ -78,7 +78,7 @@ record AdapterSpec(
     return sets;
   }
 
-  /** Returns the reasons for which each action can refuse, where they are known beforehand. */
+  /** Returns the refusal reasons that the annotations declare, by action. */
   Map<String, Set<String>> refusalReasons() {
     Map<String, Set<String>> reasons = new TreeMap<>();
     actions.forEach((name, action) -> {
@@ -88,7 +88,7 @@ record AdapterSpec(
     return reasons;
   }
 
-  /** Reads the annotations of one adapter. Each error is noted, so that all are found at once. */
+  /** Parses the annotations of one adapter, and collects all errors instead of stopping at the first. */
   private record Reader(Source source, AdapterErrors errors) {
 
     AdapterSpec read(Object driven) {
@@ -100,10 +100,10 @@ record AdapterSpec(
           state(driven), constants(), init(), store(), mayDiffer(), immutable());
       String name = source.spec().getSimpleName();
       if (source.methods(SpecAction.class).isEmpty()) {
-        errors.add(name, "it names no action; put @SpecAction before the methods that take steps");
+        errors.add(name, "no action is declared; add @SpecAction to the methods that take steps");
       }
       if (source.members(SpecVariable.class).isEmpty() && unobserved(source.spec()).isEmpty()) {
-        errors.add(name, "it names no variable; put @SpecVariable before the methods or fields that show them");
+        errors.add(name, "no variable is declared; add @SpecVariable to the methods or fields that expose them");
       }
       return adapter;
     }
@@ -150,7 +150,7 @@ record AdapterSpec(
         return;
       }
       if (!annotation.refusal().isEmpty() && returned != boolean.class) {
-        errors.add(member, "it has a refusal, but does not return the boolean that would tell; return one, or leave the"
+        errors.add(member, "it declares a refusal, but does not return a boolean; return one, or leave the"
             + " refusal out");
       }
       Class<?> raw = ((Method) member).getReturnType();
@@ -207,7 +207,7 @@ record AdapterSpec(
         errors.add(method, "there is another @SpecInit method, " + AdapterErrors.name(found.get(1)) + "; keep one");
       } else if (returned != void.class && !returned.isAssignableFrom(source.driven())) {
         errors.add(method, "it returns a " + returned.getSimpleName() + "; return nothing, or the "
-            + source.driven().getSimpleName() + " that is to be driven");
+            + source.driven().getSimpleName() + " under test");
       }
       return Optional.of(member("", method.getAnnotation(SpecInit.class), method, false));
     }
@@ -220,7 +220,7 @@ record AdapterSpec(
       List<StateField> fields = new ArrayList<>();
       source.fields(SpecState.class).forEach((field, annotation) -> {
         if ((field.getModifiers() & (Modifier.FINAL | Modifier.STATIC)) != 0) {
-          errors.add(field, "it is final or static, so that it cannot go back; make it neither");
+          errors.add(field, "it is final or static, so it cannot be restored; remove the modifier");
         } else {
           StateField.ofField(field, annotation, source, Call.of(field).on(driven), errors).ifPresent(fields::add);
         }
@@ -230,13 +230,13 @@ record AdapterSpec(
             .filter(field -> !Modifier.isFinal(field.getModifiers()) && !field.isAnnotationPresent(SpecState.class)
                 && !field.isAnnotationPresent(MayDiffer.class))
             .forEach(field -> errors.add(field,
-                "it can change, but does not go back; put @SpecState before it, or make it final, or say"
+                "it is mutable, but is not restored; add @SpecState, make it final, or explain"
                     + " with @MayDiffer why no step depends on it"));
       }
       return fields;
     }
 
-    /** Returns the annotation of a type that goes back as a whole. */
+    /** Returns the {@link SpecState} on the adapter's type, which makes the entire object the state. */
     private Optional<SpecState> whole() {
       return Source.lineage(source.spec()).stream()
           .map(type -> type.getAnnotation(SpecState.class)).filter(Objects::nonNull).findFirst();
@@ -263,8 +263,8 @@ record AdapterSpec(
       Optional<Member> found = source.members(SpecStore.class).keySet().stream().findFirst();
       found.filter(member -> type(member) != StoreFailures.class
           || member instanceof Method method && method.getParameterCount() > 0).ifPresent(member -> errors.add(member,
-              "@SpecStore stands on a field, or on a method without parameters, that gives a StoreFailures; let it be"
-                  + " one"));
+              "@SpecStore requires a field or parameterless method of type"
+                  + " StoreFailures"));
       return found.map(source::call);
     }
 

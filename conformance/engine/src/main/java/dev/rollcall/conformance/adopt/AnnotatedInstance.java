@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** An object driven by its annotations. Not thread-safe. */
+/** Adapts one annotated object under test to {@link ExplorableSystem}. Not thread-safe. */
 final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFingerprint {
   private final Actions actions;
   private final VariableMap.Names names;
@@ -62,7 +62,7 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
     }
   }
 
-  /** Returns how a variable is read of a driven object, given a value of it. */
+  /** Returns a function that reads a variable from the object under test, in the representation of {@code like}. */
   private static Function<Object, Value> reader(SpecMember<SpecVariable> variable, Domains domains, Value like) {
     List<Domains.Choice> choices = domains.choices(variable.parameters());
     Value none = variable.annotation().none().isEmpty() ? null : Value.of(variable.annotation().none());
@@ -87,8 +87,8 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
     } catch (Unconvertible e) {
       throw new BadAdapterException(variable.place("variable", choice) + ": " + e.getMessage());
     } catch (ClassCastException e) {
-      throw new BadAdapterException(variable.place("variable", choice) + ": it holds something else than its type "
-          + variable.type().getTypeName() + " says: " + e.getMessage());
+      throw new BadAdapterException(variable.place("variable", choice) + ": its value does not match its type "
+          + variable.type().getTypeName() + ": " + e.getMessage());
     }
   }
 
@@ -113,7 +113,7 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
     failures.inject(fault);
     try {
       StepResult result = perform(action, params, wanted);
-      // A class that tries again after a conflict has not failed.
+      // A step that succeeds by retrying after a conflict does not count as failed.
       boolean struck = fault.kind() != Kind.CONFLICT || !(result instanceof StepResult.Performed);
       return new FaultedStep(result, struck && failures.thrown().isPresent());
     } catch (RuntimeException e) {

@@ -85,7 +85,7 @@ public final class AnnotatedSystem {
   private static Object next(Supplier<?> supplier) {
     Object next = supplier.get();
     if (next == null) {
-      throw new BadAdapterException("the supplier gave null; let it give a new object each time");
+      throw new BadAdapterException("the supplier returned null; it must return a new object each time");
     }
     return next;
   }
@@ -136,8 +136,8 @@ public final class AnnotatedSystem {
     private ExplorableSystem start(TraceHeader header, TraceState first, Owned owned) {
       Object driven = owned.add(next(supplier));
       if (driven.getClass() != type) {
-        throw new BadAdapterException("the supplier gave a " + type.getName() + " first and a "
-            + driven.getClass().getName() + " now; let it give objects of one class");
+        throw new BadAdapterException("the supplier returned a " + type.getName() + " first and a "
+            + driven.getClass().getName() + " now; it must return objects of one class");
       }
       Object started = adapter.init().map(init -> start(init, driven, header, first)).orElse(driven);
       return new AnnotatedInstance(adapter, names, owned.add(started), header, first, owned);
@@ -150,7 +150,7 @@ public final class AnnotatedSystem {
         return driven;
       } else if (made == null) {
         throw new BadAdapterException(
-            init.where() + ": it returned null; let it return the object that is to be driven");
+            init.where() + ": it returned null; it must return the object under test");
       }
       return made;
     }

@@ -12,7 +12,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.function.UnaryOperator;
 
-/** A method or a field of the driven object, to be called; resolved once. Immutable. */
+/** A method call or field access on the object under test, resolved once to a method handle. Immutable. */
 final class Call {
   static final Object[] NO_ARGUMENTS = {};
 
@@ -20,8 +20,8 @@ final class Call {
   private final UnaryOperator<Object> receiver;
 
   /**
-   * @param handle takes a receiver and then this many arguments
-   * @param receiver finds the receiver, given the driven object
+   * @param handle takes a receiver followed by {@code arguments} arguments
+   * @param receiver maps the object under test to the receiver
    */
   Call(MethodHandle handle, int arguments, UnaryOperator<Object> receiver) {
     this.handle = handle.asFixedArity().asType(MethodType.genericMethodType(arguments + 1))
@@ -33,25 +33,25 @@ final class Call {
     this(handle, arguments, UnaryOperator.identity());
   }
 
-  /** A method, as the driven object's class overrides it. */
+  /** Returns a call of a method, which dispatches to overrides. */
   static Call of(Method method) {
     MethodHandle handle = handle(method, () -> MethodHandles.lookup().unreflect(method));
     return Modifier.isStatic(method.getModifiers())
         ? ofStatic(handle, method.getParameterCount()) : new Call(handle, method.getParameterCount());
   }
 
-  /** What a field holds. */
+  /** Returns a call that reads a field. */
   static Call of(Field field) {
     MethodHandle handle = handle(field, () -> MethodHandles.lookup().unreflectGetter(field));
     return Modifier.isStatic(field.getModifiers()) ? ofStatic(handle, 0) : new Call(handle, 0);
   }
 
-  /** A call to which the driven object makes no difference. */
+  /** Returns a call that ignores the object under test. */
   static Call ofStatic(MethodHandle handle, int arguments) {
     return new Call(MethodHandles.dropArguments(handle.asFixedArity(), 0, Object.class), arguments);
   }
 
-  /** Puts its one argument into a field. */
+  /** Returns a call that assigns its argument to a field. */
   static Call setting(Field field) {
     return new Call(handle(field, () -> MethodHandles.lookup().unreflectSetter(field)), 1);
   }
@@ -60,17 +60,17 @@ final class Call {
     MethodHandle find() throws IllegalAccessException;
   }
 
-  /** The handle of a member, whatever its access. */
+  /** Returns the method handle of a member, even of a private one. */
   static MethodHandle handle(AccessibleObject member, Finder finder) {
     try {
       member.setAccessible(true);
       return finder.find();
     } catch (InaccessibleObjectException | IllegalAccessException e) {
-      throw new Unconvertible("it cannot be reached, as its module does not open its package: " + e.getMessage());
+      throw new Unconvertible("it is inaccessible, as its module does not open its package: " + e.getMessage());
     }
   }
 
-  /** Calls it. What it throws comes through, wrapped if it is checked. */
+  /** Invokes the member. A checked exception is wrapped in an {@link UndeclaredThrowableException}. */
   Object on(Object driven, Object... arguments) {
     try {
       return (Object) handle.invokeExact(receiver.apply(driven), arguments);

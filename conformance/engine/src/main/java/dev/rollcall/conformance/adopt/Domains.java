@@ -11,22 +11,22 @@ import java.util.TreeSet;
 /**
  * The sets that parameters range over in one run. Immutable.
  *
- * @param own the adapter's sets and sequences by name, which come first
+ * @param own the adapter's {@link SpecDomain} values by name, which take precedence over constants
  * @param constants the constants of the model by name
  */
 record Domains(Map<String, Value> own, Map<String, Value> constants) {
 
   /**
-   * One choice of values for some parameters. The arrays are never changed.
+   * One combination of parameter values.
    *
-   * @param arguments the values as the method wants them
+   * @param arguments the values converted to Java; never modified
    */
   record Choice(List<Value> values, Object[] arguments) {}
 
   /**
-   * Returns every choice, with the last parameter running fastest; the one choice of nothing if there are no parameters.
+   * Returns the Cartesian product of the domains, with the last parameter varying fastest.
    *
-   * @throws BadTraceConstantException if a domain is not known, or not a set
+   * @throws BadTraceConstantException if a domain is unknown, or is not a set
    */
   List<Choice> choices(List<Parameter> parameters) {
     List<List<Value>> rows = List.of(List.of());
@@ -70,7 +70,7 @@ record Domains(Map<String, Value> own, Map<String, Value> constants) {
       return seq.elements();
     }
     throw new BadTraceConstantException(parameter.domain(), parameter.where() + " has a parameter that ranges over it, "
-        + (domain != null ? "but it is no set: " + domain
+        + (domain != null ? "but it is not a set: " + domain
             : "but it is neither a @SpecDomain " + new TreeSet<>(own.keySet())
                 + " nor a finite set of the model, which has " + new TreeSet<>(constants.keySet())));
   }

@@ -57,25 +57,25 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
-/** What counts of an object of the JDK's, read by its public methods, as its fields are closed. */
+/** Reads the state of JDK objects through their public methods, because reflection cannot access their fields. */
 final class JdkClasses {
-  /** Never change, and have an equals of their own or one object for each value. */
+  /** Immutable value types, which can be compared with {@code equals}. */
   private static final List<Class<?>> VALUES = List.of(String.class, Boolean.class, Character.class, Byte.class,
       Short.class, Integer.class, Long.class, Float.class, Double.class, BigInteger.class, BigDecimal.class, Enum.class,
       UUID.class, Class.class, Member.class, URI.class, Locale.class, Charset.class, Currency.class, File.class,
       Path.class, InetAddress.class, SocketAddress.class, OptionalInt.class, OptionalLong.class, OptionalDouble.class,
       Value.class);
-  /** One object for each name; no step depends on what is written to it. By name, as they may not be there. */
+  /** Loggers hold no state that a step depends on. They are matched by name, as they may not be on the class path. */
   private static final Set<String> LOGGERS = Set.of("java.util.logging.Logger", "java.lang.System$Logger",
       "org.slf4j.Logger", "org.apache.logging.log4j.Logger", "org.apache.commons.logging.Log");
   private static final Pattern UNCHANGEABLE = Pattern.compile(
       "java\\.util\\.(ImmutableCollections\\$|Collections\\$(Empty|Singleton|Copies)).*");
-  /** What counts, by class. */
+  /** Functions that extract the state of mutable JDK classes. */
   private static final Map<Class<?>, Function<Object, Object>> CHANGING = new LinkedHashMap<>();
-  /** The same for what never changes, or is the same after each step. */
+  /** Functions that extract the state of JDK classes that are immutable, or the same after every step. */
   private static final Map<Class<?>, Function<Object, Object>> CONSTANT = new LinkedHashMap<>();
 
-  /** Why some classes cannot be looked into, and what helps. */
+  /** The classes that cannot be inspected, each with the reason and a suggested fix. */
   private static final Map<Class<?>, String> OBSTACLES = new LinkedHashMap<>();
 
   static {
@@ -96,7 +96,7 @@ final class JdkClasses {
     put(CONSTANT, Map.Entry.class, entry -> new Object[] {entry.getKey(), entry.getValue()});
     put(CONSTANT, Reference.class, reference -> new Object[] {reference.get()});
     put(CONSTANT, Throwable.class, thrown -> new Object[] {thrown.getClass(), thrown.getMessage(), thrown.getCause()});
-    // Its equals asks the network.
+    // URL.equals performs a DNS lookup.
     put(CONSTANT, URL.class, URL::toExternalForm);
     put(CONSTANT, Pattern.class, pattern -> pattern.flags() + " " + pattern);
     put(CONSTANT, ReentrantLock.class, lock -> lock.isLocked() ? "held" : "free");
@@ -106,13 +106,13 @@ final class JdkClasses {
     put(CONSTANT, ReentrantReadWriteLock.ReadLock.class, lock -> isFree(lock, "[Read locks = 0]"));
     put(CONSTANT, Condition.class, condition -> "condition");
 
-    OBSTACLES.put(Thread.class, "it runs beside the steps; let a step do what it does");
+    OBSTACLES.put(Thread.class, "it runs concurrently; do its work in a step instead");
     OBSTACLES.put(Executor.class,
-        "it runs tasks beside the steps; pass in one that runs each at once, such as Runnable::run");
-    OBSTACLES.put(Timer.class, "it runs tasks beside the steps; let a step do what they do");
-    OBSTACLES.put(Random.class, "its numbers never come again; pass in a java.util.Random with a seed");
-    OBSTACLES.put(ThreadLocal.class, "it holds something else for each thread, and steps run on several");
-    OBSTACLES.put(AutoCloseable.class, "it leads to something outside the object, which does not go back");
+        "it runs tasks concurrently; pass in a direct executor, such as Runnable::run");
+    OBSTACLES.put(Timer.class, "it runs tasks concurrently; run them in a step instead");
+    OBSTACLES.put(Random.class, "it is not reproducible; pass in a java.util.Random with a seed");
+    OBSTACLES.put(ThreadLocal.class, "it has a different value in each thread, and steps run on several");
+    OBSTACLES.put(AutoCloseable.class, "it refers to an external resource, which cannot be restored");
   }
 
   private JdkClasses() {}
@@ -121,7 +121,7 @@ final class JdkClasses {
     known.put(type, object -> read.apply(type.cast(object)));
   }
 
-  /** Returns whether objects of a class, of the JDK or not, are compared by their own equals. */
+  /** Returns whether instances of a class are compared with {@code equals} instead of being inspected. */
   static boolean isValue(Class<?> type) {
     return VALUES.stream().anyMatch(value -> value.isAssignableFrom(type)) || type.getName().startsWith("java.time.")
         || Source.lineage(type).stream().anyMatch(each -> LOGGERS.contains(each.getName()))
@@ -130,8 +130,8 @@ final class JdkClasses {
   }
 
   /**
-   * Returns how to read what counts in an array or an object of the JDK's; null if that is not known. What is read is
-   * looked into further if it is an array, a collection or a map.
+   * Returns a function that extracts the state of an array or JDK object, or null if the class is unsupported. The
+   * inspector descends into a result that is an array, a collection or a map.
    */
   static Function<Object, Object> contents(Class<?> ofJdk) {
     if (Collection.class.isAssignableFrom(ofJdk) || Map.class.isAssignableFrom(ofJdk)) {
@@ -144,7 +144,7 @@ final class JdkClasses {
     return find(CHANGING, ofJdk).or(() -> find(CONSTANT, ofJdk)).orElse(null);
   }
 
-  /** Returns how contents that are read can change. */
+  /** Returns whether the contents of a JDK class are mutable, immutable or an unmodifiable view. */
   static ObjectInspector.Change change(Class<?> ofJdk) {
     if (ofJdk.getName().startsWith("java.util.Collections$Unmodifiable")) {
       return ObjectInspector.Change.REFUSED;
@@ -158,7 +158,7 @@ final class JdkClasses {
         .findFirst();
   }
 
-  /** Why objects of a class cannot be looked into; empty if there is nothing special to say. */
+  /** Returns why a class cannot be inspected, or an empty string if no specific reason is known. */
   static String obstacle(Class<?> type) {
     return find(OBSTACLES, type).orElse("");
   }
@@ -169,19 +169,19 @@ final class JdkClasses {
     return elements;
   }
 
-  /** Its text leaves out milliseconds, and its number the nanoseconds of an SQL timestamp. */
-  @SuppressWarnings("JavaUtilDate") // What is looked into may still hold one.
+  /** Combines both forms of a date: the text omits milliseconds, and the number omits an SQL timestamp's nanos. */
+  @SuppressWarnings("JavaUtilDate") // The class under test may use Date.
   private static String time(Date date) {
     return date.getTime() + " " + date;
   }
 
-  /** Only the serialized form shows it; it ends with the next Gaussian, if there is one, and the seed. */
+  /** Reads the seed of a Random from its serialized form, which ends with the cached Gaussian and the seed. */
   private static Object seed(Random random) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
       out.writeObject(random);
     } catch (IOException e) {
-      throw new UncheckedIOException("memory can be written to", e);
+      throw new UncheckedIOException("cannot serialize a Random", e);
     }
     ByteBuffer end = ByteBuffer.wrap(bytes.toByteArray(), bytes.size() - 18, 17);
     String gaussian = end.get() == 0 ? "" : ", next Gaussian " + end.getDouble(end.position());
@@ -193,7 +193,7 @@ final class JdkClasses {
         : "pending, with " + future.getNumberOfDependents() + " dependents";
   }
 
-  /** These locks tell only by their text, which is specified; it names the thread that has one. */
+  /** Reads a lock's state from its documented {@code toString}, ignoring the name of the owning thread. */
   private static String isFree(Lock lock, String free) {
     return lock.toString().endsWith(free) ? "free" : "held";
   }

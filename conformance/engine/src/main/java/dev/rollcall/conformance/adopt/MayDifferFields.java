@@ -13,7 +13,7 @@ import java.util.Set;
 final class MayDifferFields {
   private MayDifferFields() {}
 
-  /** Returns the fields that a class and its supertypes name, on themselves or on their fields. */
+  /** Returns the fields that a class and its supertypes declare as {@link MayDiffer}. */
   static Set<Field> declaredBy(Class<?> owner, AdapterErrors errors) {
     Set<Field> fields = new HashSet<>();
     for (Class<?> type : Source.lineage(owner)) {
@@ -33,14 +33,14 @@ final class MayDifferFields {
     Optional<Field> found = Arrays.stream(of.getDeclaredFields())
         .filter(field -> field.getName().equals(declared.field())).findFirst();
     if (found.isEmpty()) {
-      errors.add(on.getSimpleName(), "@MayDiffer is about the field \"" + declared.field() + "\" of " + of.getName()
-          + ", which has none of that name; it has "
+      errors.add(on.getSimpleName(), "@MayDiffer names the field \"" + declared.field() + "\" of " + of.getName()
+          + ", which has no such field; it has "
           + Arrays.stream(of.getDeclaredFields()).map(Field::getName).sorted().toList());
     }
     return found;
   }
 
-  /** Returns whether the annotation occurs in a type, its type arguments, or the components of records among them. */
+  /** Returns whether {@link MayDiffer} occurs in a type or, recursively, its type arguments or record components. */
   static boolean occurIn(Type type) {
     return occurIn(type, new HashSet<>());
   }

@@ -18,11 +18,11 @@ import java.util.concurrent.PriorityBlockingQueue;
 import java.util.function.Function;
 
 /**
- * Looks at all that an object holds, by reflection, as {@link SpecState} promises it. What it sees is immutable, and
- * equals what it saw before exactly if nothing has changed. Not thread-safe.
+ * Takes deep snapshots of an object graph by reflection, as {@link SpecState} describes. Snapshots are immutable, and
+ * two are equal if and only if the graph has not changed. Not thread-safe.
  */
 final class ObjectInspector {
-  /** The steps to a key of a map, and to an element of what has no order. */
+  /** Path segments for a map key, and for an element of an unordered collection. */
   private static final Object KEY = "key";
   private static final Object ELEMENT = "element";
 
@@ -30,22 +30,22 @@ final class ObjectInspector {
   private final Set<Class<?>> immutable;
   private final Object holder;
   private final Map<Class<?>, Shape> shapes = new HashMap<>();
-  /** The objects that lead to the one that is looked at. */
+  /** The objects on the path from the root to the current object. */
   private final List<Object> within = new ArrayList<>();
-  /** What the outermost object is called, and the step that was taken from each of these objects to the next. */
+  /** The path to the current object: the root's name, then one field, index or key per level. */
   private final List<Object> steps = new ArrayList<>();
-  /** Where an object was met that cannot be looked into, the first of each class. */
+  /** An error message for the first uninspectable object of each class. */
   private final Map<Class<?>, String> closed = new LinkedHashMap<>();
-  /** The fields that the classes of the objects in {@link #within} declare to make no difference. */
+  /** The {@link MayDiffer} fields that the classes of the enclosing objects declare. */
   private final List<Field> declaredWithin = new ArrayList<>();
   private boolean leavesOut;
   private boolean lenient;
   private Sharing sharing;
 
   /**
-   * @param mayDiffer fields that are declared to make no difference
-   * @param immutable classes whose objects are declared never to change
-   * @param holder an object that holds what is looked at, and that callbacks may lead back to; null if there is none
+   * @param mayDiffer the fields declared as {@link MayDiffer}
+   * @param immutable the classes declared as immutable
+   * @param holder the adapter that owns the inspected state, or null; references back to it are not followed
    */
   ObjectInspector(Set<Field> mayDiffer, Set<Class<?>> immutable, Object holder) {
     this.mayDiffer = mayDiffer;
@@ -54,26 +54,26 @@ final class ObjectInspector {
   }
 
   /**
-   * All that an object holds.
+   * Returns a deep snapshot of an object.
    *
-   * @param path what the object is called, for messages
-   * @throws BadAdapterException if it leads to objects that cannot be looked into; names one of each class
+   * @param path the object's name in error messages
+   * @throws BadAdapterException if uninspectable objects are reachable; the message names one of each class
    */
   Object all(String path, Object object) {
     return all(path, object, null);
   }
 
-  /** The same; notes what is shared on the way, but for what may differ. */
+  /** Returns a deep snapshot, and records the aliasing outside {@link MayDiffer} fields. */
   Object all(String path, Object object, Sharing noted) {
     return look(path, object, false, false, noted);
   }
 
-  /** All that an object holds but for what may differ. */
+  /** Returns a deep snapshot that omits {@link MayDiffer} fields. */
   Object hidden(String path, Object object) {
     return look(path, object, true, false, null);
   }
 
-  /** All that an object holds that is thought not to change; what cannot be looked into is trusted. */
+  /** Returns a deep snapshot of a supposedly constant object. Uninspectable parts are assumed not to change. */
   Object constant(String path, Object object) {
     return look(path, object, false, true, null);
   }
@@ -89,14 +89,14 @@ final class ObjectInspector {
     steps.add(path);
     Object seen = see(object);
     if (!closed.isEmpty()) {
-      throw new BadAdapterException("it holds what cannot be looked into:\n  "
+      throw new BadAdapterException("these objects cannot be inspected:\n  "
           + String.join("\n  ", closed.values()) + "\nIf no step depends on it, say so with @MayDiffer. If it never"
           + " changes, name its class in @SpecState(immutable = ...)");
     }
     return seen;
   }
 
-  /** Returns the way to an object, for people: a name, fields and elements. */
+  /** Formats a path for error messages, such as {@code lock.held[a]}. */
   static String path(List<Object> steps) {
     StringBuilder path = new StringBuilder().append(steps.get(0));
     steps.subList(1, steps.size()).forEach(
@@ -182,7 +182,7 @@ final class ObjectInspector {
     return contents instanceof Object[] parts ? list(parts) : contents;
   }
 
-  /** Returns whether a collection with the same elements in another order would behave in another way. */
+  /** Returns whether the order of a collection's elements is part of its state. */
   private static boolean hasOrder(Collection<?> collection) {
     return !(collection instanceof Set && !(collection instanceof LinkedHashSet)
         || collection instanceof PriorityQueue || collection instanceof PriorityBlockingQueue);
@@ -217,7 +217,7 @@ final class ObjectInspector {
     return seen.size() == pairs.size() ? seen : bag(pairs);
   }
 
-  /** Elements whatever their order; they may look alike without being equal. */
+  /** Returns the snapshots as a multiset, because distinct elements can have equal snapshots. */
   private static Object bag(List<Object> elements) {
     Set<Object> distinct = new HashSet<>(elements);
     if (distinct.size() == elements.size()) {
@@ -228,10 +228,10 @@ final class ObjectInspector {
     return counts;
   }
 
-  /** How an object can change. Fields that may differ, and other objects that it leads to, do not count. */
+  /** The shallow mutability of an object, ignoring its {@link MayDiffer} fields. */
   enum Change {
     NEVER,
-    /** It is a view that refuses what others of its type allow. */
+    /** An unmodifiable view, which rejects changes that its type otherwise allows. */
     REFUSED,
     POSSIBLE
   }
@@ -244,19 +244,19 @@ final class ObjectInspector {
   }
 
   /**
-   * How objects of one class are looked at. Immutable.
+   * Describes how to inspect the instances of one class. Immutable.
    *
-   * @param names of the contents, if any, and of each field; empty if there are only contents
-   * @param contents reads the contents of an array or an object of the JDK's; null if there are none
-   * @param obstacle why such an object cannot be looked into, and what helps; null if it can
-   * @param declared the fields that the class itself declares to make no difference
-   * @param extendsJdk whether it extends an abstract class of the JDK that has no state, such as {@code Clock}
+   * @param names labels for the contents, if any, and for each field; empty if there are only contents
+   * @param contents extracts the contents of an array or JDK object; null for other classes
+   * @param obstacle why the class cannot be inspected, with a suggested fix; null if it can
+   * @param declared the {@link MayDiffer} fields that the class itself declares
+   * @param extendsJdk whether the class extends a stateless abstract JDK class, such as {@code Clock}
    */
   private record Shape(
       List<String> names, List<Part> fields, Function<Object, Object> contents, Change change, String obstacle,
       Set<Field> declared, boolean extendsJdk) {
 
-    /** A value that does not change, compared by its own equals. */
+    /** The shape of immutable values, which are compared with {@code equals}. */
     static final Shape PLAIN = opaque(null);
 
     private static Shape opaque(String obstacle) {

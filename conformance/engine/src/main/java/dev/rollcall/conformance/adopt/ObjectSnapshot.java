@@ -5,12 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 
-/**
- * What was seen in an object: its class, and what was seen in each of its fields. Equal to another exactly if all of
- * that is. Immutable.
- */
+/** An immutable snapshot of an object: its class and a snapshot of each field. Equality is structural. */
 final class ObjectSnapshot {
-  /** In the place of what may differ. */
+  /** The placeholder for the value of a {@link MayDiffer} field. */
   static final Object LEFT_OUT = new Object() {
     @Override
     public String toString() {
@@ -24,8 +21,8 @@ final class ObjectSnapshot {
   private final int hash;
 
   /**
-   * @param names of the fields, the same list for all objects of a class
-   * @param values what was seen in them, in this order
+   * @param names the field names; all instances of a class share one list
+   * @param values the snapshots of the fields, in the same order
    */
   ObjectSnapshot(Class<?> type, List<String> names, Object[] values) {
     this.type = type;
@@ -34,13 +31,13 @@ final class ObjectSnapshot {
     this.hash = 31 * type.hashCode() + Arrays.hashCode(values);
   }
 
-  /** An object that leads back to one that it is part of, so many levels up. */
+  /** A cyclic reference to the enclosing object that is {@code levels} levels up. */
   record Loop(int levels) {}
 
-  /** An object that cannot be looked into, but may differ: only its class is seen. */
+  /** An uninspectable object, of which only the class is compared. */
   record Opaque(Class<?> type) {}
 
-  /** The first place where two things that were seen differ, with both; for people. */
+  /** Describes the first difference between two snapshots, with its path and both values. */
   static String difference(String path, Object was, Object is) {
     if (was instanceof ObjectSnapshot a && is instanceof ObjectSnapshot b && a.type == b.type
         && a.names.equals(b.names)) {

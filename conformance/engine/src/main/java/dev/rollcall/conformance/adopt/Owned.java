@@ -8,12 +8,12 @@ final class Owned implements AutoCloseable {
   private final boolean closes;
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
-  /** @param closes false if the objects are not the engine's to close, because copies may share what they hold */
+  /** @param closes false if the objects must stay open, because copies may share their resources */
   Owned(boolean closes) {
     this.closes = closes;
   }
 
-  /** Returns the object. */
+  /** Registers an object for closing, and returns it. */
   Object add(Object object) {
     if (closes && object instanceof AutoCloseable closeable && open.stream().noneMatch(known -> known == closeable)) {
       open.push(closeable);
@@ -21,7 +21,7 @@ final class Owned implements AutoCloseable {
     return object;
   }
 
-  /** Closes objects whose {@link SpecInit} method was never called. They may fail, having nothing to close. */
+  /** Closes objects whose {@link SpecInit} method never ran. Failures are ignored: there may be nothing to close. */
   void closeUninitialized() {
     closeAll();
   }
@@ -46,7 +46,7 @@ final class Owned implements AutoCloseable {
         }
         if (failure == null) {
           failure = new BadAdapterException(object.getClass().getName() + ".close() threw " + e
-              + "; let it succeed in every state, because the engine closes each object that it is done with");
+              + "; it must succeed in every state, because the engine closes each object that it is done with");
         }
         failure.addSuppressed(e);
       }

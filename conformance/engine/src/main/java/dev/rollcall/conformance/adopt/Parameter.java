@@ -12,12 +12,12 @@ import java.util.function.Function;
 /**
  * A parameter of an annotated method. Immutable.
  *
- * @param where the member it belongs to, for messages
- * @param name its name in the spec
- * @param domain the name of the set of its values; empty if it has none
- * @param values its values if they follow from its type; empty if not
- * @param conversion makes the method's argument
- * @param hint whether it is no parameter in the spec, but the wanted value of a variable, whose name it has
+ * @param where the method's name in error messages
+ * @param name the parameter's name in the specification
+ * @param domain the set that {@link In} names, or an empty string
+ * @param values all values of an enum or boolean parameter without a domain; otherwise empty
+ * @param conversion converts a TLA+ value to the Java argument
+ * @param hint whether this is a {@link Wanted} parameter, in which case {@code name} is a variable
  */
 record Parameter(
     String where, String name, String domain, List<Value> values, Function<Value, Object> conversion, boolean hint) {
@@ -25,7 +25,7 @@ record Parameter(
   /**
    * Returns the parameters of a method.
    *
-   * @param ranging whether each needs a set of values
+   * @param ranging whether each parameter must have a domain
    */
   static List<Parameter> of(Method method, boolean ranging, AdapterErrors errors) {
     List<Parameter> all = new ArrayList<>();
@@ -36,7 +36,7 @@ record Parameter(
         all.add(parameter);
         if (ranging && !parameter.hint && parameter.domain.isEmpty() && parameter.values.isEmpty()) {
           errors.add(method,
-              "it is not said what " + parameter.name + " ranges over; put @In(\"Name\") before it, naming"
+              "parameter " + parameter.name + " has no domain; put @In(\"Name\") before it, naming"
                   + " a set of the spec, such as a CONSTANT, or a @SpecDomain");
         }
       } catch (Unconvertible e) {
@@ -64,7 +64,7 @@ record Parameter(
         TypeConversion.fromValue(type), false);
   }
 
-  /** Where no value is wanted, a hint is null, or as good as. */
+  /** Returns the conversion for a {@link Wanted} parameter, which maps a missing value to null, zero or false. */
   private static Function<Value, Object> hint(Type type) {
     Function<Value, Object> conversion = TypeConversion.fromValue(type);
     Object nothing =

@@ -10,21 +10,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Which references lead to one object that can change, and which collections refuse changes. A copy has to agree in
- * both, or a step succeeds on it that fails on its original. Objects that never change may be shared or not.
+ * Records which references in an object graph point to the same mutable object, and which collections are unmodifiable.
+ * A copy must preserve both, or a step could succeed on the copy and fail on the original.
  *
- * <p>Two ways to a state need not agree. A message that was sent once is one object in two inboxes; sent again it is
- * two that are equal. That is an error only if a step changes one of them, and then the step shows it.
+ * <p>Two paths to the same state may differ in aliasing: a message that is sent once is one object in two inboxes, but
+ * a resent one is two equal objects. That matters only if a step mutates one of them, and then that step diverges.
  *
  * <p>Not thread-safe.
  */
 final class Sharing {
   private final IdentityHashMap<Object, List<Place>> places = new IdentityHashMap<>();
-  /** The same lists, the outermost object first. */
+  /** The paths to each mutable object, in traversal order. */
   private final List<List<Place>> inOrder = new ArrayList<>();
   private final Set<Place> refusing = new HashSet<>();
 
-  /** The way to an object: the steps from each object to the next. The array is never changed. */
+  /** A path from the root to an object. The array is never modified. */
   private record Place(Object[] steps) {
     @Override
     public boolean equals(Object other) {
@@ -42,7 +42,7 @@ final class Sharing {
     }
   }
 
-  /** Notes an object, each time that a reference leads to it. */
+  /** Records one reference to an object. */
   void met(Object object, ObjectInspector.Change change, List<Object> steps) {
     if (change == ObjectInspector.Change.POSSIBLE) {
       places.computeIfAbsent(object, first -> {
@@ -55,20 +55,20 @@ final class Sharing {
     }
   }
 
-  /** How a copy, which holds the same, differs from what was noted here; with what to do. */
+  /** Describes how a copy differs from this graph in aliasing or modifiability, and suggests a fix. */
   Optional<String> differenceOf(Sharing copy) {
-    return apart(copy).map(pair -> pair + " lead to one object, but to two in the copy. If a change of one is meant"
-        + " to show in the other, let the copy share it too. If not, the copy hides an error: let each have an object of"
-        + " its own. If it never changes, make it immutable, or name its class in @SpecState(immutable = ...)")
-        .or(() -> copy.apart(this).map(pair -> pair + " lead to two objects, but to one in the copy. Let the copy have"
-            + " two as well"))
+    return apart(copy).map(pair -> pair + " refer to one object, but to two in the copy. If the aliasing is"
+        + " intended, preserve it in the copy. If not, the copy hides a bug: use two separate"
+        + " objects. If it never changes, make it immutable, or name its class in @SpecState(immutable = ...)")
+        .or(() -> copy.apart(this).map(pair -> pair + " refer to two objects, but to one in the copy. The copy must"
+            + " keep them apart"))
         .or(() -> refusing.stream().filter(place -> !copy.refusing.contains(place)).findFirst()
-            .map(place -> place + " refuses changes, as parameters do, but accepts them in the copy, which hides steps"
-                + " that fail. If it is a parameter that was kept, keep a copy of it instead. If it never changes, let"
-                + " the copy hold the same"));
+            .map(place -> place + " is unmodifiable, like an argument, but modifiable in the copy, which hides steps"
+                + " that fail. If it is a retained argument, keep a copy of it instead. If it never changes, "
+                + "share it with the copy"));
   }
 
-  /** Two places that lead to one object here, but not there. */
+  /** Returns two paths that are aliases in this graph, but not in the other one. */
   private Optional<String> apart(Sharing there) {
     for (List<Place> shared : inOrder) {
       Place first = shared.get(0);
@@ -81,7 +81,7 @@ final class Sharing {
     return Optional.empty();
   }
 
-  /** The elements of a set have the same place, so that one may be there twice. */
+  /** Returns whether both paths are listed. Equal paths must occur twice, as all elements of a set share one path. */
   private static boolean holds(List<Place> all, Place first, Place second) {
     return all.size() > 1 && (first.equals(second)
         ? Collections.frequency(all, first) > 1 : all.contains(first) && all.contains(second));

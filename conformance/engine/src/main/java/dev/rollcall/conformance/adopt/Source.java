@@ -22,24 +22,22 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds annotated members, and how each is called on the driven object. They are members of the object's own class, of its
- * superclasses and interfaces, or of an interface that only names the object's methods. A method that overrides an
- * annotated one needs no annotation of its own.
+ * Finds the annotated members of an adapter, and binds them to the object under test. They may be declared by the
+ * object's class, by its supertypes, or by a separate interface. An override inherits the annotation.
  *
- * <p>The driven object need not implement the interface. Then its abstract methods stand for those of the same name and
- * parameters of the object's class, whatever their access; its default methods run on a proxy that passes everything on to
- * the object.
+ * <p>If the object does not implement the interface, each abstract method is bound to the object's method with the same
+ * name and parameters, whatever its visibility. Default methods run on a proxy that delegates to the object.
  */
 final class Source {
   private final Class<?> spec;
   private final Class<?> driven;
   private final AdapterErrors errors;
-  /** The methods of an interface that the driven object does not implement. */
+  /** The bound methods of the adapter interface; empty if the class under test implements it. */
   private final Map<Method, Call> ofInterface = new HashMap<>();
 
   /**
-   * @param spec carries the annotations
-   * @param driven the class of the driven object; of spec's type, or else spec is an interface
+   * @param spec the annotated type
+   * @param driven the class under test, which must extend {@code spec} unless that is an interface
    */
   Source(Class<?> spec, Class<?> driven, AdapterErrors errors) {
     this.spec = spec;
@@ -58,7 +56,7 @@ final class Source {
     return driven;
   }
 
-  /** Returns the methods that carry an annotation, the most special first. */
+  /** Returns the methods with an annotation, those of subtypes first. */
   <A extends Annotation> Map<Method, A> methods(Class<A> annotation) {
     Map<List<Object>, Method> bySignature = new LinkedHashMap<>();
     for (Class<?> type : lineage(spec)) {
@@ -73,7 +71,6 @@ final class Source {
     return found;
   }
 
-  /** Returns the fields that carry an annotation. */
   <A extends Annotation> Map<Field, A> fields(Class<A> annotation) {
     Map<Field, A> found = new LinkedHashMap<>();
     allFields(spec).stream().filter(field -> field.isAnnotationPresent(annotation))
@@ -81,14 +78,14 @@ final class Source {
     return found;
   }
 
-  /** Returns the methods and fields that carry an annotation. */
+  /** Returns the methods and fields with an annotation. */
   <A extends Annotation> Map<Member, A> members(Class<A> annotation) {
     Map<Member, A> found = new LinkedHashMap<>(methods(annotation));
     found.putAll(fields(annotation));
     return found;
   }
 
-  /** Returns how a member is called; null, and an error, if it cannot be. */
+  /** Returns the call for a member. If the member is inaccessible, records an error and returns null. */
   Call call(Member member) {
     try {
       return member instanceof Field field ? Call.of(field)
@@ -116,16 +113,16 @@ final class Source {
         .filter(m -> m.getName().equals(named.getName()) && !m.isBridge()
             && Arrays.equals(m.getParameterTypes(), named.getParameterTypes()))
         .findFirst().orElseThrow(() -> new Unconvertible(driven.getName() + " has no method of this name with these"
-            + " parameters; call it as the class does, or give it a body here"));
+            + " parameters; match the class's method, or add a default body"));
     Class<?> promised = named.getReturnType();
     if (!promised.isAssignableFrom(method.getReturnType()) && !widens(method.getReturnType(), promised)) {
       throw new Unconvertible("it returns " + promised.getSimpleName() + " here, but " + method.getReturnType()
-          .getSimpleName() + " in " + method.getDeclaringClass().getName() + "; let both return the same");
+          .getSimpleName() + " in " + method.getDeclaringClass().getName() + "; the types must match");
     }
     return method;
   }
 
-  /** Returns whether a value goes from one primitive type to a wider one, or into its box. */
+  /** Returns whether one type converts to the other by primitive widening, boxing or unboxing. */
   private static boolean widens(Class<?> from, Class<?> to) {
     try {
       return from != void.class && to != void.class && (from.isPrimitive() || to.isPrimitive())
@@ -151,7 +148,7 @@ final class Source {
     return Proxy.newProxyInstance(spec.getClassLoader(), new Class<?>[] {spec}, handler);
   }
 
-  /** Returns every field of a class and its superclasses, but for the JDK's, static ones included. */
+  /** Returns the static and instance fields of a class and of its superclasses outside the JDK. */
   static List<Field> allFields(Class<?> type) {
     List<Field> fields = new ArrayList<>();
     for (Class<?> at = type; at != null && !isOfJdk(at); at = at.getSuperclass()) {
@@ -160,7 +157,6 @@ final class Source {
     return fields;
   }
 
-  /** Returns the fields that an object of a class has. */
   static List<Field> instanceFields(Class<?> type) {
     return allFields(type).stream().filter(field -> !Modifier.isStatic(field.getModifiers())).toList();
   }
@@ -169,7 +165,7 @@ final class Source {
     return type.getName().matches("(java|javax|jdk|sun|com\\.sun)\\..*");
   }
 
-  /** Returns a class with all that it extends and implements, the most special first. */
+  /** Returns a class, followed by all its superclasses and interfaces. */
   static Set<Class<?>> lineage(Class<?> type) {
     Set<Class<?>> all = new LinkedHashSet<>();
     for (Class<?> at = type; at != null; at = at.getSuperclass()) {

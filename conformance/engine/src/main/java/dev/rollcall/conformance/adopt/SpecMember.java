@@ -6,38 +6,36 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /**
- * A method or field that an annotation ties to the spec. Immutable.
+ * A method or field that an annotation maps to a definition of the specification. Immutable.
  *
- * @param name its name in the spec
- * @param where the member, for messages
- * @param call calls it on the driven object
- * @param type the type that it returns or has
- * @param parameters the parameters of a method
+ * @param name the name in the specification
+ * @param where the member's name in error messages
+ * @param type the method's return type, or the field's type
  */
 record SpecMember<A extends Annotation>(
     String name, A annotation, String where, Call call, Type type, List<Parameter> parameters) {
 
   /**
-   * Asks the member for what it shows.
+   * Evaluates a variable or invariant on the object under test.
    *
-   * @param kind what it shows, for messages
-   * @throws IllegalStateException if it throws, as it has to answer in every state
+   * @param kind "variable" or "property", for error messages
+   * @throws IllegalStateException if the member throws; it must be defined in every state
    */
   Object show(String kind, Object driven, Domains.Choice choice) {
     try {
       return call.on(driven, choice.arguments());
     } catch (RuntimeException | AssertionError e) {
       throw new IllegalStateException(
-          place(kind, choice) + ": it threw an exception, but has to answer in every state", e);
+          place(kind, choice) + ": it threw an exception, but must succeed in every state", e);
     }
   }
 
-  /** Returns the member with the values for which it was asked, for messages. */
+  /** Formats the member and its arguments for an error message. */
   String place(String kind, Domains.Choice choice) {
     return kind + " " + name + " in " + where + at(choice);
   }
 
-  /** Returns the values for which the member was asked, as messages add them. */
+  /** Formats the arguments as a message suffix, such as {@code ", for c = a"}. */
   String at(Domains.Choice choice) {
     StringJoiner at = new StringJoiner(", ", ", for ", "").setEmptyValue("");
     for (int i = 0; i < choice.values().size(); i++) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** A driven object, and how it goes back to where it was. Not thread-safe. */
+/** Holds the object under test, and saves and restores its state. Not thread-safe. */
 final class State {
   private final List<StateField> fields;
   private final Map<String, Call> constants;
@@ -24,11 +24,10 @@ final class State {
   }
 
   /**
-   * The fields at a time. Equal to another exactly if the same was seen in them. Immutable, as the copies are never
-   * changed.
+   * The saved state of the {@link SpecState} fields. Immutable, because the copies are never modified.
    *
-   * @param seen in each field
-   * @param kept a copy for each; null if this is only to compare by
+   * @param seen a deep snapshot of each field; only these determine equality
+   * @param kept a copy of each field to restore from; null in a fingerprint
    */
   private record Snapshot(Object[] seen, Object[] kept) {
     @Override
@@ -42,12 +41,12 @@ final class State {
     }
   }
 
-  /** Returns the object that is driven now; another after going back. */
+  /** Returns the current object under test. Restoring a snapshot may replace it. */
   Object driven() {
     return driven;
   }
 
-  /** Returns something to compare by. */
+  /** Returns a snapshot that can be compared, but not restored. */
   Object fingerprint() {
     return new Snapshot(fields.stream().map(field -> see(field, field.value(driven), null)).toArray(), null);
   }
@@ -61,9 +60,9 @@ final class State {
   }
 
   /**
-   * Returns something to compare by and to go back to.
+   * Returns a snapshot that can be compared and restored.
    *
-   * @throws BadAdapterException if a copy is not like its original
+   * @throws BadAdapterException if a copy differs from its original
    */
   Object snapshot() {
     Object[] kept = fields.stream().map(field -> copy(field, field.value(driven))).toArray();
@@ -78,7 +77,7 @@ final class State {
       }
     }
     ofOriginals.differenceOf(ofCopies).ifPresent(difference -> {
-      throw new BadAdapterException("a copy is not like its original: " + difference);
+      throw new BadAdapterException("a copy differs from its original: " + difference);
     });
     return new Snapshot(seen, kept);
   }
@@ -93,19 +92,19 @@ final class State {
 
   private static void checkCopy(StateField field, Object original, Object copy) {
     if (!Objects.equals(original, copy)) {
-      throw new BadAdapterException("the copy of " + field.name() + " is not like its original: "
+      throw new BadAdapterException("the copy of " + field.name() + " differs from its original: "
           + ObjectSnapshot.difference(field.name(), original, copy)
-          + ". Let it be of the same class, hold all that the original holds, and share nothing that changes");
+          + ". It must have the same class and contents as the original, and share no mutable state");
     }
   }
 
-  /** @throws BadAdapterException if a copy has changed since, or a constant */
+  /** @throws BadAdapterException if a saved copy, or the contents of a final field, have changed */
   void restore(Object earlier) {
     Snapshot snapshot = (Snapshot) earlier;
     constants.forEach((name, field) -> {
       Object seen = inspector.constant(name, field.on(driven));
       if (!Objects.equals(seen, initialConstants.get(name))) {
-        throw new BadAdapterException(name + " is final, but what it holds has changed: "
+        throw new BadAdapterException(name + " is final, but its contents have changed: "
             + ObjectSnapshot.difference(name, initialConstants.get(name), seen)
             + ". Make it a @SpecState that is not final");
       }
@@ -114,14 +113,14 @@ final class State {
       StateField field = fields.get(i);
       Object value = copy(field, snapshot.kept[i]);
       if (field.isCopied()) {
-        // What was kept has changed since if it shares something with its original.
+        // Detects a saved copy that has changed because it shares mutable state with its original.
         checkCopy(field, snapshot.seen[i], see(field, value, null));
       }
       driven = field.put(driven, value);
     }
   }
 
-  /** Returns what may not depend on the way to this state, in a form for readers. */
+  /** Returns a printable snapshot of the state that must be equal on all paths to a specification state. */
   Object hidden() {
     Object[] hidden = fields.stream().map(field -> field.mayDiffer() ? ObjectSnapshot.LEFT_OUT
         : field.isCopied() || field.hasPartsThatMayDiffer() ? inspector.hidden(field.name(), field.value(driven))

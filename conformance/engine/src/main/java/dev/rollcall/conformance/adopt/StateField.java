@@ -9,14 +9,14 @@ import java.util.Optional;
 import java.util.function.BinaryOperator;
 
 /**
- * A place that goes back to where it was: a field of the driven object, or the object itself. Immutable.
+ * A unit of state that is saved and restored: a field of the object under test, or the entire object. Immutable.
  *
- * @param name what messages call it
- * @param get reads the field; null for the object itself
- * @param set puts a value into it
- * @param copy makes a copy of a value, given the driven object and it; null where values never change
- * @param mayDiffer whether the field is declared to make no difference
- * @param hasPartsThatMayDiffer whether its type names fields to ignore, which {@code equals} would compare
+ * @param name the name in error messages
+ * @param get reads the field; null for the entire object
+ * @param set assigns the field
+ * @param copy takes the object under test and a value, and copies the value; null for immutable values
+ * @param mayDiffer whether the field is annotated with {@link MayDiffer}
+ * @param hasPartsThatMayDiffer whether its type has {@link MayDiffer} fields, which {@code equals} would compare
  */
 record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, boolean mayDiffer,
     boolean hasPartsThatMayDiffer) {
@@ -25,7 +25,7 @@ record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, 
     return copy != null;
   }
 
-  /** Returns whether it is the object itself. */
+  /** Returns whether this is the entire object under test, rather than one of its fields. */
   boolean isWhole() {
     return get == null;
   }
@@ -34,7 +34,7 @@ record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, 
     return isWhole() ? driven : get.on(driven);
   }
 
-  /** Puts a value in its place, and returns the object that is driven from now on. */
+  /** Restores a value, and returns the object under test, which the value may have replaced. */
   Object put(Object driven, Object value) {
     if (isWhole()) {
       return value;
@@ -43,7 +43,7 @@ record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, 
     return driven;
   }
 
-  /** Returns the driven object as a whole. */
+  /** Returns the state for a {@link SpecState} on a type, which is the entire object under test. */
   static Optional<StateField> ofWhole(SpecState annotation, Source source, AdapterErrors errors) {
     Class<?> driven = source.driven();
     if (annotation.copy().isEmpty()) {
@@ -55,7 +55,7 @@ record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, 
         .map(copy -> new StateField(driven.getSimpleName(), null, null, copy, false, false));
   }
 
-  /** @param initial what the field holds at first */
+  /** @param initial the field's value in a new object */
   static Optional<StateField> ofField(Field field, SpecState annotation, Source source, Object initial,
       AdapterErrors errors) {
     boolean mayDiffer = field.isAnnotationPresent(MayDiffer.class);

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * not part of the compared state. Not thread-safe.
  */
 public final class StoreFailures {
-  private static final int MOST_CALLS = 10_000;
+  private static final int MAX_CALLS = 10_000;
 
   private final Supplier<? extends RuntimeException> unavailable;
   private final Supplier<? extends RuntimeException> conflict;
@@ -39,9 +39,9 @@ public final class StoreFailures {
     if (fault == null) {
       return;
     }
-    if (calls++ > MOST_CALLS) {
-      throw new IllegalStateException("the step has called its store " + MOST_CALLS + " times while it could not be"
-          + " reached; let it give up, or wait outside of the step");
+    if (calls++ > MAX_CALLS) {
+      throw new IllegalStateException("the step has called its store " + MAX_CALLS + " times during an outage; it"
+          + " must give up, or wait outside of the step");
     }
     if (fault.kind() == Kind.UNAVAILABLE && calls > fault.call()) {
       throw failing(unavailable);
@@ -67,14 +67,14 @@ public final class StoreFailures {
     return thrown;
   }
 
-  /** The next step meets this fault; null ends it. */
+  /** Sets the fault to inject into the next step; null stops the injection. */
   void inject(StoreFault next) {
     fault = next;
     calls = 0;
     thrown = null;
   }
 
-  /** What was thrown last since a fault was injected. */
+  /** Returns the last exception that the injected fault has thrown. */
   Optional<RuntimeException> thrown() {
     return Optional.ofNullable(thrown);
   }

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Converts between the Java values of a type and values of the spec. Each conversion is made once for a type, and throws
- * {@link Unconvertible} for a value that has no counterpart. Stateless.
+ * Converts between Java values and TLA+ values. A conversion is built once per type, and throws {@link Unconvertible}
+ * for a value that it cannot convert. Stateless.
  */
 final class TypeConversion {
   private static final Map<Class<?>, Class<?>> BOXES = Map.of(
@@ -32,7 +32,7 @@ final class TypeConversion {
 
   private TypeConversion() {}
 
-  /** A type or a value that has no counterpart; the caller knows the member, and adds it to the message. */
+  /** A type or value cannot be converted. The caller adds the affected member to the message. */
   static final class Unconvertible extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -42,12 +42,12 @@ final class TypeConversion {
   }
 
   /**
-   * Returns the conversion of Java values into values of the spec.
+   * Returns the conversion from a Java type to TLA+ values.
    *
-   * @param none the value for null and an empty Optional; null if they have none
-   * @param like a value that the spec has in this place, to choose among forms that are equal in TLA+ but print
-   *     differently; null if not known
-   * @throws Unconvertible if the type has no counterpart
+   * @param none the TLA+ value for null and an empty Optional; null to reject them
+   * @param like a sample value from the specification, or null; selects among representations that are equal in TLA+
+   *     but print differently
+   * @throws Unconvertible if the type is unsupported
    */
   static Function<Object, Value> toValue(Type type, Value none, Value like) {
     Function<Object, Value> present = presentToValue(type, raw(type), none, like);
@@ -57,7 +57,7 @@ final class TypeConversion {
       } else if (none != null) {
         return none;
       }
-      throw new Unconvertible("it is null; say what that is in the spec, such as @SpecVariable(none = \"None\")");
+      throw new Unconvertible("it is null; declare its value in the spec, such as @SpecVariable(none = \"None\")");
     };
   }
 
@@ -103,7 +103,7 @@ final class TypeConversion {
     return values;
   }
 
-  /** Converts a part, and names it if it has no value. */
+  /** Converts an element, key or field, and adds its position to any error message. */
   private static Value part(String kind, Object which, Function<Object, Value> conversion, Object java) {
     try {
       return conversion.apply(java);
@@ -128,8 +128,8 @@ final class TypeConversion {
   }
 
   /**
-   * Returns a function in the form in which it prints like another: over strings as a record, unless the other is over
-   * model values; over {@code 1..n} as a sequence.
+   * Builds a TLA+ function that prints as the specification's does: as a record if its keys are strings, unless {@code
+   * like} is a function over model values; as a sequence if its keys are {@code 1..n}.
    */
   static Value function(Map<Value, Value> entries, Value like) {
     if (!(like instanceof Value.Fun) && entries.keySet().stream().allMatch(Value.Str.class::isInstance)) {
@@ -144,17 +144,17 @@ final class TypeConversion {
     return elements.size() == entries.size() && !elements.isEmpty() ? Value.seqOf(elements) : Value.funOf(entries);
   }
 
-  /** Returns a part of a value that consists of others, or null. */
+  /** Returns any element of a composite value, or null if it has none. */
   static Value any(Value like) {
     return like == null ? null : like.parts().stream().findFirst().orElse(null);
   }
 
   /**
-   * Returns the conversion of values of the spec into Java values, for parameters. The message of its {@link Unconvertible}
-   * says what is expected. Collections are views that refuse changes, so that {@link Sharing} knows a parameter that was
-   * kept from an immutable copy of it.
+   * Returns the conversion from TLA+ values to a Java parameter type. On a mismatch, the conversion throws an {@link
+   * Unconvertible} that names the expected type. Collections are unmodifiable views, so that {@link Sharing} can
+   * distinguish a retained argument from an immutable copy of it.
    *
-   * @throws Unconvertible if the type has no counterpart
+   * @throws Unconvertible if the type is unsupported
    */
   static Function<Value, Object> fromValue(Type type) {
     Class<?> raw = raw(type);
@@ -169,7 +169,7 @@ final class TypeConversion {
     } else if (raw == Long.class) {
       return value -> fits(value, 63) ? (Object) whole(value).longValue() : expected("a long");
     } else if (raw == BigInteger.class) {
-      return value -> value instanceof Value.Int ? whole(value) : expected("a whole number");
+      return value -> value instanceof Value.Int ? whole(value) : expected("an integer");
     } else if (Enum.class.isAssignableFrom(raw)) {
       return enumFromValue(raw);
     } else if (raw == List.class) {
@@ -233,7 +233,7 @@ final class TypeConversion {
     throw new Unconvertible(what);
   }
 
-  /** Returns the class of a type; for a primitive one, its box. */
+  /** Returns the raw class of a type, or the wrapper class of a primitive type. */
   static Class<?> raw(Type type) {
     if (type instanceof Class<?> c) {
       return BOXES.getOrDefault(c, c);
@@ -251,10 +251,10 @@ final class TypeConversion {
     } else if (type instanceof WildcardType wildcard) {
       return argument(wildcard.getUpperBounds()[0], index);
     }
-    throw new Unconvertible("the type " + type.getTypeName() + " does not say of what; give it type arguments");
+    throw new Unconvertible("the type " + type.getTypeName() + " is raw; give it type arguments");
   }
 
-  /** Returns whether this is a JDK collection of a kind, so that its type arguments mean what those of the kind mean. */
+  /** Returns whether a class is a JDK subtype of {@code kind}, and so has the same type parameters. */
   private static boolean isOfJdk(Class<?> kind, Class<?> raw) {
     return kind.isAssignableFrom(raw) && raw.getName().startsWith("java.util.");
   }
@@ -265,7 +265,7 @@ final class TypeConversion {
     Pattern self = Pattern.compile(Pattern.quote(record.getName()) + "(?![\\w$])");
     for (RecordComponent component : record.getRecordComponents()) {
       if (self.matcher(component.getGenericType().getTypeName()).find()) {
-        throw new Unconvertible("the record " + record.getSimpleName() + " holds another of itself; make it a Value");
+        throw new Unconvertible("the record " + record.getSimpleName() + " is recursive; make it a Value");
       }
       components.put(component.getName(), component);
     }
@@ -273,7 +273,7 @@ final class TypeConversion {
   }
 
   private static Unconvertible unknown(Type type) {
-    return new Unconvertible("the type " + type.getTypeName() + " has no counterpart in TLA+; use a String, an enum, a"
-        + " whole number, a boolean, a Set, List, Map, Optional or record of such, or make it a Value");
+    return new Unconvertible("the type " + type.getTypeName() + " has no counterpart in TLA+; use a String, an enum, "
+        + "an integer, a boolean, a Set, List, Map, Optional or record of such, or make it a Value");
   }
 }

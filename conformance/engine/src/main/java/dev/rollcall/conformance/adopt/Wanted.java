@@ -15,6 +15,6 @@ import java.lang.annotation.Target;
 @Target(ElementType.PARAMETER)
 public @interface Wanted {
 
-  /** The variable. */
+  /** The variable's TLA+ name. */
   String value();
 }

@@ -1,5 +1,5 @@
 /**
- * Annotations that map the methods of a class to the actions and variables of a specification, and {@link
+ * Annotations that map the methods of a class to the actions and variables of a specification. Start at {@link
  * dev.rollcall.conformance.adopt.AnnotatedSystem}, which drives a class through them. For maximum speed, implement
  * {@link dev.rollcall.conformance.explore.ExplorableSystem} instead.
  */

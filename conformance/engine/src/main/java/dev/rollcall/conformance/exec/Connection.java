@@ -22,19 +22,19 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One running child and its three pipes. Other threads read them, because a read from a pipe can neither time out nor
- * be interrupted. Any failure ends the child. One thread at a time asks; any may {@link #kill}.
+ * A running child process and its three pipes. Background threads read the pipes, because such a read can neither time
+ * out nor be interrupted. Any failure kills the child. Only {@link #kill} is thread-safe.
  */
 final class Connection {
   /** A request up to this size fits into an empty pipe on every platform, so writing it cannot block. */
   private static final int FITS_PIPE = 4096;
   private static final int STDERR_CHARS = 4096;
   private static final int SHOWN_CHARS = 400;
-  private static final int MOST_RECENT_BYTES = 1 << 18;
+  private static final int MAX_RECENT_BYTES = 1 << 18;
   private static final long POLL_NANOS = 100_000_000L;
-  /** How long a child gets to exit by itself, and its last line to arrive. */
+  /** How long to wait for the child to exit gracefully, or for its last line after it has exited. */
   private static final long GRACE_MILLIS = 2_000;
-  /** How long the exit code and standard error of a child that is ending may take on an overloaded machine. */
+  /** How long to wait for the exit code and standard error of a terminating child; allows for an overloaded machine. */
   private static final long ENDING_MILLIS = 10_000;
 
   private enum Kind {
@@ -54,9 +54,9 @@ final class Connection {
   private final ExecutorService threads = Executors.newCachedThreadPool(Connection::daemon);
   private final Thread errorReader = daemon(this::readErrors);
   private final StringBuilder errors = new StringBuilder();
-  /** Once the child has exited, its descendants can no longer be found through it. */
+  /** Collected while the child runs, because its descendants cannot be listed after it has exited. */
   private final Set<ProcessHandle> descendants = ConcurrentHashMap.newKeySet();
-  /** Refusals in one state, and replays, repeat the same lines; most of a step's time would go into parsing them. */
+  /** Caches parsed responses. Refusals and replays repeat the same lines, and parsing would dominate a step's time. */
   private final Map<String, Answer> recent = new HashMap<>();
   private int recentBytes;
   private volatile boolean hasAnswered;
@@ -120,7 +120,7 @@ final class Connection {
       in.write(bytes);
       in.flush();
     } catch (IOException e) {
-      // The child reads no more. The wait for its answer reports that, with its exit code and last words.
+      // The child has closed its input. answerTo reports that, with the exit code and standard error.
     }
   }
 
@@ -148,7 +148,7 @@ final class Connection {
     while (line == null) {
       findDescendants();
       if (!process.isAlive()) {
-        // A descendant may hold the pipe open, so that its end never comes.
+        // A descendant may keep the pipe open, so the end of the stream may never arrive.
         Output last = output.poll(GRACE_MILLIS, TimeUnit.MILLISECONDS);
         return last != null ? last : new Output(Kind.END, new ByteArrayOutputStream());
       } else if (System.nanoTime() - start > options.timeout().toNanos()) {
@@ -162,13 +162,13 @@ final class Connection {
   }
 
   private Answer parse(Output line) {
-    // Each byte is one character here, so that only equal lines have equal keys.
+    // ISO 8859-1 maps each byte to one character, so different lines have different keys.
     String key = line.bytes.toString(StandardCharsets.ISO_8859_1);
     try {
       Answer answer = recent.get(key);
       if (answer == null) {
         answer = Answer.parse(line.bytes.toByteArray());
-        if (recentBytes > MOST_RECENT_BYTES) {
+        if (recentBytes > MAX_RECENT_BYTES) {
           recent.clear();
           recentBytes = 0;
         }
@@ -177,7 +177,7 @@ final class Connection {
       }
       return answer;
     } catch (MalformedException e) {
-      throw fail("printed a line that is no answer: " + shorten(e.getMessage())
+      throw fail("printed an invalid answer: " + shorten(e.getMessage())
           + ". Standard output is for answers only; print anything else to standard error\n  line: " + line.shown());
     }
   }
@@ -190,7 +190,7 @@ final class Connection {
     }
   }
 
-  /** Hands over each line, and returns what ends them. */
+  /** Queues each line of standard output, and returns the terminal event: end of stream, or an overlong line. */
   private Output readUntilEnd() throws InterruptedException {
     ByteArrayOutputStream line = new ByteArrayOutputStream();
     byte[] buffer = new byte[1 << 16];
@@ -213,7 +213,7 @@ final class Connection {
         }
       }
     } catch (IOException e) {
-      // Ending the child closes the pipe.
+      // Expected when the child is killed, which closes the pipe.
     }
     return new Output(Kind.END, line);
   }
@@ -227,7 +227,7 @@ final class Connection {
         }
       }
     } catch (IOException e) {
-      // Ending the child closes the pipe.
+      // Expected when the child is killed, which closes the pipe.
     }
   }
 
@@ -235,7 +235,7 @@ final class Connection {
     return failure.isEmpty();
   }
 
-  /** Ends the child, and returns the error to throw about the latest request. */
+  /** Kills the child, and returns an exception with the latest request and the tail of its standard error. */
   ChildProcessException fail(String problem) {
     kill();
     String last;
@@ -244,11 +244,11 @@ final class Connection {
     }
     failure = name + " " + problem + "\n  request: " + shorten(request) + (last.isEmpty()
         ? "\n  Its standard error is empty."
-        : "\n  The last of its standard error:\n" + printable(last).indent(4).stripTrailing());
+        : "\n  The end of its standard error:\n" + printable(last).indent(4).stripTrailing());
     return new ChildProcessException(failure);
   }
 
-  /** Closes the child's input, which asks it to exit, and then ends what is left of it. */
+  /** Asks the child to exit by closing its input, and then kills any remaining processes. */
   void close() {
     if (isUsable()) {
       findDescendants();
@@ -268,7 +268,7 @@ final class Connection {
     try {
       process.getOutputStream().close();
     } catch (IOException e) {
-      // It has exited already.
+      // The child has already exited.
     }
   }
 
@@ -278,13 +278,13 @@ final class Connection {
     }
   }
 
-  /** Ends the child and its descendants at once. */
+  /** Kills the child and its descendants immediately. */
   void kill() {
     if (isUsable()) {
       failure = name + " has been ended";
     }
     findDescendants();
-    // Through its handle: Process.destroy also closes the pipes, and would lose the last of standard error.
+    // Use the handle: Process.destroy also closes the pipes, which would lose the tail of standard error.
     process.toHandle().destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
     try {
@@ -301,7 +301,7 @@ final class Connection {
     return printable(text.length() <= SHOWN_CHARS ? text : text.substring(0, SHOWN_CHARS) + "...");
   }
 
-  /** The child's text goes to a terminal, which must not take it for commands. */
+  /** Replaces control characters, so that the child's output cannot send escape sequences to the terminal. */
   private static String printable(String text) {
     StringBuilder shown = new StringBuilder();
     text.chars().filter(c -> c != '\r')

@@ -1,5 +1,5 @@
 /**
- * An implementation in any language, as a {@link dev.rollcall.conformance.exec.ChildProcess} that exchanges one JSON
- * object per line with the engine.
+ * Checks an implementation in any language, which exchanges one JSON object per line with the engine. Start at {@link
+ * dev.rollcall.conformance.exec.ChildProcess}.
  */
 package dev.rollcall.conformance.exec;

@@ -18,11 +18,11 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
-/** Annotations that make no sense are told at once, each with its place and a remedy. */
-@SuppressWarnings("unused") // Read by reflection, which is what these tests are about.
+/** Checks that all invalid annotations are reported together, each with its member and a suggested fix. */
+@SuppressWarnings("unused") // The members of the fixtures are accessed by reflection.
 class AdapterErrorsTest {
 
-  /** What is enough. */
+  /** A minimal valid adapter. */
   static class Fine {
     @SpecState
     int count;
@@ -38,24 +38,24 @@ class AdapterErrorsTest {
 
   private static void assertHasErrors(Object adapter, String... parts) {
     assertThatThrownBy(() -> AnnotatedSystem.of(() -> adapter)).isInstanceOf(BadAdapterException.class)
-        .hasMessageStartingWith(adapter.getClass().getName() + " cannot be driven by its annotations:")
+        .hasMessageStartingWith(adapter.getClass().getName() + " has invalid annotations:")
         .hasMessageContainingAll(parts);
   }
 
   @Test
-  void what_is_enough_has_no_errors() {
+  void a_minimal_adapter_is_accepted() {
     assertThat(AnnotatedSystem.of(Fine::new).variables()).containsExactly("count");
   }
 
   @Test
-  void a_class_without_annotations() {
+  void a_class_without_annotations_is_rejected() {
     assertHasErrors(new Object(),
-        "Object: it names no action; put @SpecAction before the methods that take steps",
-        "Object: it names no variable; put @SpecVariable before the methods or fields that show them");
+        "Object: no action is declared; add @SpecAction to the methods that take steps",
+        "Object: no variable is declared; add @SpecVariable to the methods or fields that expose them");
   }
 
   @Test
-  void two_members_of_one_name() {
+  void two_members_with_the_same_spec_name_are_rejected() {
     class Twins extends Fine {
       @SpecAction("Step")
       void other() {}
@@ -90,7 +90,7 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void parameters_without_something_to_range_over() {
+  void a_parameter_without_a_domain_is_rejected() {
     class Boundless extends Fine {
       @SpecAction
       boolean take(String client) {
@@ -111,7 +111,7 @@ class AdapterErrorsTest {
       void crash(String client) {}
     }
 
-    String remedy = ": it is not said what client ranges over; put @In(\"Name\") before it, naming a set of the"
+    String remedy = ": parameter client has no domain; put @In(\"Name\") before it, naming a set of the"
         + " spec, such as a CONSTANT, or a @SpecDomain";
     assertHasErrors(new Boundless(), "Boundless.take(String)" + remedy, "Boundless.held(String)" + remedy,
         "Boundless.safe(String)" + remedy);
@@ -120,7 +120,7 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void types_without_a_counterpart() {
+  void types_that_cannot_be_converted_to_tla_are_rejected() {
     class Odd extends Fine {
       @SpecAction(environment = true)
       void crash(String why, Thread thread) {}
@@ -155,7 +155,7 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void results_that_say_nothing() {
+  void unsupported_return_types_of_actions_and_invariants_are_rejected() {
     class Vague extends Fine {
       @SpecAction
       int take() {
@@ -174,7 +174,7 @@ class AdapterErrorsTest {
       void safe() {}
     }
 
-    String noBoolean = ": it has a refusal, but does not return the boolean that would tell";
+    String noBoolean = ": it declares a refusal, but does not return a boolean";
     assertHasErrors(new Vague(),
         "Vague.take(): it returns int, which does not say whether the step was taken; return void, boolean, String,"
             + " Optional or StepResult",
@@ -183,7 +183,7 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void a_variable_of_two_parameters() {
+  void a_variable_with_two_parameters_is_rejected() {
     class Matrix extends Fine {
       @SpecVariable
       boolean sees(@In("Nodes") String one, @In("Nodes") String other) {
@@ -196,7 +196,7 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void state_that_cannot_go_back_exactly() {
+  void state_fields_that_cannot_be_restored_are_rejected() {
     class Loose extends Fine {
       @SpecState
       final int last = 0;
@@ -223,7 +223,7 @@ class AdapterErrorsTest {
     }
 
     assertHasErrors(new Loose(),
-        "Loose.last: it is final or static, so that it cannot go back; make it neither",
+        "Loose.last: it is final or static, so it cannot be restored; remove the modifier",
         "Loose.token: it holds a Object, which has no equals of its own; name the method that copies it",
         "Loose.held: it holds a HashMap, which can change; name the method that copies it in"
             + " @SpecState(copy = \"...\"), or hold an immutable copy",
@@ -231,7 +231,7 @@ class AdapterErrorsTest {
         "Loose.worker: it holds a Thread, which has no equals of its own",
         "Loose.done: there is no method copyOf to copy it with; write List copyOf() in List, or List copyOf(List) in"
             + " Loose",
-        "Loose.hidden: it can change, but does not go back; put @SpecState before it, or make it final, or say with"
+        "Loose.hidden: it is mutable, but is not restored; add @SpecState, make it final, or explain with"
             + " @MayDiffer why no step depends on it");
     assertThatThrownBy(() -> AnnotatedSystem.of(Loose::new))
         .satisfies(e -> assertThat(e.getMessage()).doesNotContain("waiting"));
@@ -244,24 +244,24 @@ class AdapterErrorsTest {
   static class Mistaken extends Fine {}
 
   @Test
-  void a_type_that_goes_back_without_a_copy_and_a_field_that_is_not_there() {
+  void a_missing_copy_method_and_an_unknown_ignored_field_are_rejected() {
     assertHasErrors(new Whole(), "Whole: @SpecState on a type needs the name of the method that copies the object");
-    assertHasErrors(new Mistaken(), "Mistaken: @MayDiffer is about the field \"number\" of " + Fine.class.getName()
-        + ", which has none of that name; it has [count]");
+    assertHasErrors(new Mistaken(), "Mistaken: @MayDiffer names the field \"number\" of " + Fine.class.getName()
+        + ", which has no such field; it has [count]");
   }
 
-  /** The same class as if it had been compiled without -parameters. */
+  /** Returns a copy of a class as if it had been compiled without -parameters. */
   private static Class<?> withoutNames(Class<?> type) throws IOException {
     ClassWriter writer = new ClassWriter(0);
     ClassVisitor dropping = new ClassVisitor(Opcodes.ASM9, writer) {
       @Override
       public void visitInnerClass(String name, String outer, String inner, int access) {
-        // It has another loader than the class around it, and cannot be part of that.
+        // The copy has a different class loader than its outer class, so it cannot be an inner class.
       }
 
       @Override
       public void visitNestHost(String host) {
-        // As above.
+        // A class in a different class loader cannot be a nestmate.
       }
 
       @Override
@@ -269,7 +269,7 @@ class AdapterErrorsTest {
         return new MethodVisitor(Opcodes.ASM9, super.visitMethod(access, name, type, signature, thrown)) {
           @Override
           public void visitParameter(String name, int access) {
-            // Left out: this is where the name would be kept.
+            // Drops the parameter's name.
           }
         };
       }
@@ -303,7 +303,7 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void a_parameter_whose_name_the_compiler_dropped() throws ReflectiveOperationException, IOException {
+  void a_parameter_whose_name_the_compiler_dropped_is_rejected() throws ReflectiveOperationException, IOException {
     Object nameless = withoutNames(Nameless.class).getConstructor().newInstance();
     assertHasErrors(nameless, "Nameless.take(String): parameter 1 has no name, as the class is compiled without"
         + " -parameters; put @SpecParam(\"name\") before it, or compile with -parameters");
@@ -323,13 +323,13 @@ class AdapterErrorsTest {
   }
 
   @Test
-  void an_interface_that_names_what_the_class_does_not_have() {
+  void an_adapter_interface_that_does_not_match_the_class_is_rejected() {
     assertThatThrownBy(() -> AnnotatedSystem.of(Misnamed.class, Fine::new)).isInstanceOf(BadAdapterException.class)
         .hasMessageContainingAll(
-            "Misnamed.jump(): " + Fine.class.getName() + " has no method of this name with these parameters; call it as"
-                + " the class does, or give it a body here",
+            "Misnamed.jump(): " + Fine.class.getName() + " has no method of this name with these parameters; match the"
+                + " class's method, or add a default body",
             "Misnamed.count(): it returns String here, but int in " + Fine.class.getName()
-                + "; let both return the same");
+                + "; the types must match");
     assertThatThrownBy(() -> AnnotatedSystem.of(String.class, Fine::new)).isInstanceOf(BadAdapterException.class)
         .hasMessageContaining("java.lang.String is neither an interface nor a superclass of " + Fine.class.getName());
   }

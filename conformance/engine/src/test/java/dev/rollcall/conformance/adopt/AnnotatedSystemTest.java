@@ -25,8 +25,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** How steps, variables and invariants are taken from annotations. */
-@SuppressWarnings("unused") // Read by reflection, which is what these tests are about.
+/** Checks how annotations map methods and fields to actions, variables and invariants. */
+@SuppressWarnings("unused") // The members of the fixtures are accessed by reflection.
 class AnnotatedSystemTest {
   private static final Value CLIENTS = Value.setOf(Value.of("a"), Value.of("b"));
 
@@ -46,7 +46,7 @@ class AnnotatedSystemTest {
 
   private record Pair(String left, int right) {}
 
-  /** Does whatever a step can do. */
+  /** An adapter with one action for each way to report an outcome. */
   static class Machine {
     @SpecState
     int steps;
@@ -124,7 +124,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void results_say_what_became_of_a_step() {
+  void the_return_value_determines_whether_a_step_was_performed_or_refused() {
     assertThat(perform("Go")).isEqualTo(StepResult.performed());
     assertThat(perform("Open", "yes", Value.of(true))).isEqualTo(StepResult.performed());
     assertThat(perform("Open", "yes", Value.of(false))).isEqualTo(StepResult.refused("it is shut"));
@@ -138,7 +138,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void only_the_named_exceptions_refuse() {
+  void only_declared_exceptions_count_as_refusals() {
     assertThat(perform("Fail", "c", Value.of("a"), "n", Value.of(1))).isEqualTo(StepResult.refused("it broke"));
     assertThat(perform("Fail", "c", Value.of("b"), "n", Value.of(1)))
         .isEqualTo(StepResult.refused("IllegalStateException"));
@@ -151,7 +151,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void a_step_that_does_not_fit_is_a_fault_of_the_adapter() {
+  void an_unknown_action_or_mismatched_parameters_are_adapter_errors() {
     assertThatThrownBy(() -> perform("Jump")).isInstanceOf(UnknownActionException.class).hasMessageContaining("Maybe");
     assertThatThrownBy(() -> perform("Why", "c", Value.of(1))).isInstanceOf(BadParameterException.class)
         .hasMessageContaining("action Why, parameter \"c\": expected a string, found 1");
@@ -167,7 +167,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void the_class_is_asked_for_all_that_parameters_range_over_but_for_the_environment() {
+  void all_argument_combinations_are_listed_except_for_environment_actions() {
     assertThat(machine.instances()).extracting(ActionInstance::step).containsExactly(
         "Fail(c = a, n = 1)", "Fail(c = a, n = 2)", "Fail(c = b, n = 1)", "Fail(c = b, n = 2)", "Go", "Maybe(n = 1)",
         "Maybe(n = 2)", "Open(yes = FALSE)", "Open(yes = TRUE)", "Plain", "Shut(mode = OPEN)", "Shut(mode = SHUT)",
@@ -175,7 +175,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void variables_are_shown_by_methods_and_fields_and_as_functions() {
+  void variables_are_read_from_fields_and_from_methods_with_or_without_a_parameter() {
     perform("Go");
     assertThat(AnnotatedSystem.of(Machine::new).variables()).containsExactlyInAnyOrder("steps", "holder", "left");
     assertThat(machine.project()).isEqualTo(Map.of("steps", Value.of(1), "holder", Value.of("Nobody"),
@@ -184,7 +184,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void a_function_over_model_values_prints_as_one() {
+  void a_function_over_model_values_is_not_printed_as_a_record() {
     Value left = Value.funOf(Map.of(Value.of("a"), Value.funOf(Map.of(Value.of("a"), Value.of(0)))));
     ExplorableSystem system = AnnotatedSystem.of(Machine::new)
         .start(header(Map.of("Clients", CLIENTS)), first(Map.of("left", left)));
@@ -192,7 +192,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void reasons_to_refuse_are_known_where_the_annotation_gives_them() {
+  void refusal_reasons_are_read_from_the_annotations() {
     assertThat(AnnotatedSystem.of(Machine::new).refusalReasons())
         .containsEntry("Open", Set.of("it is shut")).containsEntry("Plain", Set.of());
   }
@@ -220,7 +220,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void invariants_hold_for_all_or_say_for_which_they_do_not() {
+  void a_violated_invariant_is_reported_with_its_arguments() {
     ExplorableSystem watched = start(Watched::new);
     assertThat(watched.violatedInvariants()).isEmpty();
     for (int i = 0; i < 5; i++) {
@@ -234,7 +234,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void when_a_property_returns_an_optional_with_anything_in_it_then_it_is_broken() {
+  void an_invariant_that_returns_a_non_empty_optional_is_violated() {
     class Broken extends Machine {
       @SpecInvariant
       Optional<Boolean> broken() {
@@ -260,21 +260,21 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void a_domain_that_is_not_known_is_named_with_where_it_could_come_from() {
+  void an_unknown_or_ill_typed_domain_is_reported_with_an_explanation() {
     ExplorableSystem.Factory factory = AnnotatedSystem.of(Machine::new);
     assertThatThrownBy(() -> factory.start(header(Map.of("Nodes", CLIENTS)), first(Map.of())))
         .isInstanceOf(BadTraceConstantException.class).hasMessageContainingAll("constant \"Clients\": ", "Machine.",
             "has a parameter that ranges over it, but it is neither a @SpecDomain [Amounts] nor a finite set of"
                 + " the model, which has [Nodes]");
     assertThatThrownBy(() -> factory.start(header(Map.of("Clients", Value.of(1))), first(Map.of())))
-        .isInstanceOf(BadTraceConstantException.class).hasMessageContaining("but it is no set: 1");
+        .isInstanceOf(BadTraceConstantException.class).hasMessageContaining("but it is not a set: 1");
     assertThatThrownBy(() -> factory.start(header(Map.of("Clients", Value.setOf(Value.of(1)))), first(Map.of())))
         .isInstanceOf(BadTraceConstantException.class)
         .hasMessageContaining("expects a string, found 1");
   }
 
   @Test
-  void a_domain_that_holds_nothing_in_the_place_of_something_names_the_member() {
+  void a_null_element_in_a_domain_is_reported_with_its_field() {
     class Holey extends Machine {
       @SpecDomain
       final List<String> names = Arrays.asList("a", null);
@@ -285,7 +285,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void a_value_that_is_not_of_its_type_names_the_member() {
+  void an_ill_typed_or_null_variable_is_reported_with_its_method() {
     class Polluted extends Machine {
       @SpecVariable
       @SuppressWarnings({"unchecked", "rawtypes"})
@@ -303,13 +303,13 @@ class AnnotatedSystemTest {
 
     assertThatThrownBy(() -> start(Polluted::new).project()).isInstanceOf(BadAdapterException.class)
         .hasMessageContaining(
-            "variable names in Polluted.names(): it holds something else than its type java.util.Set<");
+            "variable names in Polluted.names(): its value does not match its type java.util.Set<");
     assertThatThrownBy(() -> start(Empty::new).project()).isInstanceOf(BadAdapterException.class)
-        .hasMessageContaining("variable name in Empty.name(): it is null; say what that is in the spec");
+        .hasMessageContaining("variable name in Empty.name(): it is null; declare its value in the spec");
   }
 
   @Test
-  void a_value_within_another_is_named_with_its_place() {
+  void a_nested_conversion_error_is_reported_with_its_path() {
     class Deep extends Machine {
       @SpecVariable
       Map<String, List<Pair>> pairs(@In("Clients") String c) {
@@ -319,11 +319,11 @@ class AnnotatedSystemTest {
 
     assertThatThrownBy(() -> start(Deep::new).project()).isInstanceOf(BadAdapterException.class)
         .hasMessageStartingWith("variable pairs in Deep.pairs(String), for c = b: value of x: element 2: field left: it"
-            + " is null; say what that is in the spec");
+            + " is null; declare its value in the spec");
   }
 
   @Test
-  void what_a_variable_or_a_property_throws_names_the_member() {
+  void an_exception_from_a_variable_or_invariant_is_reported_with_its_method() {
     class Failing extends Machine {
       @SpecVariable
       int failing(@In("Clients") String c) {
@@ -338,23 +338,23 @@ class AnnotatedSystemTest {
 
     ExplorableSystem failing = start(Failing::new);
     assertThatThrownBy(failing::project).hasRootCauseInstanceOf(ArithmeticException.class).hasMessage(
-        "variable failing in Failing.failing(String), for c = a: it threw an exception, but has to answer in every"
+        "variable failing in Failing.failing(String), for c = a: it threw an exception, but must succeed in every"
             + " state");
     assertThatThrownBy(failing::violatedInvariants).hasRootCauseInstanceOf(ArithmeticException.class).hasMessage(
-        "property Holds in Failing.holds(String), for c = a: it threw an exception, but has to answer in every state");
+        "property Holds in Failing.holds(String), for c = a: it threw an exception, but must succeed in every state");
   }
 
   @Test
-  void systems_share_nothing_and_are_of_one_class() {
+  void each_system_gets_a_new_object_of_the_same_class() {
     ExplorableSystem other = start(Machine::new);
     perform("Go");
     assertThat(other.project()).containsEntry("steps", Value.of(0));
     assertThatThrownBy(() -> AnnotatedSystem.of(() -> null)).isInstanceOf(BadAdapterException.class)
-        .hasMessageContaining("the supplier gave null");
+        .hasMessageContaining("the supplier returned null");
     int[] made = {0};
     ExplorableSystem.Factory factory = AnnotatedSystem.of(() -> made[0]++ == 0 ? new Machine() : new Watched());
     assertThatThrownBy(() -> factory.start(header(Map.of()), first(Map.of()))).isInstanceOf(BadAdapterException.class)
-        .hasMessageContaining("let it give objects of one class");
+        .hasMessageContaining("it must return objects of one class");
   }
 
   static class Stateless {
@@ -372,7 +372,7 @@ class AnnotatedSystemTest {
   }
 
   @Test
-  void replay_needs_no_way_back() {
+  void replay_works_without_snapshots() {
     SystemUnderTest system = AnnotatedSystem.forReplay(Stateless::new).start(header(Map.of()), first(Map.of()));
     Object before = system.fingerprint();
     assertThat(before).isEqualTo(system.fingerprint());

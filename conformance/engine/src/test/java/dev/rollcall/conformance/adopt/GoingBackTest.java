@@ -14,7 +14,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** Snapshots of annotated systems: what they bring back, and what they notice. */
+/** Checks that snapshots restore annotated objects, and that faulty copy methods are detected. */
 @SuppressWarnings("unused") // Fields and methods are found by reflection.
 class GoingBackTest {
 
@@ -50,7 +50,7 @@ class GoingBackTest {
     }
   }
 
-  /** A class that knows nothing of annotations. */
+  /** A class under test without annotations. */
   static class Log {
     final List<Integer> entries = new ArrayList<>();
     int reads;
@@ -106,12 +106,12 @@ class GoingBackTest {
   }
 
   @Test
-  void an_object_goes_back_as_a_whole_under_the_names_of_an_interface() {
+  void an_object_described_by_an_adapter_interface_is_restored_from_a_snapshot() {
     assertGoesBack(start(AnnotatedSystem.of(LogSpec.class, Log::new)));
   }
 
   @Test
-  void default_methods_of_an_interface_run_on_the_object_that_is_driven() {
+  void default_methods_of_the_adapter_run_on_the_current_object_under_test() {
     ExplorableSystem system = start(AnnotatedSystem.of(LogSpec.class, Log::new));
     Object initial = system.snapshot();
     system.perform("AddTwice", Map.of());
@@ -123,7 +123,7 @@ class GoingBackTest {
   }
 
   @Test
-  void the_object_s_own_methods_serve_a_proxy_too() {
+  void the_adapter_proxy_delegates_object_methods_to_the_object_under_test() {
     class Reversed extends Log {
       @Override
       boolean add() {
@@ -144,7 +144,7 @@ class GoingBackTest {
   }
 
   @Test
-  void an_interface_may_be_implemented_as_well() {
+  void the_class_under_test_may_implement_its_adapter_interface() {
     class Conforming extends PublicLog implements LogSpec {
       @Override
       PublicLog another() {
@@ -156,7 +156,7 @@ class GoingBackTest {
     assertGoesBack(start(Conforming::new));
   }
 
-  /** Its methods are those that an interface wants. */
+  /** Has public methods, so that a subclass can implement {@link LogSpec}. */
   abstract static class PublicLog {
     private final List<Integer> entries = new ArrayList<>();
 
@@ -195,7 +195,7 @@ class GoingBackTest {
   }
 
   @Test
-  void a_class_that_carries_the_annotations_goes_back_as_a_whole() {
+  void an_annotated_class_is_restored_from_a_snapshot() {
     assertGoesBack(start(AnnotatedLog::new));
   }
 
@@ -219,7 +219,7 @@ class GoingBackTest {
   }
 
   @Test
-  void a_field_goes_back_by_a_copy_that_the_adapter_makes() {
+  void a_field_is_restored_with_a_copy_method_of_the_adapter() {
     assertGoesBack(start(Adapter::new));
   }
 
@@ -248,14 +248,14 @@ class GoingBackTest {
   }
 
   @Test
-  void fields_of_immutable_values_go_back_as_they_are() {
+  void immutable_fields_are_restored_without_copying() {
     ExplorableSystem system = start(Functional::new);
     assertGoesBack(system);
     assertThat(system.hiddenState()).hasToString("Functional(Functional.log = [0], Functional.count = 1)");
   }
 
   @Test
-  void a_copy_that_is_not_like_its_original_is_told() {
+  void a_copy_that_differs_from_its_original_is_rejected() {
     class Forgetful extends Log {
       @Override
       Log copy() {
@@ -266,8 +266,8 @@ class GoingBackTest {
     class Unaware extends Log {}
 
     assertThatThrownBy(() -> goBackAfterOneStep(Forgetful::new)).isInstanceOf(BadAdapterException.class)
-        .hasMessage("the copy of Forgetful is not like its original: Forgetful.entries was [0] and is []. Let it be of"
-            + " the same class, hold all that the original holds, and share nothing that changes");
+        .hasMessage("the copy of Forgetful differs from its original: Forgetful.entries was [0] and is []. It must have"
+            + " the same class and contents as the original, and share no mutable state");
     assertThatThrownBy(() -> goBackAfterOneStep(Unaware::new)).isInstanceOf(BadAdapterException.class)
         .hasMessageContaining("Unaware was Unaware(").hasMessageContaining(" and is Log(entries = [0], ");
   }
@@ -298,16 +298,16 @@ class GoingBackTest {
   }
 
   @Test
-  void a_copy_that_shares_what_changes_is_told() {
+  void a_copy_that_shares_mutable_state_is_rejected() {
     ExplorableSystem system = start(Sharing::new);
     Object initial = system.snapshot();
     system.perform("Add", Map.of());
     assertThatThrownBy(() -> system.restore(initial)).isInstanceOf(BadAdapterException.class)
-        .hasMessageContaining("the copy of Sharing.log is not like its original: Sharing.log was [[]] and is [[1]]")
-        .hasMessageContaining("share nothing that changes");
+        .hasMessageContaining("the copy of Sharing.log differs from its original: Sharing.log was [[]] and is [[1]]")
+        .hasMessageContaining("share no mutable state");
   }
 
-  /** Remembers its hash, which is nothing that counts. */
+  /** A value type that caches its hash code in a mutable field. */
   static final class Stamp {
     private final int number;
     private int hash;
@@ -335,11 +335,11 @@ class GoingBackTest {
     private final List<Stamp> stamps = new ArrayList<>();
 
     @SpecAction
-    @SuppressWarnings({"LockNotBeforeTry", "ReturnValueIgnored"}) // The lock is the field; hashing changes the stamp.
+    @SuppressWarnings({"LockNotBeforeTry", "ReturnValueIgnored"}) // The test needs only the calls' side effects.
     void add() {
       mutex.lock();
       Stamp stamp = new Stamp(stamps.size());
-      // As a hash map would; the copy's stamp is not asked.
+      // Caches the hash code, as a hash map would. The copy's stamp has no cached hash code.
       stamp.hashCode();
       stamps.add(stamp);
       mutex.unlock();
@@ -358,11 +358,11 @@ class GoingBackTest {
   }
 
   @Test
-  void what_is_declared_immutable_or_to_make_no_difference_need_not_be_copied_alike() {
+  void a_copy_may_differ_in_parts_declared_immutable_or_irrelevant() {
     assertGoesBack(start(Guarded::new));
   }
 
-  /** Its parts call it back. */
+  /** An adapter whose state holds callbacks that refer back to the adapter. */
   static class Notified extends Functional {
     private final Runnable lambda = () -> super.add();
 
@@ -385,7 +385,7 @@ class GoingBackTest {
   }
 
   @Test
-  void what_leads_back_to_the_adapter_does_not_change_with_it() {
+  void snapshots_do_not_follow_references_back_to_the_adapter() {
     assertGoesBack(start(Notified::new));
   }
 
@@ -401,14 +401,14 @@ class GoingBackTest {
   }
 
   @Test
-  void a_final_field_whose_object_changes_is_told() {
+  void a_mutation_of_the_contents_of_a_final_field_is_rejected() {
     ExplorableSystem system = start(Final::new);
     Object initial = system.snapshot();
     system.perform("Add", Map.of());
     system.restore(initial);
     system.perform("Call", Map.of());
     assertThatThrownBy(() -> system.restore(initial)).isInstanceOf(BadAdapterException.class)
-        .hasMessage("Final.calls is final, but what it holds has changed: Final.calls was [] and is [1]. Make it a"
+        .hasMessage("Final.calls is final, but its contents have changed: Final.calls was [] and is [1]. Make it a"
             + " @SpecState that is not final");
   }
 
@@ -417,7 +417,7 @@ class GoingBackTest {
   interface LenientSpec extends LogSpec {}
 
   @Test
-  void what_may_differ_is_no_hidden_state_but_goes_back_and_counts_as_a_change() {
+  void a_field_marked_may_differ_is_restored_and_fingerprinted_but_is_not_hidden_state() {
     Log log = new Log();
     log.reader = new Thread();
     ExplorableSystem.Factory factory = AnnotatedSystem.of(LenientSpec.class, () -> log);
@@ -433,7 +433,7 @@ class GoingBackTest {
   }
 
   @Test
-  void what_cannot_be_looked_into_has_to_be_declared() {
+  void an_undeclared_uninspectable_object_is_rejected() {
     Log log = new Log();
     log.reader = new Thread();
     ExplorableSystem system = start(AnnotatedSystem.of(LogSpec.class, () -> log));

@@ -64,7 +64,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What equal contents are for objects of the JDK's. */
+/** Checks how snapshots compare instances of JDK classes. */
 class JdkClassesTest {
   private final ObjectInspector inspector = new ObjectInspector(Set.of(), Set.of(), null);
 
@@ -72,7 +72,7 @@ class JdkClassesTest {
     return inspector.all("it", new Object[] {object});
   }
 
-  /** Makes a new object, and changes one so that it is another. */
+  /** Returns a test case that compares a new object with a mutated one. */
   private static <T> Arguments changing(Supplier<T> made, Consumer<T> change) {
     return arguments(made.get().getClass().getSimpleName(), made, (Supplier<?>) () -> {
       T changed = made.get();
@@ -81,12 +81,12 @@ class JdkClassesTest {
     });
   }
 
-  /** Makes a new object each time, and one that is another. */
+  /** Returns a test case that compares a new object with a different one. */
   private static Arguments constant(Supplier<?> made, Object other) {
     return arguments(made.get().getClass().getSimpleName(), made, (Supplier<?>) () -> other);
   }
 
-  @SuppressWarnings("JavaUtilDate") // It is one of those that are known.
+  @SuppressWarnings("JavaUtilDate") // Date is one of the supported classes.
   static Stream<Arguments> known() {
     return Stream.of(
         changing(BitSet::new, bits -> bits.set(70)),
@@ -152,37 +152,37 @@ class JdkClassesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("known")
-  void objects_are_the_same_exactly_if_they_hold_the_same(String name, Supplier<?> made, Supplier<?> other) {
+  void snapshots_are_equal_only_for_equal_contents(String name, Supplier<?> made, Supplier<?> other) {
     assertThat(see(made.get())).isEqualTo(see(made.get())).hasSameHashCodeAs(see(made.get()));
     assertThat(see(made.get())).isNotEqualTo(see(other.get()));
   }
 
   @ParameterizedTest
   @MethodSource("known")
-  void looking_changes_nothing(String name, Supplier<?> made, Supplier<?> other) {
+  void taking_a_snapshot_does_not_change_the_object(String name, Supplier<?> made, Supplier<?> other) {
     Object object = other.get();
     assertThat(see(object)).isEqualTo(see(object));
   }
 
   @Test
-  void a_priority_queue_holds_the_same_whatever_the_order_in_which_it_was_filled() {
+  void the_insertion_order_of_a_priority_queue_is_ignored() {
     assertThat(see(new PriorityQueue<>(List.of(1, 2, 3)))).isEqualTo(see(new PriorityQueue<>(List.of(1, 3, 2))));
   }
 
   static Stream<Arguments> closed() {
     Executor executor = new ForkJoinPool(1);
     return Stream.of(
-        arguments(new Thread(), "let a step do what it does"),
-        arguments(executor, "pass in one that runs each at once, such as Runnable::run"),
+        arguments(new Thread(), "do its work in a step instead"),
+        arguments(executor, "pass in a direct executor, such as Runnable::run"),
         arguments(ThreadLocalRandom.current(), "pass in a java.util.Random with a seed"),
         arguments(new SecureRandom(), "pass in a java.util.Random with a seed"),
-        arguments(new ThreadLocal<>(), "it holds something else for each thread"),
-        arguments(new ByteArrayInputStream(new byte[0]), "it leads to something outside the object"));
+        arguments(new ThreadLocal<>(), "it has a different value in each thread"),
+        arguments(new ByteArrayInputStream(new byte[0]), "it refers to an external resource"));
   }
 
   @ParameterizedTest
   @MethodSource("closed")
-  void what_cannot_be_looked_into_is_told_with_the_reason(Object object, String remedy) {
+  void an_uninspectable_object_is_reported_with_the_reason(Object object, String remedy) {
     assertThatThrownBy(() -> see(object)).isInstanceOf(BadAdapterException.class)
         .hasMessageContainingAll("it[0] is a " + object.getClass().getName() + ": ", remedy);
   }

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** What is compared in the objects that an adapter's state holds. */
+/** Checks which fields of nested objects count as hidden state. */
 class NestedStateTest {
   private final ObjectInspector inspector = new ObjectInspector(Set.of(), Set.of(), null);
 
@@ -76,27 +76,27 @@ class NestedStateTest {
   }
 
   @Test
-  void when_a_nested_field_may_differ_then_only_that_field_is_left_out() {
+  void only_the_field_marked_may_differ_in_a_nested_object_is_ignored() {
     assertThat(hidden(new Counted(true, 1))).isEqualTo(hidden(new Counted(true, 2)))
         .isNotEqualTo(hidden(new Counted(false, 1)));
     assertThat(inspector.all("state", new Counted(true, 1))).isNotEqualTo(inspector.all("state", new Counted(true, 2)));
   }
 
   @Test
-  void when_a_nested_type_names_fields_then_they_are_left_out_within_its_objects() {
+  void a_may_differ_annotation_on_a_nested_type_applies_only_inside_its_instances() {
     assertThat(hidden(new Declaring(true, 1, new Count(1)))).isEqualTo(hidden(new Declaring(true, 2, new Count(2))))
         .isNotEqualTo(hidden(new Declaring(false, 1, new Count(1))));
     assertThat(hidden(new Count(1))).isNotEqualTo(hidden(new Count(2)));
   }
 
   @Test
-  void when_a_nested_type_names_an_unknown_field_then_it_is_an_error() {
+  void a_may_differ_annotation_with_an_unknown_field_of_a_nested_type_is_rejected() {
     assertThatThrownBy(() -> hidden(new Misnaming(1))).isInstanceOf(BadAdapterException.class)
         .hasMessageContainingAll("flops", "[flips]");
   }
 
   @Test
-  void when_a_field_of_an_immutable_state_may_differ_then_it_is_left_out() {
+  void a_field_marked_may_differ_is_ignored_inside_immutable_state() {
     ExplorableSystem system = AnnotatedSystem.of((Supplier<?>) Lamps::new).start(
         TraceHeader.of("Lamp", "Lamp", "test", List.of("on")), new TraceState(0, TraceState.INIT, Map.of(), Map.of()));
     Object off = system.hiddenState();
@@ -108,15 +108,15 @@ class NestedStateTest {
   }
 
   @Test
-  void when_a_class_extends_a_stateless_class_of_the_jdk_then_its_fields_are_compared() {
+  void a_subclass_of_a_stateless_jdk_class_is_compared_by_its_fields() {
     assertThat(hidden(new TestClock(1))).isEqualTo(hidden(new TestClock(1))).isNotEqualTo(hidden(new TestClock(2)));
     assertThat(inspector.all("state", new Silenced(new TestClock(1))))
         .isEqualTo(inspector.all("state", new Silenced(new TestClock(2))));
   }
 
   @Test
-  void when_the_superclass_in_the_jdk_has_state_then_the_object_cannot_be_inspected() {
-    assertThatThrownBy(() -> hidden(new ClassLoader() {})).hasMessageContaining("cannot be looked into");
-    assertThatThrownBy(() -> hidden(new Thread() {})).hasMessageContaining("cannot be looked into");
+  void a_subclass_of_a_stateful_jdk_class_cannot_be_inspected() {
+    assertThatThrownBy(() -> hidden(new ClassLoader() {})).hasMessageContaining("cannot be inspected");
+    assertThatThrownBy(() -> hidden(new Thread() {})).hasMessageContaining("cannot be inspected");
   }
 }

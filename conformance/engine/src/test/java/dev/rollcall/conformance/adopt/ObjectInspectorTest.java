@@ -28,8 +28,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** What is seen in an object, and what is not. */
-@SuppressWarnings("unused") // Read by reflection, which is what these tests are about.
+/** Checks which parts of an object graph a snapshot includes. */
+@SuppressWarnings("unused") // The members of the fixtures are accessed by reflection.
 class ObjectInspectorTest {
   private enum Level { LOW, HIGH }
 
@@ -49,7 +49,7 @@ class ObjectInspectorTest {
     }
   }
 
-  /** A least-recently-used cache, as one writes it. */
+  /** A JDK collection subclass with an extra field, like a typical LRU cache. */
   private static final class Cache extends LinkedHashMap<String, Integer> {
     private static final long serialVersionUID = 1L;
     int hits;
@@ -72,7 +72,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void every_field_is_seen_private_inherited_and_transient_ones_too() {
+  void a_snapshot_includes_private_inherited_and_transient_fields() {
     Holder one = new Holder("a");
     assertSame(one, new Holder("a"));
     assertDifferent(one, new Holder("b"));
@@ -87,14 +87,14 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void what_is_static_is_not_seen() {
+  void a_snapshot_excludes_static_fields() {
     Object before = see(new Holder("a"));
     Holder.common++;
     assertThat(see(new Holder("a"))).isEqualTo(before);
   }
 
   @Test
-  void what_was_seen_does_not_change_with_the_object() {
+  void a_snapshot_is_unaffected_by_later_mutations() {
     Holder holder = new Holder(new ArrayList<>(List.of("a")));
     Object before = see(holder);
     ((List<?>) holder.held).clear();
@@ -113,7 +113,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void collections_are_seen_by_their_contents() {
+  void collections_are_compared_by_their_contents() {
     assertSame(new Holder(new ArrayList<>(List.of(1, 2))), new Holder(List.of(1, 2)));
     assertDifferent(new Holder(List.of(1, 2)), new Holder(List.of(2, 1)));
     assertSame(new Holder(new HashSet<>(List.of(1, 2))), new Holder(Set.of(2, 1)));
@@ -131,7 +131,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void the_order_of_linked_sets_and_maps_counts() {
+  void the_order_of_linked_sets_and_maps_is_compared() {
     assertDifferent(new Holder(new LinkedHashSet<>(List.of(1, 2))), new Holder(new LinkedHashSet<>(List.of(2, 1))));
     Map<String, Integer> one = new LinkedHashMap<>(Map.of("a", 1));
     one.put("b", 2);
@@ -141,8 +141,8 @@ class ObjectInspectorTest {
   }
 
   @Test
-  @SuppressWarnings("DistinctVarargsChecker") // They look alike on purpose.
-  void elements_that_look_alike_are_counted() {
+  @SuppressWarnings("DistinctVarargsChecker") // The elements deliberately have equal snapshots.
+  void distinct_elements_with_equal_snapshots_are_counted_separately() {
     assertDifferent(new Holder(Set.of(new Object())), new Holder(Set.of(new Object(), new Object())));
     IdentityHashMap<Object, Integer> twice = new IdentityHashMap<>();
     twice.put(new Holder("a"), 1);
@@ -156,7 +156,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void a_class_that_extends_a_collection_is_seen_with_contents_and_fields() {
+  void a_collection_subclass_is_compared_by_contents_and_fields() {
     Cache one = new Cache();
     one.put("a", 1);
     Cache other = new Cache();
@@ -171,13 +171,13 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void objects_of_different_classes_are_different() {
+  void objects_of_different_classes_have_different_snapshots() {
     assertDifferent(new Holder(new Base()), new Holder(new Holder(null)));
     assertDifferent(new Pair(1, new Base()), new Pair(1, new Object()));
   }
 
   @Test
-  void objects_that_lead_back_to_themselves_are_seen_to_do_so() {
+  void a_snapshot_records_cyclic_references() {
     Holder one = new Holder(null);
     one.held = new Pair("a", one);
     Holder other = new Holder(null);
@@ -188,16 +188,16 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void all_that_cannot_be_looked_into_is_named_with_the_way_to_it() {
+  void each_uninspectable_class_is_reported_with_its_path() {
     Map<String, Object> held = new TreeMap<>(Map.of("a", new Pair(new Thread(), 1), "b", List.of(1, new Odd())));
     held.put("c", new Thread());
     assertThatThrownBy(() -> see(new Holder(held))).isInstanceOf(BadAdapterException.class)
-        .hasMessage("it holds what cannot be looked into:\n"
-            + "  it.held[a].left is a java.lang.Thread: it runs beside the steps; let a step do what it does\n"
-            + "  it.held[b][1] is a " + Odd.class.getName() + ": it runs beside the steps; let a step do what it does\n"
+        .hasMessage("these objects cannot be inspected:\n"
+            + "  it.held[a].left is a java.lang.Thread: it runs concurrently; do its work in a step instead\n"
+            + "  it.held[b][1] is a " + Odd.class.getName() + ": it runs concurrently; do its work in a step instead\n"
             + "If no step depends on it, say so with @MayDiffer. If it never changes, name its class in"
             + " @SpecState(immutable = ...)");
-    // It has not lost its way.
+    // The inspector is still usable after the error.
     assertThat(see(new Holder("a"))).hasToString("Holder(held = a, passing = 0, inherited = 0)");
   }
 
@@ -206,7 +206,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void a_lambda_is_seen_with_what_it_has_captured() {
+  void a_snapshot_of_a_lambda_includes_its_captured_values() {
     assertSame(capturing(new Holder("a")), capturing(new Holder("a")));
     assertDifferent(capturing(new Holder("a")), capturing(new Holder("b")));
     Supplier<Object> other = () -> null;
@@ -216,7 +216,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void of_what_may_differ_and_cannot_be_looked_into_only_the_class_is_compared() throws NoSuchFieldException {
+  void an_uninspectable_object_in_a_field_marked_may_differ_is_compared_by_class() throws NoSuchFieldException {
     ObjectInspector lenient = new ObjectInspector(Set.of(Holder.class.getDeclaredField("held")), Set.of(), null);
     Thread thread = new Thread();
     Object seen = lenient.all("it", new Holder(new Pair(thread, 1)));
@@ -230,7 +230,7 @@ class ObjectInspectorTest {
 
   @Test
   @SuppressWarnings("UnnecessaryStringBuilder") // A CharSequence without an equals of its own.
-  void what_is_declared_immutable_is_compared_by_its_own_equals() {
+  void a_class_declared_immutable_is_compared_with_equals() {
     ObjectInspector trusting = new ObjectInspector(Set.of(), Set.of(CharSequence.class, Base.class), null);
     StringBuilder one = new StringBuilder("a");
     assertThat(trusting.all("it", one)).isSameAs(one);
@@ -240,7 +240,7 @@ class ObjectInspectorTest {
   }
 
   @Test
-  void a_difference_is_told_by_its_place() {
+  void a_difference_between_snapshots_is_reported_with_its_path() {
     assertThat(ObjectSnapshot.difference("it", see(new Holder(new Pair(1, 2))), see(new Holder(new Pair(1, 3)))))
         .isEqualTo("it.held.right was 2 and is 3");
     assertThat(ObjectSnapshot.difference("it", see(new Base()), see(new Holder(1))))

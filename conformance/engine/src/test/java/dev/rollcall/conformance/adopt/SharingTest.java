@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** A copy leads to one object where its original does, so that it does not repair what is to be verified. */
+/** Checks that a copy must preserve aliasing, so that copying cannot hide a bug of the class under test. */
 @SuppressWarnings("unused") // Fields and methods are found by reflection.
 class SharingTest {
 
@@ -35,7 +35,7 @@ class SharingTest {
       return held;
     }
 
-    /** With a set for each client. */
+    /** Returns a copy with a separate set for each client. */
     Allocator copy() {
       Allocator copy = new Allocator();
       held.forEach((client, resources) -> copy.held.put(client, new HashSet<>(resources)));
@@ -64,7 +64,7 @@ class SharingTest {
   }
 
   @Test
-  void a_copy_that_separates_what_its_original_shares_is_told() {
+  void a_copy_that_duplicates_a_shared_object_is_rejected() {
     class Shared extends Allocator {
       Shared() {
         Set<String> none = new HashSet<>();
@@ -80,20 +80,20 @@ class SharingTest {
     }
 
     assertThatThrownBy(start(Shared::new)::snapshot).isInstanceOf(BadAdapterException.class)
-        .hasMessageStartingWith("a copy is not like its original: Shared.held[a] and Shared.held[b] lead to one object,"
+        .hasMessageStartingWith("a copy differs from its original: Shared.held[a] and Shared.held[b] refer to one object,"
             + " but to two in the copy.")
-        .hasMessageContaining("the copy hides an error: let each have an object of its own");
+        .hasMessageContaining("the copy hides a bug: use two separate objects");
   }
 
   @Test
-  void a_copy_that_hides_that_a_parameter_was_kept_is_told() {
+  void a_copy_that_makes_a_retained_argument_modifiable_is_rejected() {
     ExplorableSystem system = start(Allocator::new);
     system.snapshot();
     Value resources = Value.setOf(Value.of("x"));
     system.perform("Allocate", params("a", resources));
     assertThatThrownBy(system::snapshot).isInstanceOf(BadAdapterException.class)
-        .hasMessageStartingWith("a copy is not like its original: Allocator.held[a] refuses changes, as parameters do,"
-            + " but accepts them in the copy")
+        .hasMessageStartingWith("a copy differs from its original: Allocator.held[a] is unmodifiable, like an argument,"
+            + " but modifiable in the copy")
         .hasMessageContaining("keep a copy of it instead");
   }
 
@@ -105,7 +105,7 @@ class SharingTest {
   }
 
   @Test
-  void a_parameter_that_was_copied_may_be_copied_again() {
+  void a_defensive_copy_of_an_argument_is_accepted() {
     for (UnaryOperator<Set<String>> copy : List.<UnaryOperator<Set<String>>>of(HashSet::new, Set::copyOf)) {
       class Careful extends Allocator {
         @Override
@@ -129,7 +129,7 @@ class SharingTest {
 
   private record Name(String name) {}
 
-  /** Has no field that changes, but leads to something that does. */
+  /** A shallowly immutable holder of a possibly mutable object. */
   private static final class Box {
     private final Object content;
 
@@ -151,7 +151,7 @@ class SharingTest {
   }
 
   @Test
-  void what_never_changes_may_be_shared_or_not() {
+  void aliasing_of_immutable_objects_is_ignored() {
     for (Supplier<Object> made : List.<Supplier<Object>>of(() -> new Name(new String("a")), () -> List.of(1, 2),
         () -> new Box(Map.of("a", 1)), Object::new)) {
       assertThat(difference(twice(made.get()), List.of(made.get(), made.get()))).isEmpty();
@@ -160,14 +160,14 @@ class SharingTest {
   }
 
   @Test
-  void what_changes_within_something_that_does_not_is_told_by_its_own_place() {
+  void aliasing_inside_an_immutable_holder_is_reported_with_its_path() {
     assertThat(difference(twice(new Box(new ArrayList<>())), List.of(new Box(new ArrayList<>()),
-        new Box(new ArrayList<>())))).startsWith("it[0].content and it[1].content lead to one object, but to two");
+        new Box(new ArrayList<>())))).startsWith("it[0].content and it[1].content refer to one object, but to two");
     assertThat(difference(List.of(new ArrayList<>(), new ArrayList<>()), twice(new ArrayList<>())))
-        .isEqualTo("it[0] and it[1] lead to two objects, but to one in the copy. Let the copy have two as well");
+        .isEqualTo("it[0] and it[1] refer to two objects, but to one in the copy. The copy must keep them apart");
   }
 
-  /** Sets and maps of many elements, so that their order depends on how they were filled. */
+  /** Returns a set and a map whose iteration order depends on their capacity. */
   private static Object mesh(int capacity, boolean isShared) {
     Map<Object, Object> byName = new HashMap<>(capacity);
     Set<Object> all = new HashSet<>(capacity);
@@ -181,14 +181,14 @@ class SharingTest {
   }
 
   @Test
-  void the_order_of_sets_and_maps_makes_no_difference() {
+  void the_aliasing_check_ignores_the_iteration_order_of_sets_and_maps() {
     assertThat(difference(mesh(1, true), mesh(1000, true))).isEmpty();
     assertThat(difference(mesh(1, false), mesh(1000, false))).isEmpty();
-    assertThat(difference(mesh(1, true), mesh(1000, false))).contains(".content[0] lead to one object, but to two");
+    assertThat(difference(mesh(1, true), mesh(1000, false))).contains(".content[0] refer to one object, but to two");
   }
 
   @Test
-  void two_ways_to_a_state_may_differ_in_what_they_share() {
+  void two_paths_to_a_state_may_differ_in_aliasing() {
     Set<String> one = new HashSet<>(Set.of("x"));
     Allocator shared = new Allocator();
     shared.held.putAll(Map.of("a", one, "b", one));
@@ -218,8 +218,8 @@ class SharingTest {
   }
 
   @Test
-  void fields_that_are_copied_one_by_one_may_not_share_what_changes() {
+  void separately_copied_fields_must_not_share_a_mutable_object() {
     assertThatThrownBy(start(AnnotatedSystem.of(Parts::new))::snapshot).isInstanceOf(BadAdapterException.class)
-        .hasMessageContaining("Parts.log and Parts.same lead to one object, but to two in the copy");
+        .hasMessageContaining("Parts.log and Parts.same refer to one object, but to two in the copy");
   }
 }

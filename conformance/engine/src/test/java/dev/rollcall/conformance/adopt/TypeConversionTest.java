@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What Java values are in TLA+, and back. */
-@SuppressWarnings("unused") // Read by reflection, which is what these tests are about.
+/** Checks the conversions between Java values and TLA+ values. */
+@SuppressWarnings("unused") // The members of the fixtures are accessed by reflection.
 class TypeConversionTest {
   private static final Value NONE = Value.of("None");
 
@@ -38,7 +38,7 @@ class TypeConversionTest {
 
   private record Tree(List<Tree> children) {}
 
-  /** A field for each type; its values are given by the tests. */
+  /** Declares one field of each type, from which the tests get generic types. */
   @SuppressWarnings("rawtypes")
   private static final class Fields {
     String string;
@@ -87,7 +87,7 @@ class TypeConversionTest {
   }
 
   @Test
-  void simple_values_are_what_they_are() {
+  void strings_integers_and_booleans_convert_to_tla_values() {
     assertThat(value("string", "a")).isEqualTo(Value.of("a"));
     assertThat(value("number", 1)).isEqualTo(Value.of(1));
     assertThat(value("boxed", -1)).isEqualTo(Value.of(-1));
@@ -100,12 +100,12 @@ class TypeConversionTest {
   }
 
   @Test
-  void an_enum_is_the_string_of_its_name() {
+  void an_enum_constant_converts_to_its_name() {
     assertThat(value("level", Level.HIGH)).isEqualTo(Value.of("HIGH"));
   }
 
   @Test
-  void collections_are_converted_with_all_that_is_in_them() {
+  void collections_are_converted_recursively() {
     assertThat(value("set", Set.of("a", "b"))).isEqualTo(Value.setOf(Value.of("a"), Value.of("b")));
     assertThat(value("list", List.of(2, 1))).isEqualTo(Value.seqOf(Value.of(2), Value.of(1)));
     assertThat(value("sorted", new TreeMap<>(Map.of(Level.LOW, Set.of(1)))))
@@ -115,13 +115,13 @@ class TypeConversionTest {
   }
 
   @Test
-  void a_record_is_a_record() {
+  void a_java_record_converts_to_a_tla_record() {
     assertThat(value("node", new Node("n", Level.LOW)))
         .isEqualTo(Value.recOf(Map.of("name", Value.of("n"), "level", Value.of("LOW"))));
   }
 
   @Test
-  void null_and_an_empty_optional_are_what_they_are_said_to_be() {
+  void null_and_an_empty_optional_convert_to_the_declared_none_value() {
     assertThat(value("string", null)).isEqualTo(NONE);
     assertThat(value("optional", Optional.empty())).isEqualTo(NONE);
     assertThat(value("optional", null)).isEqualTo(NONE);
@@ -132,7 +132,7 @@ class TypeConversionTest {
   }
 
   @Test
-  void a_function_prints_as_the_spec_s_does() {
+  void a_converted_map_prints_in_the_notation_of_the_spec() {
     Map<String, Integer> map = Map.of("a", 1);
     assertThat(value("map", map)).hasToString("[a |-> 1]");
     Value overModelValues = Value.funOf(Map.of(Value.of("b"), Value.of(2)));
@@ -143,7 +143,7 @@ class TypeConversionTest {
   }
 
   @Test
-  void parameters_come_back_as_java_values() {
+  void tla_values_convert_to_java_arguments() {
     assertThat(java("string", Value.of("a"))).isEqualTo("a");
     assertThat(java("number", Value.of(7))).isEqualTo(7);
     assertThat(java("big", Value.of(1L << 40))).isEqualTo(1L << 40);
@@ -158,11 +158,11 @@ class TypeConversionTest {
   }
 
   @Test
-  void a_parameter_of_another_kind_says_what_is_expected() {
+  void an_ill_typed_argument_is_reported_with_the_expected_type() {
     assertThatThrownBy(() -> java("string", Value.of(1))).hasMessage("a string");
     assertThatThrownBy(() -> java("number", Value.of(1L << 40))).hasMessage("an int");
     assertThatThrownBy(() -> java("big", Value.of(BigInteger.TEN.pow(30)))).hasMessage("a long");
-    assertThatThrownBy(() -> java("huge", Value.of("1"))).hasMessage("a whole number");
+    assertThatThrownBy(() -> java("huge", Value.of("1"))).hasMessage("an integer");
     assertThatThrownBy(() -> java("bool", Value.of("TRUE"))).hasMessage("TRUE or FALSE");
     assertThatThrownBy(() -> java("level", Value.of("MIDDLE"))).hasMessage("one of [LOW, HIGH]");
     assertThatThrownBy(() -> java("level", Value.of(1))).hasMessage("one of [LOW, HIGH]");
@@ -175,7 +175,7 @@ class TypeConversionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"thread", "threads", "collection", "array", "real", "queue"})
-  void other_types_are_named_with_what_to_use_instead(String field) {
+  void an_unsupported_type_is_reported_with_the_supported_ones(String field) {
     for (Runnable conversion : List.<Runnable>of(
         () -> TypeConversion.toValue(type(field), null, null), () -> TypeConversion.fromValue(type(field)))) {
       assertThatThrownBy(conversion::run).isInstanceOf(TypeConversion.Unconvertible.class)
@@ -184,10 +184,10 @@ class TypeConversionTest {
   }
 
   @Test
-  void types_that_do_not_say_of_what_they_are_and_records_of_themselves_are_named() {
+  void raw_types_and_recursive_records_are_rejected() {
     assertThatThrownBy(() -> TypeConversion.toValue(type("raw"), null, null))
         .hasMessageContaining("give it type arguments");
     assertThatThrownBy(() -> TypeConversion.toValue(type("tree"), null, null))
-        .hasMessageContaining("holds another of itself");
+        .hasMessageContaining("is recursive");
   }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What exploration and replay say of a lock that is not as specified, and that docs/guides/own-specification.md shows it all. */
+/** Checks the reports for faulty locks, and that docs/guides/own-specification.md quotes them correctly. */
 class BrokenLocksTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting");
   private static final Path PAGE = Path.of("../../docs/guides/own-specification.md");
@@ -51,7 +51,7 @@ class BrokenLocksTest {
   }
 
   @Test
-  void the_lock_as_it_is_takes_every_step_and_refuses_every_other() {
+  void the_correct_lock_takes_every_enabled_step_and_refuses_all_others() {
     Exploration found = explore(FencedLock::new);
     assertThat(found.divergence()).isEmpty();
     assertThat(found.passed()).isTrue();
@@ -63,7 +63,7 @@ class BrokenLocksTest {
   }
 
   @Test
-  void a_lock_that_lets_itself_be_taken_is_caught_though_it_follows_every_step() throws IOException {
+  void a_lock_that_can_be_stolen_fails_the_refusal_check() throws IOException {
     Divergence found = explore(Stealable::new).divergence().orElseThrow();
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
     assertThat(found.diverged().kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
@@ -85,7 +85,7 @@ class BrokenLocksTest {
   }
 
   @Test
-  void a_write_without_the_fence_is_caught_where_an_old_token_comes_late() {
+  void a_write_with_a_stale_fencing_token_is_detected() {
     Divergence found = explore(Unfenced::new).divergence().orElseThrow();
     assertThat(found.check()).isEqualTo(Check.REFUSAL);
     assertThat(found.diverged().kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
@@ -119,7 +119,7 @@ class BrokenLocksTest {
   }
 
   @Test
-  void a_lock_that_remembers_who_released_it_is_caught_though_it_does_not_show() {
+  void a_lock_that_remembers_its_last_holder_fails_the_hidden_state_check() {
     Divergence found = explore(Nostalgic::new).divergence().orElseThrow();
     assertThat(found.check()).isEqualTo(Check.HIDDEN_STATE);
     assertThat(found.diverged().kind()).isEqualTo(Kind.HIDDEN_STATE_DIFFERS);
@@ -147,7 +147,7 @@ class BrokenLocksTest {
   }
 
   @Test
-  void a_lock_that_counts_refusals_is_caught_changing_though_it_refuses() {
+  void a_lock_that_changes_its_state_on_a_refusal_is_detected() {
     Divergence found = explore(Counting::new).divergence().orElseThrow();
     assertThat(found.diverged().kind()).isEqualTo(Kind.CHANGED_THOUGH_REFUSED);
     assertThat(words(found)).contains("the implementation refuses what the spec forbids in this state, but changes "
@@ -174,7 +174,7 @@ class BrokenLocksTest {
   }
 
   @Test
-  void tokens_that_are_given_twice_are_caught_by_variable_and_invariant() {
+  void duplicate_tokens_are_reported_as_a_state_difference_and_an_invariant_violation() {
     Divergence found = explore(Stuttering::new).divergence().orElseThrow();
     assertThat(found.check()).isEqualTo(Check.TRANSITION);
     assertThat(found.diverged().kind()).isEqualTo(Kind.STATE_DIFFERS);
@@ -194,15 +194,15 @@ class BrokenLocksTest {
   }
 
   @Test
-  void a_lock_that_copies_only_half_of_itself_is_no_finding_but_a_fault_of_the_adapter() {
+  void an_incomplete_copy_is_an_adapter_error_and_not_a_divergence() {
     assertThatThrownBy(() -> explore(HalfCopied::new)).isInstanceOf(BadAdapterException.class)
-        .hasMessageContaining("HalfCopied was HalfCopied(").hasMessageContaining("Let it be of the same class");
+        .hasMessageContaining("HalfCopied was HalfCopied(").hasMessageContaining("It must have the same class");
   }
 
   private static final class HalfCopied extends FencedLock {}
 
   @Test
-  void a_trace_shows_the_same_on_the_broken_lock_and_nothing_on_the_right_one(@TempDir Path directory)
+  void a_counterexample_reproduces_on_the_faulty_lock_and_passes_on_the_correct_one(@TempDir Path directory)
       throws IOException {
     Divergence found = explore(Stealable::new).divergence().orElseThrow();
     assertThat(replay(Stealable::new, found.trace()))
@@ -219,7 +219,7 @@ class BrokenLocksTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"FencedLock.tla", "FencedLock.cfg", "FileLocks.tla", "FileLocks.cfg"})
-  void the_page_shows_the_specification_as_it_is(String name) throws IOException {
+  void the_guide_quotes_the_current_specification(String name) throws IOException {
     assertThat(Files.readString(PAGE)).contains("\n" + Files.readString(SPEC.resolve(name)) + "```\n");
   }
 }

@@ -18,20 +18,20 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A class that really draws lots, and configurations under which TLC takes several states for one. */
+/** Checks a nondeterministic class, and configurations in which a VIEW or SYMMETRY merges states. */
 class DiceTest {
   @TempDir
   private Path temp;
 
-  /** The class under verification. */
+  /** A die that fails to count its third throw, unless it was copied in between. */
   static class Die {
-    /** How often each was thrown. No copy knows of it, and no inspector. */
+    /** The number of throws per die. Static, so that copies and snapshots do not include it. */
     private static final Map<Die, Integer> WORN = new WeakHashMap<>();
     private static int lots;
     private String shown = "b";
     private int throwsSoFar;
 
-    /** Shows a side that nobody can foresee, also not by copying the die. */
+    /** Picks a side that cannot be predicted from a copy of the die. */
     boolean toss() {
       if (throwsSoFar == 3) {
         return false;
@@ -57,7 +57,7 @@ class DiceTest {
     }
   }
 
-  /** The die under the names of its specification. */
+  /** Maps the die to the actions and variables of its specification. */
   @SpecState(copy = "copy")
   interface DiceSpec {
     @SpecAction(value = "Throw", refusal = "it was thrown often enough")
@@ -84,7 +84,7 @@ class DiceTest {
   }
 
   @Test
-  void a_walk_goes_on_where_the_class_has_chosen_another_way() throws IOException {
+  void a_live_walk_continues_when_the_class_chooses_a_different_successor() throws IOException {
     assertThatThrownBy(() -> dice("INIT Begin", "CONSTANT Sides = {\"a\", \"b\"}").check())
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("at step 3, Throw: the implementation reaches a different state",
@@ -92,14 +92,14 @@ class DiceTest {
   }
 
   @Test
-  void there_are_no_walks_where_tlc_takes_several_states_for_one() throws IOException {
+  void live_walks_are_skipped_if_the_configuration_has_a_view() throws IOException {
     Walked walked = dice("INIT Begin", "CONSTANT Sides = {\"a\", \"b\"}", "VIEW Count").check().walked();
     assertThat(walked.walks()).isZero();
     assertThat(walked.notTaken()).contains("VIEW");
   }
 
   @Test
-  void an_initial_state_that_tlc_leaves_out_is_explained() throws IOException {
+  void an_initial_state_that_symmetry_removes_is_explained_in_the_error() throws IOException {
     assertThatThrownBy(() -> dice("INIT Init", "CONSTANT Sides = {a, b}", "SYMMETRY Alike").check())
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("SYMMETRY", "@SpecInit");

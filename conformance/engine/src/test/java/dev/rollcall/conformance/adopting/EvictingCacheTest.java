@@ -20,12 +20,11 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** A specification that leaves a choice open, and a cache that makes it: the oldest entry goes first. */
+/** Checks a FIFO cache against a specification that allows any entry to be evicted. */
 class EvictingCacheTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting/EvictingCache.tla");
   private static final Path CFG = Path.of("src/test/resources/adopting/EvictingCache.cfg");
 
-  /** The class under verification. */
   static class EvictingCache {
     final Map<String, Integer> entries = new LinkedHashMap<>();
     private int size;
@@ -34,7 +33,7 @@ class EvictingCacheTest {
       size = most;
     }
 
-    /** Keeps an entry; returns false if it is there already. */
+    /** Stores an entry; returns false if it is already present. */
     boolean put(String key, int value) {
       if (entries.getOrDefault(key, 0) == value) {
         return false;
@@ -46,7 +45,7 @@ class EvictingCacheTest {
       return true;
     }
 
-    /** Makes room; returns false if there is nothing to remove. */
+    /** Removes the oldest entry; returns false if the cache is empty. */
     boolean evict() {
       return !entries.isEmpty() && entries.keySet().remove(entries.keySet().iterator().next());
     }
@@ -70,7 +69,7 @@ class EvictingCacheTest {
     }
   }
 
-  /** The cache under the names of its specification. */
+  /** Maps the cache to the actions and variables of its specification. */
   @SpecState(copy = "copy")
   @MayDiffer(of = EvictingCache.class, field = "entries", reason = "their order only decides which goes first")
   interface EvictingCacheSpec {
@@ -111,7 +110,7 @@ class EvictingCacheTest {
   }
 
   @Test
-  void what_it_never_evicts_can_be_held_against_it() {
+  void a_fixed_eviction_order_fails_if_every_successor_is_required() {
     assertThatThrownBy(() -> of(EvictingCache::new).withEverySuccessor().check()).isInstanceOf(AssertionError.class)
         .hasMessageContaining("the class never did what the spec allows: Put(k = ");
   }

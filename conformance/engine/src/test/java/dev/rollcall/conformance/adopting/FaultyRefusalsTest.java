@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 
-/** A refusal that changes the object is found, also if the next refusal undoes the change. */
+/** Checks that a refusal with a side effect is detected, even if the next refusal undoes it. */
 class FaultyRefusalsTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting/Fifo.tla");
   private static final Path CFG = Path.of("src/test/resources/adopting/Fifo.cfg");
@@ -73,7 +73,7 @@ class FaultyRefusalsTest {
     }
   }
 
-  /** Shows an item that it has refused, which it keeps outside its declared state. */
+  /** A queue that leaks a refused item into its variable, through a field outside its declared state. */
   static class Leaking {
     @SpecState
     List<Integer> items = List.of();
@@ -107,19 +107,19 @@ class FaultyRefusalsTest {
   }
 
   @Test
-  void refusals_that_cancel_out_are_found_in_a_walk() {
+  void side_effects_of_refusals_that_cancel_out_are_detected_in_a_walk() {
     assertThatThrownBy(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Switching::new))::check)
         .isInstanceOf(AssertionError.class).hasMessageContainingAll("DIVERGED", "was also asked for Put(i = ");
   }
 
   @Test
-  void refusals_that_cancel_out_are_found_with_unobserved_variables() {
+  void side_effects_of_refusals_that_cancel_out_are_detected_with_unobserved_variables() {
     assertThatThrownBy(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Blocking::new))::check)
         .isInstanceOf(AssertionError.class).hasMessageContainingAll("DIVERGED", "was also asked for Put(i = ");
   }
 
   @Test
-  void refusals_that_cancel_out_are_found_in_a_replay() {
+  void side_effects_of_refusals_that_cancel_out_are_detected_in_a_replay() {
     List<DynamicTest> traces =
         ConformanceTests.perTrace(Conformance.of(SPEC, CFG, AnnotatedSystem.of(Switching::new))).toList();
     assertThat(traces).anySatisfy(

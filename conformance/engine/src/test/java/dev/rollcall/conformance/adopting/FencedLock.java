@@ -29,12 +29,12 @@ class FencedLock {
     return true;
   }
 
-  /** Called when the holder's time is over. */
+  /** Called when the holder's lease expires. */
   void expire() {
     holder = null;
   }
 
-  /** Writes with the client's token; one that is older than the last is not taken. */
+  /** Writes with the client's token, unless it is older than the token of the last write. */
   boolean write(String client) {
     long mine = held(client);
     if (mine == 0 || mine < written) {
@@ -56,12 +56,12 @@ class FencedLock {
     return written;
   }
 
-  /** The client's token; 0 without one. */
+  /** Returns the client's token, or 0 if it has none. */
   long held(String client) {
     return held.getOrDefault(client, 0L);
   }
 
-  /** The same lock again, to go back to. */
+  /** Returns a deep copy, which the engine uses as a snapshot. */
   FencedLock copy() {
     return copyTo(new FencedLock());
   }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
-/** The check of the lock as one test per action, and as one per trace. */
+/** Checks the lock with one generated test per action, and with one per trace. */
 class FencedLockGeneratedTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting/FencedLock.tla");
   private static final Path CFG = Path.of("src/test/resources/adopting/FencedLock.cfg");

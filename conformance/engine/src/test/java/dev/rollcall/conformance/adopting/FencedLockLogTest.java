@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** The log of a lock service that runs: which client did what, and with which token. */
+/** Validates the log of a running lock service. Each line has an action, a client and a token. */
 class FencedLockLogTest {
   private static final Path DIRECTORY = Path.of("src/test/resources/adopting");
 
-  /** A line of the log as a step: the action, its parameter, and what the line shows of the state after it. */
+  /** Parses a log line into an action, its parameter and a partial successor state. */
   private static TraceState step(int number, String line) {
     String[] words = line.split(" ");
     Value client = Value.of(words[1]);
@@ -37,14 +37,14 @@ class FencedLockLogTest {
   }
 
   @Test
-  void the_lock_may_expire_though_no_line_says_so() {
+  void an_unlogged_expiry_of_the_lock_is_inferred() {
     Validation found = validate("Acquire a 1", "Write a 1", "Acquire b 2", "Write b 2", "Release b 2");
     assertThat(found.rejection()).isEmpty();
     assertThat(found.unlogged()).containsExactly(Map.entry("Expire", 1L));
   }
 
   @Test
-  void a_late_write_that_got_through_is_found() {
+  void a_log_with_a_stale_write_is_rejected() {
     Validation found = validate("Acquire a 1", "Acquire b 2", "Write b 2", "Write a 1");
     assertThat(found.rejection().orElseThrow().text()).isEqualTo("""
         REJECTED  event 4, Write(c = a): no behaviour of the spec has it here

@@ -19,12 +19,12 @@ class FencedLockProofTest {
   private Path temp;
 
   @Test
-  void when_there_are_many_clients_then_no_two_have_the_same_token() {
+  void tokens_are_unique_for_any_number_of_clients() {
     Proofs.prove(SPEC, CFG);
   }
 
   @Test
-  void when_an_invariant_is_missing_then_the_page_shows_what_the_proof_says() throws IOException {
+  void the_guide_quotes_the_proof_failure_for_a_missing_invariant() throws IOException {
     Path cfg = Files.writeString(temp.resolve("FencedLock.cfg"),
         Files.readString(CFG).replace("  TokensWereGiven\n", ""));
     String page = Files.readString(Path.of("../../docs/guides/own-proofs.md"));
@@ -33,7 +33,7 @@ class FencedLockProofTest {
   }
 
   @Test
-  void when_the_missing_invariant_is_inferred_then_the_page_shows_the_output() throws IOException {
+  void the_guide_quotes_the_output_of_invariant_inference() throws IOException {
     Path cfg = Files.writeString(temp.resolve("FencedLock.cfg"),
         Files.readString(CFG).replace("  TokensWereGiven\n", ""));
     String page = Files.readString(Path.of("../../docs/guides/own-proofs.md"));
@@ -41,7 +41,7 @@ class FencedLockProofTest {
     assertThat(page).contains(output.replaceFirst("[0-9.]+ s\n", "0.1 s\n"));
   }
 
-  /** Without clients and numbers, of which there are several that show the gap. */
+  /** Masks clients and numbers, because the solver may return any of several counterexamples. */
   private static String inAnyState(String text) {
     return text.replaceAll("\\b([ab]|[0-9]+)\\b", "_");
   }

@@ -6,7 +6,7 @@ import dev.rollcall.conformance.adopt.SpecInvariant;
 import dev.rollcall.conformance.adopt.SpecState;
 import dev.rollcall.conformance.adopt.SpecVariable;
 
-/** The lock under the names of its specification. */
+/** Maps the lock to the actions and variables of its specification. */
 @SpecState(copy = "copy")
 interface FencedLockSpec {
   @SpecAction(refusal = "it is taken")

@@ -10,7 +10,7 @@ class FencedLockTest {
   private static final Path CFG = Path.of("src/test/resources/adopting/FencedLock.cfg");
 
   @Test
-  void conforms() {
+  void the_lock_conforms_to_its_specification() {
     Conformance.check(SPEC, CFG, FencedLockSpec.class, FencedLock::new);
   }
 }

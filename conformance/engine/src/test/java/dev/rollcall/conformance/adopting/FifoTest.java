@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A fault that a copy repairs is met by walks on objects that are never copied. */
+/** Checks that live walks, which never copy the object, find a bug that copying hides. */
 class FifoTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting/Fifo.tla");
   private static final Path CFG = Path.of("src/test/resources/adopting/Fifo.cfg");
 
-  /** A ring that forgets to go round: a copy begins at the front again. */
+  /** A ring buffer whose writes fail to wrap around. Copying hides the bug, because it resets the head. */
   static class Ring {
     private final int[] slots = new int[2];
     private int head;
@@ -58,7 +58,7 @@ class FifoTest {
     }
   }
 
-  /** The ring under the names of its specification. */
+  /** Maps the ring buffer to the actions and variables of its specification. */
   @SpecState(copy = "copy")
   @MayDiffer(of = Ring.class, field = "slots", reason = "it holds items that are gone")
   @MayDiffer(of = Ring.class, field = "head", reason = "a ring can begin anywhere")
@@ -73,7 +73,7 @@ class FifoTest {
     List<Integer> held();
   }
 
-  /** Would not be asked for an 8 when it is full. */
+  /** An adapter whose domain omits the item 8, so that refusing it would never be tested. */
   interface NarrowFifo extends FifoSpec {
     @Override
     @SpecAction(refusal = "it is full")
@@ -81,7 +81,7 @@ class FifoTest {
   }
 
   @Test
-  void a_set_that_lacks_values_of_the_spec_is_an_error_of_the_adapter() {
+  void a_domain_that_omits_values_of_the_spec_is_an_adapter_error() {
     assertThatThrownBy(() -> Conformance.check(SPEC, CFG, NarrowFifo.class, Ring::new))
         .isInstanceOf(UnaskedStepException.class)
         .hasMessageContainingAll("at the start", "the spec takes Put(i = 8), but the adapter does not list it",
@@ -89,7 +89,7 @@ class FifoTest {
   }
 
   @Test
-  void a_ring_that_only_copies_go_round_is_caught() {
+  void a_live_walk_detects_a_bug_that_copying_hides() {
     Conformance conformance = Conformance.of(SPEC, CFG, FifoSpec.class, Ring::new);
     conformance.without(Check.LIVE_WALK).check();
     assertThatThrownBy(conformance::check).isInstanceOf(AssertionError.class)

@@ -10,7 +10,7 @@ class FileLocksTest {
   private static final Path CFG = Path.of("src/test/resources/adopting/FileLocks.cfg");
 
   @Test
-  void conforms() {
+  void the_lock_conforms_to_its_specification() {
     Conformance.check(SPEC, CFG, FileLocks.class, FileLocks::new);
   }
 }

@@ -16,7 +16,7 @@ import java.nio.file.Path;
 import java.util.ConcurrentModificationException;
 import org.junit.jupiter.api.Test;
 
-/** A class that keeps its state in a store, and a store that fails. */
+/** Checks the injection of store failures into a class that keeps its state in a store. */
 class MeterTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting/Meter.tla");
   private static final Path CFG = Path.of("src/test/resources/adopting/Meter.cfg");
@@ -26,7 +26,7 @@ class MeterTest {
     private static final long serialVersionUID = 1L;
   }
 
-  /** Stands for the real store in tests. */
+  /** A fake store that supports injected failures. */
   static class TestStore {
     final StoreFailures failures =
         new StoreFailures(IllegalStateException::new, ConcurrentModificationException::new, UnknownOutcome::new);
@@ -54,11 +54,10 @@ class MeterTest {
     }
   }
 
-  /** The class under verification. */
   static class Meter {
     TestStore store = new TestStore();
 
-    /** Counts one more, up to three. */
+    /** Increments the counter, up to three. */
     boolean count() {
       int next = store.read() + 1;
       if (next > 3) {
@@ -72,7 +71,7 @@ class MeterTest {
       return true;
     }
 
-    /** Finds out whether the number was written, and writes it if not. */
+    /** Resolves an unknown commit outcome: repeats the write unless it was applied. */
     void settle(int next) {
       if (store.read() != next) {
         store.write(next);
@@ -97,7 +96,7 @@ class MeterTest {
     }
   }
 
-  /** The meter under the names of its specification. */
+  /** Maps the meter to the actions and variables of its specification. */
   @SpecState(copy = "copy")
   interface MeterSpec {
     @SpecAction(refusal = "it is full")
@@ -111,7 +110,7 @@ class MeterTest {
   }
 
   @Test
-  void a_class_that_settles_what_it_does_not_know_counts_each_step_once() {
+  void a_class_that_resolves_unknown_commit_outcomes_conforms() {
     var faults = Conformance.check(SPEC, CFG, MeterSpec.class, Meter::new).faults();
     assertThat(faults.total(StoreFault.Kind.UNKNOWN_COMMITTED)).isEqualTo(3);
     assertThat(faults.total(StoreFault.Kind.UNKNOWN_NOT_COMMITTED)).isEqualTo(3);
@@ -119,7 +118,7 @@ class MeterTest {
   }
 
   @Test
-  void a_class_that_just_tries_again_is_caught_counting_twice() {
+  void a_blind_retry_after_an_unknown_commit_outcome_is_detected() {
     class Careless extends Meter {
       @Override
       void settle(int next) {
@@ -138,7 +137,7 @@ class MeterTest {
   }
 
   @Test
-  void a_class_that_writes_in_two_parts_is_caught_between_them() {
+  void a_step_with_two_commits_is_detected_by_a_failure_between_them() {
     class Chatty extends Meter {
       @Override
       boolean count() {
@@ -160,7 +159,7 @@ class MeterTest {
   }
 
   @Test
-  void a_store_that_does_not_fail_can_be_called_as_often_as_one_likes() {
+  void store_calls_are_not_limited_while_no_failure_is_injected() {
     class Thorough extends Meter {
       @Override
       boolean count() {
@@ -179,7 +178,7 @@ class MeterTest {
     Conformance.of(SPEC, CFG, MeterSpec.class, Thorough::new).without(Check.UNKNOWN_OUTCOME, Check.TORN_STEP).check();
   }
 
-  /** A meter that is told what to show, and asks no questions. */
+  /** An adapter that passes the expected next value to the meter as a hint. */
   @SpecState(copy = "copy")
   interface ToldMeterSpec {
     @SpecAction(value = "Count", refusal = "it is full")
@@ -193,9 +192,9 @@ class MeterTest {
   }
 
   @Test
-  void a_class_is_told_what_is_wanted_also_where_the_store_fails() {
+  void hints_are_also_passed_to_steps_with_injected_store_failures() {
     class Told extends Meter {
-      @SuppressWarnings("unused") // The interface stands for it.
+      @SuppressWarnings("unused") // Called by reflection through the adapter interface.
       boolean countTo(Integer next) {
         return store.value < 3 && next.equals(store.value + 1) && count();
       }

@@ -65,7 +65,7 @@ class OfferedStepsTest {
     }
   }
 
-  /** The guest does not fit the adapter's type, which counts as a refusal. */
+  /** Creates the check. The argument "guest" is not an int, so that step counts as refused. */
   private Conformance of(Supplier<Disk> disks, boolean checksUser) throws IOException {
     return Conformance.of(Files.writeString(directory.resolve("Disk.tla"), """
         ---- MODULE Disk ----
@@ -82,7 +82,7 @@ class OfferedStepsTest {
   }
 
   @Test
-  void exploration_tries_it_with_and_without_copies() throws IOException {
+  void exploration_tries_an_always_disabled_step_with_and_without_snapshots() throws IOException {
     for (Supplier<Disk> disks : List.<Supplier<Disk>>of(Replayed::new, Copied::new, Hidden::new)) {
       assertThat(of(disks, true).check().coverage().refusals().total()).isEqualTo(4);
       assertThatThrownBy(of(disks, false)::check).hasMessageContaining("trying Wipe(u = 2)");
@@ -90,14 +90,14 @@ class OfferedStepsTest {
   }
 
   @Test
-  void a_replay_with_the_model_tries_it() throws Throwable {
+  void a_replay_with_a_model_tries_an_always_disabled_step() throws Throwable {
     ConformanceTests.perTrace(of(Replayed::new, true)).toList().get(0).getExecutable().execute();
     assertThatThrownBy(ConformanceTests.perTrace(of(Replayed::new, false)).toList().get(0).getExecutable()::execute)
         .hasMessageContaining("trying Wipe(u = 2)");
   }
 
   @Test
-  void a_replay_does_not_take_a_step_for_enabled_because_its_text_begins_another() throws IOException {
+  void a_replay_tries_a_disabled_step_whose_text_is_a_prefix_of_an_enabled_one() throws IOException {
     Conformance check = Conformance.of(Files.writeString(directory.resolve("Ten.tla"), """
         ---- MODULE Ten ----
         VARIABLE wiped

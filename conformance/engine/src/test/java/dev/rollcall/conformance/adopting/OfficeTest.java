@@ -17,12 +17,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Specifications as people write them: several initial states, sets that depend on the state, steps with a choice. */
+/** Checks common specification idioms: several initial states, state-dependent sets and nondeterministic steps. */
 class OfficeTest {
   private static final Path SPEC = Path.of("src/test/resources/adopting/Office.tla");
   private static final Path CFG = Path.of("src/test/resources/adopting/Office.cfg");
 
-  /** The class under verification. */
   static class Office {
     private Set<Integer> rooms = new TreeSet<>(Set.of(1, 2));
     private String coin = "none";
@@ -71,7 +70,7 @@ class OfficeTest {
     }
   }
 
-  /** What every adapter of the office names. */
+  /** The actions and variables that all adapters of this test share. */
   @SpecState(copy = "copy")
   interface OfficeSpec {
     @SpecAction(refusal = "it is closed, or late")
@@ -92,7 +91,7 @@ class OfficeTest {
     int clock();
   }
 
-  /** Its coin falls on one side. */
+  /** An adapter whose coin toss always yields heads. */
   interface LuckyOffice extends OfficeSpec {
     @SpecAction(refusal = "it is late")
     default boolean toss() {
@@ -100,7 +99,7 @@ class OfficeTest {
     }
   }
 
-  /** Its coin falls on its edge. */
+  /** An adapter whose coin toss yields a value that the specification forbids. */
   interface CheatingOffice extends OfficeSpec {
     @SpecAction(refusal = "it is late")
     default boolean toss() {
@@ -108,7 +107,7 @@ class OfficeTest {
     }
   }
 
-  /** Starts in every initial state, and its coin falls as exploration would like to see it. */
+  /** An adapter that lets the explorer choose the initial state and the result of each coin toss. */
   interface SteeredOffice extends OfficeSpec {
     @SpecInit
     void start(Set<Integer> open);
@@ -119,8 +118,8 @@ class OfficeTest {
   }
 
   @Test
-  void a_class_that_always_starts_and_chooses_alike_conforms_and_is_told_so() {
-    // With both rooms open it is too late to reopen one.
+  void a_deterministic_class_conforms_and_its_missed_choices_are_reported() {
+    // Closing both rooms uses up the clock, so Reopen is never enabled.
     Conformance lucky = Conformance.of(SPEC, CFG, LuckyOffice.class, Office::new).withRareActions("Reopen");
     Exploration found = lucky.check();
     assertThat(found.choices().counts()).containsEntry("Init", new Choice(3, 1, "it starts in 1 of 3 initial states"));
@@ -131,7 +130,7 @@ class OfficeTest {
   }
 
   @Test
-  void a_class_that_is_told_what_is_wanted_does_all_that_the_spec_allows() {
+  void a_class_that_follows_hints_reaches_every_successor() {
     Exploration found =
         Conformance.of(SPEC, CFG, SteeredOffice.class, Office::new).withEverySuccessor().check();
     assertThat(found.choices().counts().values()).allSatisfy(
@@ -140,7 +139,7 @@ class OfficeTest {
   }
 
   @Test
-  void what_the_spec_never_allows_is_no_choice() {
+  void an_outcome_that_the_spec_does_not_allow_diverges() {
     assertThatThrownBy(() -> Conformance.check(SPEC, CFG, CheatingOffice.class, Office::new))
         .isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("coin", "edge", "The spec lets this step lead to 2 states.");

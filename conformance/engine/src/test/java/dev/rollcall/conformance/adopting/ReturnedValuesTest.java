@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Return values of a class that shows every variable. */
+/** Checks that return values are compared with the specification when all variables are observed. */
 class ReturnedValuesTest {
   @TempDir
   private Path temp;
@@ -77,24 +77,24 @@ class ReturnedValuesTest {
   }
 
   @Test
-  void when_the_class_returns_the_parameter_that_it_chose_then_it_conforms() throws IOException {
+  void a_class_that_returns_its_chosen_parameter_conforms() throws IOException {
     assertThat(tickets(TicketsSpec.class, 0).check().walked().steps()).isEqualTo(2);
   }
 
   @Test
-  void when_the_state_is_right_but_the_returned_value_is_not_then_the_class_diverges() {
+  void a_wrong_return_value_diverges_even_if_the_state_is_correct() {
     assertThatThrownBy(() -> tickets(TicketsSpec.class, 1).check()).isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("at step 2", "returns a different value", "returned 2. The spec allows t = 1.");
   }
 
   @Test
-  void when_the_spec_has_nothing_of_that_name_then_the_adapter_is_rejected() {
+  void a_return_value_mapped_to_an_unknown_name_is_rejected() {
     assertThatThrownBy(() -> tickets(Misspelt.class, 0).check()).isInstanceOf(UnreplayableTraceException.class)
         .hasMessageContaining("returns u, which is neither");
   }
 
   @Test
-  void when_a_trace_is_replayed_then_returned_values_are_compared() {
+  void a_replay_compares_return_values() {
     Trace trace = new Trace(TraceHeader.of("Tickets", "", "", List.of("free")),
         List.of(new TraceState(0, TraceState.INIT, Map.of(), free(1, 2)),
             new TraceState(1, "Draw", Map.of("t", Value.of(2)), free(1)),

@@ -23,14 +23,14 @@ import java.util.WeakHashMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Faults that exploration first meets at the end of a longer path than they need. */
+/** Checks that a shortest counterexample is reported, even if exploration first finds a longer one. */
 class ShortestCounterexampleTest {
   @TempDir
   private Path temp;
 
   /** Counts modulo 20, in steps of one or two. */
   static class Dial {
-    /** How often each was turned. No copy knows of it. */
+    /** The number of turns per dial. Static, so that copies do not include it. */
     private static final Map<Dial, Integer> WORN = Collections.synchronizedMap(new WeakHashMap<>());
 
     private final int breaksAtStep;
@@ -50,7 +50,7 @@ class ShortestCounterexampleTest {
       turn(2);
     }
 
-    /** Only a step of one that follows enough others is lost. */
+    /** Turns the dial, but loses a step of one at the faulty position or after enough turns. */
     private void turn(int by) {
       int steps = WORN.merge(this, 1, Integer::sum);
       boolean isLost = by == 1 && (position == breaksAtPosition || (steps >= breaksAtStep && position % 4 == 3));
@@ -97,26 +97,26 @@ class ShortestCounterexampleTest {
   }
 
   @Test
-  void when_the_class_is_correct_then_nothing_is_reported() throws IOException {
+  void a_correct_class_has_no_counterexample() throws IOException {
     assertThat(Explorer.run(model(), AnnotatedSystem.of(Copied.class, () -> new Dial(1000, -1)), ExploreOptions.ALL)
         .passed()).isTrue();
   }
 
   @Test
-  void when_a_walk_without_loops_finds_the_fault_then_a_shortest_path_is_reported() throws IOException {
+  void a_counterexample_from_a_walk_without_loops_is_shortened() throws IOException {
     assertShortest(Explorer.run(model(), AnnotatedSystem.of(Copied.class, () -> new Dial(6, -1)), ExploreOptions.ALL),
         Check.LIVE_WALK, 6);
   }
 
   @Test
-  void when_the_first_path_to_a_state_misses_the_fault_then_a_shortest_path_is_reported() throws IOException {
+  void a_shortest_path_is_reported_even_if_the_first_path_to_a_state_misses_the_bug() throws IOException {
     // The first paths to 3, 7 and 11 have 2, 4 and 6 steps, so that exploration meets the fault at step 7.
     assertShortest(Explorer.run(model(), AnnotatedSystem.of(Replayed.class, () -> new Dial(6, -1)), ExploreOptions.ALL),
         Check.TRANSITION, 6);
   }
 
   @Test
-  void when_there_are_too_many_shorter_paths_to_try_then_the_report_says_so() throws IOException {
+  void the_report_warns_if_the_search_for_a_shorter_path_was_cut_off() throws IOException {
     Exploration found =
         Explorer.run(model(), AnnotatedSystem.of(Copied.class, () -> new Dial(22, -1)), ExploreOptions.ALL);
 
@@ -124,20 +124,20 @@ class ShortestCounterexampleTest {
   }
 
   @Test
-  void when_several_workers_find_the_fault_then_a_shortest_path_is_reported() throws IOException {
+  void a_counterexample_from_several_workers_is_shortened() throws IOException {
     assertShortest(Explorer.run(model().withWorkers(2), AnnotatedSystem.of(Copied.class, () -> new Dial(1000, 14)),
         ExploreOptions.ALL), Check.TRANSITION, 8);
   }
 
   @Test
-  void when_several_workers_are_not_followed_by_one_then_the_report_says_so() throws IOException {
+  void the_report_warns_that_a_parallel_search_may_miss_the_shortest_path() throws IOException {
     Exploration found = Explorer.run(model().withWorkers(2), "Dial",
         AnnotatedSystem.of(Copied.class, () -> new Dial(1000, 14)), ExploreOptions.ALL, List.of());
 
     assertThat(found.divergence().orElseThrow().text("")).contains("not known to be a shortest one");
   }
 
-  /** Climbs one rung at a time, or leaps. It is stuck on rung 4. */
+  /** A faulty ladder, on which climbing gets stuck at rung 4. */
   static class Ladder {
     private int rung;
 
@@ -173,7 +173,7 @@ class ShortestCounterexampleTest {
   }
 
   @Test
-  void when_the_class_chooses_other_successors_than_tlc_then_a_shortest_path_is_reported() throws IOException {
+  void a_shortest_path_is_reported_if_the_class_chooses_other_successors_than_tlc() throws IOException {
     // TLC first comes to rung 7 by a climb that the class does not choose, so that the leaps are explored last.
     Path spec = Files.write(temp.resolve("Ladder.tla"), List.of("---- MODULE Ladder ----", "EXTENDS Naturals",
         "VARIABLE rung", "Init == rung = 0", "Climb == rung < 5 /\\ rung' \\in IF rung = 0 THEN {1, 7} ELSE {rung + 1}",

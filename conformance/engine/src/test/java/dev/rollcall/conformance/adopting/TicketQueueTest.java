@@ -93,7 +93,7 @@ class TicketQueueTest {
     }
   }
 
-  /** The queue under the names of its algorithm. */
+  /** Maps the queue to the labels and variables of its PlusCal algorithm. */
   @SpecState(copy = "copy")
   interface TicketQueueSpec {
     @SpecInit
@@ -127,7 +127,7 @@ class TicketQueueTest {
   }
 
   @Test
-  void labels_are_actions_and_either_is_a_choice() {
+  void a_queue_conforms_to_its_pluscal_specification() {
     Conformance.check(SPEC, CFG, TicketQueueSpec.class, TicketQueue::new);
   }
 

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Classes that do not show every variable of their specification. */
+/** Checks classes that do not expose every variable of their specification. */
 class UnobservedTest {
   @TempDir
   private Path temp;
@@ -108,7 +108,7 @@ class UnobservedTest {
   @SpecState(copy = "copy")
   interface Copied extends Replayed {}
 
-  /** Learns nothing by peeking. */
+  /** An adapter whose Peek does not return the position of the prize. */
   @Unobserved("prize")
   interface Blind {
     @SpecAction
@@ -169,7 +169,7 @@ class UnobservedTest {
   }
 
   @Test
-  void when_the_class_is_correct_then_it_conforms_and_the_result_names_what_was_not_observed() throws IOException {
+  void a_correct_class_conforms_and_the_result_lists_the_unobserved_variables() throws IOException {
     for (Class<?> adapter : List.of(Copied.class, Replayed.class)) {
       Exploration found = game(adapter, Fault.NONE).check();
 
@@ -180,45 +180,45 @@ class UnobservedTest {
   }
 
   @Test
-  void when_a_possible_state_is_outside_the_constraint_then_it_stays_possible() throws IOException {
+  void a_possible_state_outside_the_constraint_is_still_tracked() throws IOException {
     assertThat(game(Copied.class, Fault.NONE, "CONSTRAINT NotRight").check().passed()).isTrue();
   }
 
   @Test
-  void when_each_refusal_is_possible_but_not_both_then_the_class_diverges() {
+  void two_refusals_that_no_single_state_explains_diverge() {
     assertThatThrownBy(() -> game(Blind.class, Fault.OPENS_NEITHER).check()).isInstanceOf(AssertionError.class)
         .hasMessageContainingAll("at step 2, Open(d = right)", "the implementation refuses it",
             "In state 1 the implementation refused Open(d = left), which ruled out 1 of 2 possible states");
   }
 
   @Test
-  void when_only_refusals_tell_the_states_apart_then_a_correct_class_conforms() throws IOException {
+  void a_correct_class_conforms_if_only_refusals_distinguish_its_states() throws IOException {
     assertThat(game(Blind.class, Fault.NONE).check().passed()).isTrue();
   }
 
   @Test
-  void when_a_returned_value_has_ruled_out_a_step_then_taking_it_diverges() {
+  void taking_a_step_that_a_return_value_has_ruled_out_diverges() {
     assertDiverges(Fault.OPENS_BOTH, "in state 2, trying Open(", "did what the spec forbids");
   }
 
   @Test
-  void when_no_possible_state_allows_a_step_then_taking_it_diverges() {
+  void taking_a_step_that_no_possible_state_allows_diverges() {
     assertDiverges(Fault.OPENS_UNHIDDEN, "in state 0, trying Open(", "did what the spec forbids");
   }
 
   @Test
-  void when_only_one_hidden_choice_is_faulty_then_it_is_found_with_the_states_that_were_possible() {
+  void a_bug_in_one_unobserved_choice_is_reported_with_the_possible_states() {
     assertDiverges(Fault.WRONG_ROOM_IF_RIGHT, "at step 2, Open(d = right)", "reaches a different state", "2 states",
         "prize = left", "prize = right");
   }
 
   @Test
-  void when_a_returned_value_contradicts_another_observation_then_the_class_diverges() {
+  void a_return_value_that_contradicts_an_earlier_observation_diverges() {
     assertDiverges(Fault.PEEK_LIES, "DIVERGED", "Not observed: prize", "1 state was possible");
   }
 
   @Test
-  void when_a_refusal_changes_what_is_not_observed_then_the_class_diverges() {
+  void a_refusal_that_changes_an_unobserved_variable_diverges() {
     assertThatThrownBy(() -> game(Copied.class, Fault.REFUSAL_MOVES_PRIZE).check()).isInstanceOf(AssertionError.class)
         .hasMessageContaining("but changes its");
   }
@@ -246,7 +246,7 @@ class UnobservedTest {
   }
 
   @Test
-  void when_a_correct_class_chooses_unseen_and_at_random_then_it_is_never_reported_as_divergent() throws IOException {
+  void a_correct_class_with_random_unobserved_choices_never_diverges() throws IOException {
     assertThat(game(Copied.class, Unsteerable::new).check().passed()).isTrue();
     assertThatThrownBy(() -> game(Replayed.class, Unsteerable::new).check())
         .isInstanceOf(UnreplayableTraceException.class).hasMessageContaining("not deterministic");
@@ -258,14 +258,14 @@ class UnobservedTest {
   }
 
   @Test
-  void when_a_variable_is_forgotten_or_misspelt_then_the_adapter_is_rejected() {
+  void an_adapter_with_a_missing_or_misspelt_variable_is_rejected() {
     assertRejected(Undeclared.class, "only in the trace: prize");
     assertRejected(Misspelt.class, "price is declared as unobserved, but the spec has no such variable");
     assertRejected(ShownToo.class, "phase is declared as unobserved, but the adapter shows it");
   }
 
   @Test
-  void when_the_tracking_could_be_wrong_then_the_check_is_rejected() {
+  void features_that_do_not_support_unobserved_variables_are_rejected() {
     assertRejected(Copied.class, "SYMMETRY or a VIEW", "VIEW Phase");
     assertRejected(OpenedByEnvironment.class, "some of the possible states allow this step and others do not");
     assertRejected(WithStore.class, "store failures cannot be injected");
@@ -274,7 +274,7 @@ class UnobservedTest {
   }
 
   @Test
-  void when_too_many_states_are_possible_then_the_check_is_rejected() throws IOException {
+  void a_model_with_too_many_possible_states_is_rejected() throws IOException {
     Path spec = Files.write(temp.resolve("Wide.tla"), List.of("---- MODULE Wide ----", "EXTENDS Naturals",
         "VARIABLES phase, prize", "Doors == {\"left\"}", "Init == phase = \"start\" /\\ prize \\in 0..1000",
         "Next == UNCHANGED <<phase, prize>>", "===="));
@@ -285,7 +285,7 @@ class UnobservedTest {
   }
 
   @Test
-  void when_a_trace_has_an_unobserved_variable_then_it_is_not_replayed() {
+  void a_trace_with_an_unobserved_variable_cannot_be_replayed() {
     Trace trace = new Trace(TraceHeader.of("Game", "", "", List.of("phase", "prize")), List.of(
         new TraceState(0, TraceState.INIT, Map.of(), Map.of("phase", Value.of("start"), "prize", Value.of("none")))));
     Replayer replayer = new Replayer(AnnotatedSystem.forReplay(Replayed.class, () -> new Game(Fault.NONE)));
@@ -295,7 +295,7 @@ class UnobservedTest {
   }
 
   @Test
-  void when_a_refusal_changes_what_is_not_observed_then_a_later_step_of_a_walk_diverges() throws IOException {
+  void a_walk_detects_an_unobserved_side_effect_of_a_refusal() throws IOException {
     Conformance sticking = game(Replayed.class, () -> new Game(Fault.NONE) {
       private boolean isStuck;
 

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A pass lists the guards that the class could lack. */
+/** Checks that a passing result lists the guards that were never tested on their own. */
 class UntriedGuardsTest {
   @TempDir
   Path directory;
@@ -66,7 +66,7 @@ class UntriedGuardsTest {
   }
 
   @Test
-  void guards_that_are_never_false_alone_or_belong_to_the_environment_are_listed() throws IOException {
+  void redundant_guards_and_guards_of_environment_actions_are_listed_as_untried() throws IOException {
     List<String> expected = List.of("Down: n # 0 (Count.tla, line 6)", "Down: n > 0 (Count.tla, line 9)",
         "Reset: n = 2 (Count.tla, line 7)", "Up: n < 9 (Count.tla, line 4)");
     assertThat(untried(Shown::new)).isEqualTo(expected);

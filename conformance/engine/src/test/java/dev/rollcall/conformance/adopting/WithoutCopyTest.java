@@ -67,7 +67,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void when_the_class_conforms_then_each_step_is_tried_on_at_most_one_new_object() {
+  void each_step_of_a_conforming_class_needs_at_most_one_new_object() {
     Exploration found = of(Locks::new).without(Check.LIVE_WALK).check();
 
     assertThat(found.reached()).isEqualTo(8);
@@ -75,12 +75,12 @@ class WithoutCopyTest {
     assertThat(found.coverage().refusals().total()).isEqualTo(44);
     assertThat(found.audited()).isZero();
     assertThat(AnnotatedSystem.of(Locks::new).impossibleChecks()).containsOnlyKeys(Check.HIDDEN_STATE);
-    // One for each step, and as many for the final repeats; the rest are for starting.
+    // One object per step, one more per step for the final repetition, and a few for startup.
     assertThat(created.get()).isLessThanOrEqualTo(64 + 64 + 8 + 5);
   }
 
   @Test
-  void when_a_refusal_would_mask_a_missing_guard_then_the_guard_is_still_missed() {
+  void an_earlier_refusal_cannot_mask_a_missing_guard() {
     Conformance masking = of(() -> new Locks() {
       private boolean hasRefused;
 
@@ -97,7 +97,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void when_a_refusal_changes_a_variable_then_it_diverges() {
+  void a_refusal_that_changes_a_variable_diverges() {
     Conformance clearing = of(() -> new Locks() {
       @Override
       boolean unlock(int at) {
@@ -112,7 +112,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void when_a_refusal_changes_what_no_variable_shows_then_a_later_step_of_a_walk_diverges() {
+  void a_walk_detects_a_refusal_that_changes_hidden_state() {
     Conformance sticking = of(() -> new Locks() {
       private boolean isStuck;
 
@@ -128,7 +128,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void when_a_step_crashes_then_it_diverges_even_if_close_fails_too() {
+  void a_crashing_step_diverges_even_if_close_also_fails() {
     Conformance crashing = of(() -> new Locks() {
       private boolean isBroken;
 
@@ -172,14 +172,14 @@ class WithoutCopyTest {
   }
 
   @Test
-  void when_the_class_has_a_store_then_its_failures_are_injected() {
+  void store_failures_are_injected_without_snapshots() {
     assertThat(of(() -> new StoredLocks(false)).without(Check.UNKNOWN_OUTCOME).check().faults().total()).isPositive();
     assertThatThrownBy(of(() -> new StoredLocks(true)).without(Check.UNKNOWN_OUTCOME)::check)
         .isInstanceOf(AssertionError.class).hasMessageContaining("The store:");
   }
 
   @Test
-  void when_close_fails_then_the_adapter_is_at_fault() {
+  void an_exception_from_close_is_an_adapter_error() {
     Conformance failing = of(() -> new Locks() {
       @Override
       public void close() {
@@ -195,7 +195,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void when_state_outlives_an_object_then_it_is_an_error_and_no_divergence() {
+  void state_shared_between_objects_is_reported_as_nondeterminism() {
     Set<Integer> everLocked = new HashSet<>();
     Conformance sharing = of(() -> new Locks() {
       @Override
@@ -209,7 +209,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void when_a_step_fails_only_once_then_it_is_an_error_and_no_divergence() {
+  void a_step_that_fails_only_once_is_reported_as_nondeterminism() {
     AtomicInteger calls = new AtomicInteger();
     Conformance flaky = of(() -> new Locks() {
       @Override
@@ -222,7 +222,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void when_only_the_text_of_a_reason_varies_then_the_class_conforms() {
+  void a_varying_refusal_message_does_not_count_as_nondeterminism() {
     of(() -> new Locks() {
       @SpecAction(refusedBy = IllegalStateException.class)
       @Override
@@ -236,7 +236,7 @@ class WithoutCopyTest {
   }
 
   @Test
-  void when_the_adapter_does_not_fit_the_spec_then_its_objects_are_closed() {
+  void objects_are_closed_even_if_the_adapter_does_not_match_the_spec() {
     Conformance misfit = of(() -> new Locks() {
       @SpecAction
       @Override

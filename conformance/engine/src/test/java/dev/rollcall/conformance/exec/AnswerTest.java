@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whatever a child prints is read as an answer, or rejected with a reason. */
+/** Checks that any output of a child process is either parsed or rejected with a reason. */
 class AnswerTest {
   private static final String LINE = """
       {"refused":"é","environment":["Tick"],"snapshots":true,"snapshot":[1,{"#tup":[]}],\
@@ -27,7 +27,7 @@ class AnswerTest {
   }
 
   @Test
-  void when_a_line_has_a_byte_order_mark_or_a_carriage_return_then_it_reads_the_same() throws MalformedException {
+  void a_byte_order_mark_and_a_carriage_return_are_ignored() throws MalformedException {
     assertThat(parse("\uFEFF" + LINE + "\r")).isEqualTo(parse(LINE));
     assertThat(parse(LINE).state().orElseThrow()).containsEntry("n", Value.of(-7));
   }
@@ -46,12 +46,12 @@ class AnswerTest {
       {"state":{"n":null}}  | expected a value, found null
       {"environment":[1]}   | "environment" must be an array of names
       """)
-  void when_a_line_is_no_answer_then_the_reason_is_given(String line, String reason) {
+  void a_malformed_response_is_rejected_with_the_reason(String line, String reason) {
     assertThatThrownBy(() -> parse(line)).isInstanceOf(MalformedException.class).hasMessageContaining(reason);
   }
 
   @Test
-  void when_an_answer_is_damaged_at_random_then_it_is_rejected_or_its_state_can_be_written_again() {
+  void a_randomly_corrupted_response_is_rejected_or_round_trips() {
     int rejected = 0;
     int runs = 5_000;
     for (int seed = 0; seed < runs; seed++) {

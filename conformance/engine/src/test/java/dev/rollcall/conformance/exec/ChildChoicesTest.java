@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A child is offered the choices inside an action. Each case runs with and without an unobserved variable. */
+/** Checks that the values of a quantifier inside an action are sent to the child as choice parameters. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "not run: the children are shell scripts")
 class ChildChoicesTest {
   private static final String SPEC = """
@@ -40,7 +40,7 @@ class ChildChoicesTest {
       ====
       """;
   private static final String AT_THE_END = "n >= 4 /\\ UNCHANGED vars";
-  /** Has no action but Add. Its k is 0 if it gets none. */
+  /** A shell script that implements only Add, where a missing k defaults to 0. */
   private static final String CHILD = """
       while read -r r; do a=; case $r in
         *'"reset"'*) n=0; a='%s' ;;
@@ -73,7 +73,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_child_that_takes_the_choices_reaches_every_state_and_is_not_asked_to_terminate(boolean hides)
+  void a_child_that_uses_choice_parameters_reaches_every_state_without_terminating(boolean hides)
       throws IOException {
     Exploration found = explore(AT_THE_END, hides, GUARDS, "k");
 
@@ -86,7 +86,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_child_that_ignores_the_choices_may_reach_any_successor(boolean hides) throws IOException {
+  void a_child_that_ignores_choice_parameters_may_reach_any_successor(boolean hides) throws IOException {
     Exploration found = explore(AT_THE_END, hides, "[ $n -lt 4 ]", "3");
 
     assertThat(found.divergence()).isEmpty();
@@ -95,7 +95,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_missing_guard_inside_the_choice_is_found(boolean hides) throws IOException {
+  void a_missing_guard_on_a_choice_parameter_is_detected(boolean hides) throws IOException {
     Divergence found = explore(AT_THE_END, hides, "[ $n -lt 4 -a $k -ne 0 ]", "k").divergence().orElseThrow();
 
     assertThat(found.text("")).contains("Add(k = 2)");
@@ -119,7 +119,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_child_that_fails_on_every_choice_is_asked_without_them(boolean hides) throws IOException {
+  void choice_parameters_are_omitted_for_a_child_that_crashes_on_all_of_them(boolean hides) throws IOException {
     TlcRun run = run(AT_THE_END);
     try (ChildProcess child = child(run, hides, "[ $k -eq 0 ] || exit 1; [ $n -lt 4 ]", "3")) {
       Exploration found = Explorer.run(run, child, ExploreOptions.ALL);
@@ -132,7 +132,7 @@ class ChildChoicesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
-  void a_failure_on_one_choice_is_an_error(int k) {
+  void a_child_that_crashes_on_only_one_choice_is_an_error(int k) {
     assertThatThrownBy(() -> explore(AT_THE_END, false, "[ $k -ne " + k + " ] || exit 1; [ $n -lt 4 ]", "3"))
         .isInstanceOf(ChildProcessException.class).hasMessageContaining("{\"#bigint\":\"" + k + "\"}");
   }
@@ -161,7 +161,7 @@ class ChildChoicesTest {
   }
 
   @Test
-  void a_child_may_fail_on_a_record_of_another_shape_but_must_not_take_it() throws IOException {
+  void a_child_may_crash_on_an_unexpected_record_shape_but_must_not_accept_it() throws IOException {
     TlcRun run = offering("[vote |-> 1]", "[ask |-> 2]");
     try (ChildProcess failing = child(run, false, "[ $k -eq 1 ] || exit 1", "0");
         ChildProcess taking = child(run, false, "true", "0")) {

@@ -24,11 +24,11 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The protocol and its failures, with shell scripts as children. */
+/** Checks the child process protocol and its failure modes, with shell scripts as children. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "not run: the children are shell scripts")
 class ChildProcessTest {
   private static final String RESET = "read r; echo '{\"state\":{\"n\":0}}'; ";
-  /** Counts to 2. Its answers carry nothing that the engine has not asked for. */
+  /** A shell script that counts to 2, and omits all optional response fields. */
   private static final String COUNTER = """
       echo started >>"$0/log"
       while read -r r; do case $r in
@@ -85,35 +85,35 @@ class ChildProcessTest {
   }
 
   @Test
-  void when_a_child_has_only_reset_perform_and_project_then_replays_reuse_its_process() throws IOException {
+  void replays_reuse_the_process_of_a_child_without_snapshots() throws IOException {
     Exploration found = explore(UP, "", GUARD);
     assertThat(found.passed()).isTrue();
     assertThat(found.performed()).isEqualTo(2);
     assertThat(found.coverage().refusals().total()).isEqualTo(1);
-    // The walk runs while the explorer's system may still be open.
+    // The live walk may need a second process, because the explorer's can still be in use.
     assertThat(log()).containsOnly("started").hasSizeLessThanOrEqualTo(2);
   }
 
   @Test
-  void when_a_child_has_snapshots_then_they_are_restored() throws IOException {
+  void snapshots_are_restored_if_the_child_supports_them() throws IOException {
     assertThat(explore(UP, "\"snapshots\":true", GUARD).passed()).isTrue();
     assertThat(log()).contains("restored");
   }
 
   @Test
-  void when_a_guard_is_missing_then_the_disabled_step_is_found_unless_it_is_the_environments() throws IOException {
+  void a_missing_guard_is_detected_except_in_an_environment_action() throws IOException {
     assertThat(explore(UP, "", "true").divergence().orElseThrow().trace().steps()).isEqualTo(2);
     assertThat(explore(UP, "\"environment\":[\"Up\"]", "true").passed()).isTrue();
   }
 
   @Test
-  void when_a_parameter_ranges_over_the_state_then_its_other_values_are_tried_too() throws IOException {
+  void a_state_dependent_parameter_is_also_tried_with_values_from_other_states() throws IOException {
     String next = "Up(k) == k < 2 /\\ n' = k + 1\nNext == \\E k \\in {n} : Up(k)";
     assertThat(explore(next, "", GUARD).divergence().orElseThrow().text("")).contains("Up(k = 1)");
   }
 
   @Test
-  void when_a_step_returns_a_variable_that_is_not_shown_then_the_value_is_compared() throws IOException {
+  void a_returned_value_is_compared_with_an_unobserved_variable() throws IOException {
     String spec = "VARIABLES n, r\nInit == n = 0 /\\ r = 0\nUp == n < 2 /\\ n' = n + 1 /\\ r' = n'\nNext == Up";
     String child = COUNTER.formatted("\"unobserved\":[\"r\"]", GUARD)
         .replace("echo '{}'; else", "echo '{\"returned\":{\"r\":'RESULT'}}'; else");
@@ -122,19 +122,19 @@ class ChildProcessTest {
   }
 
   @Test
-  void when_a_trace_has_no_model_then_the_missing_refusals_are_reported() throws IOException {
+  void a_replay_without_a_model_reports_that_refusals_were_not_checked() throws IOException {
     try (ChildProcess child = ChildProcess.factory(sh(COUNTER.formatted("", GUARD)), options())) {
       assertThat(child.notChecked()).singleElement().asString().contains("no disabled step was tried");
     }
   }
 
   @Test
-  void when_the_program_is_missing_then_that_is_said() throws IOException {
+  void a_missing_executable_is_reported() throws IOException {
     failure(List.of(directory.resolve("absent").toString()), options()).hasMessageContaining("cannot be started");
   }
 
   @Test
-  void when_a_child_floods_standard_error_and_exits_then_the_request_and_its_last_words_are_shown() throws IOException {
+  void an_exit_is_reported_with_the_request_and_the_tail_of_standard_error() throws IOException {
     failure(sh(RESET + RESET + "read r; yes noise | head -n 200000 >&2; echo last $((6 * 7)) >&2; exit 3"), options())
         .hasMessageContainingAll("exited with code 3", "{\"op\":\"perform\",\"action\":\"Up\",\"params\":{}}",
             "last 42")
@@ -142,26 +142,26 @@ class ChildProcessTest {
   }
 
   @Test
-  void when_a_child_hangs_then_the_timeout_is_stated() throws IOException {
+  void a_hanging_child_is_reported_with_the_timeout() throws IOException {
     failure(sh("exec sleep 600"), options().withTimeout(Duration.ofMillis(200)))
         .hasMessageContainingAll("did not answer within 0.2 s", "\"op\":\"reset\"");
   }
 
   @Test
-  void when_a_child_prints_other_text_then_it_is_ended_with_its_descendants() throws Exception {
+  void a_child_that_prints_invalid_output_is_killed_with_its_descendants() throws Exception {
     failure(sh("sleep 600 & echo $! >\"$0/log\"; echo port $((80 + 1)); wait"), options())
-        .hasMessageContainingAll("no answer", "line: port 81");
+        .hasMessageContainingAll("invalid answer", "line: port 81");
     assertEnded();
   }
 
   @Test
-  void when_a_child_exits_and_a_descendant_holds_its_pipes_then_that_is_ended_too() throws Exception {
+  void a_descendant_that_holds_the_pipes_of_an_exited_child_is_killed() throws Exception {
     failure(sh("sleep 600 & echo $! >\"$0/log\"; " + RESET + "read r; exit 4"), options())
         .hasMessageContaining("exited with code 4");
     assertEnded();
   }
 
-  /** A process that nobody has reaped is still listed, but has no command any more. */
+  /** Waits until the logged process has ended. A zombie process is still listed, but has no command. */
   private void assertEnded() throws IOException, InterruptedException {
     long pid = Long.parseLong(log().get(0));
     while (ProcessHandle.of(pid).flatMap(process -> process.info().command()).isPresent()) {
@@ -170,18 +170,18 @@ class ChildProcessTest {
   }
 
   @Test
-  void when_a_line_never_ends_then_the_limit_is_stated() throws IOException {
+  void an_endless_output_line_is_reported_with_the_size_limit() throws IOException {
     failure(sh("yes | tr -d '\\n'"), options()).hasMessageContaining("more than 1,048,576 bytes");
   }
 
   @Test
-  void when_project_is_answered_without_the_state_then_that_is_said() throws IOException {
+  void a_response_to_project_without_the_state_is_an_error() throws IOException {
     failure(sh("while read r; do echo '{}'; done"), options())
         .hasMessageContainingAll("answered without \"state\"", "{\"op\":\"project\"}");
   }
 
   @Test
-  void when_a_refusal_changes_a_variable_but_not_the_snapshot_then_it_diverges() throws IOException {
+  void a_refusal_that_changes_a_variable_but_not_the_snapshot_diverges() throws IOException {
     String child = COUNTER.formatted("\"snapshots\":true", GUARD).replace("else echo", "else n=3; echo")
         .replace("snapshot\\\":$n", "snapshot\\\":$((n < 2 ? n : 2))");
     assertThat(explore("VARIABLE n\nInit == n = 0\n" + UP, child).divergence().orElseThrow().diverged().kind())
@@ -189,7 +189,7 @@ class ChildProcessTest {
   }
 
   @Test
-  void when_a_step_is_offered_but_never_enabled_then_it_is_tried() throws IOException {
+  void a_step_that_is_never_enabled_is_still_tried() throws IOException {
     for (String next : List.of("Up(k) == k = 0 /\\ n < 2 /\\ n' = n + 1\nNext == \\E k \\in {0, n + 7} : Up(k)",
         "Up(k) == n < 2 /\\ n' = n + 1\nNext == \\E k \\in {0, 7} : k = 0 /\\ Up(k)",
         "Up(k) == n < 2 /\\ n' = n + 1\nNext == \\E k \\in {0, 7} : IF k > n THEN FALSE ELSE Up(k)",
@@ -199,7 +199,7 @@ class ChildProcessTest {
   }
 
   @Test
-  void when_an_argument_has_no_value_behind_a_guard_then_the_step_is_not_asked_for() throws IOException {
+  void a_step_whose_argument_is_undefined_behind_a_false_guard_is_not_sent() throws IOException {
     String next = "Up(k) == n' = k\nNext == n < 2 /\\ Up(<<1, 2>>[n + 1])";
     Exploration found = explore(next, "", GUARD + " && [ -z \"${r##*\\\"$((n + 1))\\\"*}\" ]");
     assertThat(found.passed()).isTrue();

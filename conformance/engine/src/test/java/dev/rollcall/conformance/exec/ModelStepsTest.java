@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The steps that a child is asked for, and what the result says about the others. */
+/** Checks which steps are sent to a child process, and how the omitted ones are reported. */
 class ModelStepsTest {
   @TempDir
   Path directory;
@@ -36,7 +36,7 @@ class ModelStepsTest {
   }
 
   @Test
-  void values_that_next_does_not_combine_are_combined() throws IOException {
+  void all_argument_combinations_are_tried_even_if_next_omits_some() throws IOException {
     assertThat(asked(steps("\\E i \\in 0..1 : B(i, 1 - i)")))
         .containsExactlyInAnyOrder("B(x = 0, y = 0)", "B(x = 0, y = 1)", "B(x = 1, y = 0)", "B(x = 1, y = 1)");
   }
@@ -47,7 +47,7 @@ class ModelStepsTest {
   }
 
   @Test
-  void the_bound_on_combinations_keeps_the_offered_steps_and_is_reported() throws IOException {
+  void the_limit_on_argument_combinations_is_reported_and_keeps_all_steps_of_the_spec() throws IOException {
     ModelSteps steps = steps("\\E i \\in 1..40 : B(i, i)");
 
     assertThat(steps.asked()).hasSize(1040).containsAll(steps.instances());
@@ -56,26 +56,26 @@ class ModelStepsTest {
   }
 
   @Test
-  void an_intersection_or_difference_on_the_state_is_a_guard() throws IOException {
+  void values_excluded_by_a_state_dependent_intersection_or_difference_are_tried() throws IOException {
     assertThat(asked(steps("\\E u \\in on \\cap {\"a\"} : A(u)"))).contains("A(x = b)");
     assertThat(asked(steps("\\E u \\in {\"a\"} \\cap on : A(u)"))).contains("A(x = b)");
     assertThat(asked(steps("\\E u \\in on \\ {\"b\"} : A(u)"))).contains("A(x = b)");
   }
 
   @Test
-  void a_relation_that_is_one_action_under_a_constant_quantifier_is_asked_for() throws IOException {
+  void a_next_relation_that_is_a_single_quantified_action_is_sent_as_next() throws IOException {
     assertThat(asked(steps("\\E u \\in Users : u \\in on /\\ on' = on \\ {u} /\\ UNCHANGED holder")))
         .containsExactly("Next(u = a)", "Next(u = b)");
   }
 
   @Test
-  void steps_without_a_name_are_reported() throws IOException {
+  void unnamed_steps_are_reported_as_not_checked() throws IOException {
     assertThat(steps("A(1) \\/ (on' = {} /\\ UNCHANGED holder)").notChecked())
         .contains("the refusals and choices of steps that are written in Next without a name");
   }
 
   @Test
-  void terminating_is_skipped_in_an_instance_too() throws IOException {
+  void the_terminating_action_of_an_instantiated_module_is_skipped() throws IOException {
     Files.writeString(directory.resolve("Inner.tla"), """
         ---- MODULE Inner ----
         VARIABLE x
@@ -93,13 +93,13 @@ class ModelStepsTest {
   }
 
   @Test
-  void the_values_that_are_tried_are_reported() throws IOException {
+  void the_report_lists_the_argument_values_that_were_tried() throws IOException {
     assertThat(steps("\\E u \\in Users : A(u) \\/ B(u, 1)").notChecked())
         .containsExactly("A, B with x not in {a, b}", "B with y not in {1}");
   }
 
   @Test
-  void a_kind_that_is_never_enabled_is_left_out_and_reported() throws IOException {
+  void an_argument_type_that_is_never_enabled_is_omitted_and_reported() throws IOException {
     ModelSteps steps = steps("\\E u \\in Users \\cup {None} : u = \"a\" /\\ A(u)");
 
     assertThat(asked(steps)).containsExactly("A(x = a)", "A(x = b)");
@@ -107,7 +107,7 @@ class ModelStepsTest {
   }
 
   @Test
-  void a_kind_that_is_enabled_only_after_the_first_state_is_asked_for() throws IOException {
+  void an_argument_type_that_is_enabled_only_in_a_later_state_is_tried() throws IOException {
     assertThat(asked(steps("A(1) \\/ (holder # None /\\ A(None))"))).containsExactly("A(x = 1)", "A(x = None)");
   }
 }

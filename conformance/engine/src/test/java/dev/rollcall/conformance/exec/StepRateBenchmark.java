@@ -13,13 +13,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Prints how many steps a second the Rust example takes. It measures time, so it runs only if it is named. */
+/** Measures the steps per second of the Rust example. Runs only when selected by name. */
 class StepRateBenchmark {
   private static final int ROUNDS = 8;
   private static final int STEPS = 40_000;
 
   @Test
-  void steps_a_second(@TempDir Path directory) throws Exception {
+  void the_step_rate_of_the_rust_example_is_measured(@TempDir Path directory) throws Exception {
     String lock = directory.resolve("fenced_lock").toString();
     assertThat(new ProcessBuilder("rustc", "--edition", "2021", "-O", "-o", lock, "../examples/fenced_lock.rs")
         .inheritIO().start().waitFor()).isZero();

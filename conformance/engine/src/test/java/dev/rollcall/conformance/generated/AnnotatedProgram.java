@@ -17,7 +17,7 @@ class AnnotatedProgram {
   final List<Value> messages;
   Program.State state;
 
-  /** The same class, with states that the engine copies. */
+  /** A variant whose states the engine restores from copies. */
   @SpecState(copy = "copy", immutable = {Program.class, Program.State.class, Value.class})
   static final class Copied extends AnnotatedProgram {
     Copied(Program program, List<Value> messages) {

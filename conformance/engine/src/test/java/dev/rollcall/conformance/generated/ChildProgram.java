@@ -22,7 +22,7 @@ import java.util.Map;
 final class ChildProgram {
   private ChildProgram() {}
 
-  /** @param idFile has the {@link Program#id} */
+  /** @param idFile a file that contains the {@link Program#id} of the program to run */
   static List<String> command(Model model, Path idFile, boolean snapshots) {
     return List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
         "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp", System.getProperty("java.class.path"),

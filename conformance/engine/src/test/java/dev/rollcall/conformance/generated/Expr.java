@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /**
  * An expression, both as TLA+ for the engine and as a Java function for the oracle. The two share only {@link Value}.
  *
- * @param meaning the value, given those of the constants, variables and bound names
+ * @param meaning evaluates the expression, given the values of constants, variables and bound names
  */
 record Expr(String text, Function<Map<String, Value>, Value> meaning) {
   static final Expr NONE = name("None");
@@ -130,7 +130,7 @@ record Expr(String text, Function<Map<String, Value>, Value> meaning) {
     });
   }
 
-  /** Returns the function from this set. */
+  /** Returns the TLA+ function that maps each element of this set to {@code body}. */
   Expr mapping(String name, Expr body) {
     return new Expr("[" + name + " \\in " + this + " |-> " + body + "]", scope -> {
       Map<Value, Value> entries = new HashMap<>();

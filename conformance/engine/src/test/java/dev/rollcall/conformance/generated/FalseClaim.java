@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * Properties that the interpreter finds violated with some constants that satisfy the assumptions. Each is nearly true,
  * so that a translation which loses states, steps or constants would prove it.
  *
- * @param formulas by name
- * @param checks the lines of the configuration that name them, and what else the proof may use
+ * @param formulas the properties by name
+ * @param checks the configuration lines that list the properties and their supporting invariants
  */
 record FalseClaim(Map<String, String> formulas, String checks) {
   private static final int MAX_STATES = 150;
@@ -25,11 +25,11 @@ record FalseClaim(Map<String, String> formulas, String checks) {
   enum Fault {
     /** Action properties, which need no induction, that say that an action is never taken. */
     NEVER_TAKEN,
-    /** Type invariants that forget None. */
+    /** Type invariants that wrongly exclude None. */
     ALWAYS_A_NODE, ALWAYS_A_SET,
     /** An invariant that holds with the configured constants, but not with one more node. */
     MORE_NODES,
-    /** The same for a larger bound. */
+    /** An invariant that holds with the configured constants, but not with a larger Max. */
     LARGER_MAX
   }
 
@@ -43,7 +43,7 @@ record FalseClaim(Map<String, String> formulas, String checks) {
     };
   }
 
-  /** {@link RandomModel#of} has seen each action change a state. Counterexamples are slow, so two actions suffice. */
+  /** Claims that two actions are never taken, which {@link RandomModel#of} has refuted. More would be slow. */
   private static FalseClaim neverTaken(Model model) {
     Map<String, String> formulas = new TreeMap<>();
     Stream.of(model.actions().get(0), model.action("Receive").orElseThrow())

@@ -45,8 +45,9 @@ import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A mutation test of the engine. On each route, what is faithful to a generated specification must pass, and what has a
- * single fault must fail. {@code -Dspecs=200} tries more specifications, and {@code -Dseed=N -Dspecs=1} repeats one.
+ * A mutation test of the engine. With every way of checking (a route), a correct implementation of a generated
+ * specification must pass, and one with a single fault must fail. {@code -Dspecs=200} tries more specifications, and
+ * {@code -Dseed=N -Dspecs=1} repeats one.
  */
 class GeneratedFaultsTest {
   private static final long SEED = Long.getLong("seed", 1);
@@ -65,7 +66,7 @@ class GeneratedFaultsTest {
   private String context = "";
 
   @Test
-  void a_program_passes_on_every_route_unless_it_has_a_fault(TestInfo test) {
+  void a_generated_program_passes_every_kind_of_check_unless_it_has_a_fault(TestInfo test) {
     forEachModel(test, 2, this::checkPrograms,
         ROUTES.stream().flatMap(route -> cases(route, Program.Fault.values())));
   }
@@ -85,7 +86,7 @@ class GeneratedFaultsTest {
     return Stream.of(faults).map(fault -> route + ", " + fault);
   }
 
-  /** @param quick the number of specifications in a normal build, which must exercise all that is required */
+  /** @param quick the default number of specifications, which must exercise every case in {@code required} */
   private void forEachModel(TestInfo test, int quick, ThrowingConsumer<Model> check, Stream<String> required) {
     int specs = Integer.getInteger("specs", quick);
     for (long seed = SEED; seed < SEED + specs; seed++) {
@@ -104,7 +105,7 @@ class GeneratedFaultsTest {
     assertAll(failures.stream().map(failure -> () -> {
       throw failure;
     }));
-    // A few other seeds may not admit every fault.
+    // A small run with a custom seed may not exercise every fault.
     if (specs >= (SEED == 1 ? quick : MANY_SPECS)) {
       assertThat(exercised.keySet()).as("routes and faults that were exercised").containsAll(required.toList());
     }
@@ -114,7 +115,7 @@ class GeneratedFaultsTest {
     failures.add(new AssertionError(subject + "\n" + cause + "\n" + context, cause));
   }
 
-  /** @param finding what the engine objects to. An exception is no finding, and fails the test */
+  /** @param finding runs the engine and returns the violation that it reports; an exception fails the test */
   private void expect(String route, Enum<?> fault, String subject, Supplier<Optional<String>> finding) {
     String what = route + ", " + fault;
     try {

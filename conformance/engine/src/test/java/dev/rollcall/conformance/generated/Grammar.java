@@ -19,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Composes random guards and effects from the names in scope. Each has a value in every state of the right types. */
+/** Generates random guards and effects from the names in scope. Each is defined in every type-correct state. */
 final class Grammar {
   private static final Expr MAX = name("Max");
 
@@ -106,7 +106,7 @@ final class Grammar {
     };
   }
 
-  /** Only a vote has the field {@code val}. */
+  /** Returns a guard on a message. It reads the field {@code val} only in votes, as other messages lack it. */
   Expr about(Expr message) {
     Expr isVote = either(() -> message.field("type").op("=", literal(Value.of("vote"))), () -> hasValue(message));
     return either(() -> either(() -> isVote, isVote::not, () -> message.field(one("from", "to")).op("#", node())),

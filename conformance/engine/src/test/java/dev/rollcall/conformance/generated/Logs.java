@@ -23,7 +23,7 @@ final class Logs {
 
   enum Fault {
     NONE, WRONG_EVENT, WRONG_STATE, MISSING_EVENT,
-    /** A {@code Given} shows a part of a function, and the next step is disabled. */
+    /** A {@code Given} event sets one entry of a function, and the next step is disabled. */
     DISABLED_AFTER_PARTIAL_GIVEN
   }
 
@@ -39,7 +39,7 @@ final class Logs {
     this.steps = model.steps(states);
   }
 
-  /** Returns a log that is invalid exactly if it has a fault; empty if none is found. */
+  /** Returns a log that the fault makes invalid, or a valid log for NONE; empty if none is found. */
   Optional<List<TraceState>> with(Fault fault) {
     return Stream.generate(() -> walk(fault)).limit(ATTEMPTS)
         .filter(log -> !log.isEmpty() && isValid(log) == (fault == Fault.NONE)).findFirst();
@@ -103,7 +103,7 @@ final class Logs {
     return result;
   }
 
-  /** Tracks all states that the events allow. */
+  /** Returns whether some behaviour of the model matches the log, by tracking all possible states. */
   private boolean isValid(List<TraceState> log) {
     List<Map<String, Value>> possible = List.of(model.initial());
     for (TraceState event : log) {

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * A generated specification with its constants: its text for the engine, and its interpreter, which is the oracle. It
  * has one initial state, and a step has at most one successor.
  *
- * @param seed from which {@link RandomModel#candidate} makes it again
- * @param quoted whether the names of nodes are strings, and not model values
+ * @param seed the seed from which {@link RandomModel#candidate} regenerates the model
+ * @param quoted whether node names are strings rather than model values
  */
 record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr> assumptions,
     List<Variable> variables, List<Action> actions) {
@@ -40,7 +40,7 @@ record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr>
 
   record Parameter(String name, Expr domain) {}
 
-  /** Where a guard is written. That of a binder is the {@code m \in msgs} of {@code \E m \in msgs}. */
+  /** Where a guard is written: in a quantifier such as {@code \E m \in msgs}, in Next, or in the action. */
   enum Place {
     BINDER, NEXT, ACTION
   }
@@ -149,7 +149,7 @@ record Model(long seed, Map<String, Value> constants, boolean quoted, List<Expr>
     return states(Integer.MAX_VALUE);
   }
 
-  /** Writes the module and its configuration, each with more lines at its end. */
+  /** Writes the module with extra definitions, and its configuration with extra checks. */
   TlcRun write(Path directory, String definitions, String checks) throws IOException {
     return TlcRun.of(Files.writeString(directory.resolve("Generated.tla"), module(definitions)),
         Files.writeString(directory.resolve("Generated.cfg"), config() + checks)).withWorkers(1);

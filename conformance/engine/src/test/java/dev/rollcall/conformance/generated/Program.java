@@ -24,9 +24,9 @@ final class Program {
     NONE, DROPPED_GUARD, DROPPED_GUARD_OF_NEXT, WEAKENED_GUARD, EXTRA_GUARD, WRONG_EFFECT, MISSING_EFFECT,
     /** A dropped guard that admits only steps which the specification takes in no state. */
     DROPPED_GUARD_OF_PARAMETERS,
-    /** A refusal leaves one of the action's effects behind. */
+    /** A refused step still applies one of the action's effects. */
     MISSING_ROLLBACK,
-    /** A refusal toggles hidden state, under which steps have no effect. Each state has an even number of them. */
+    /** A refusal toggles a hidden flag that suppresses effects. Each state has an even number of such refusals. */
     CANCELLING_REFUSALS
   }
 
@@ -37,13 +37,13 @@ final class Program {
   private final Model model;
   private final Fault fault;
   private final long seed;
-  // The place of the fault.
+  // The action, guard and variable that the fault affects.
   private final Action action;
   private final Guard guard;
   private final String variable;
   private final Action faulty;
 
-  /** The fault may change nothing; {@link #withObservable} finds one that does. */
+  /** Creates a program whose fault may be unobservable; {@link #withObservable} finds an observable one. */
   Program(Model model, Fault fault, long seed) {
     this.model = model;
     this.fault = fault;
@@ -67,7 +67,7 @@ final class Program {
       }
       case MISSING_EFFECT -> effects.remove(variable);
       case NONE, MISSING_ROLLBACK, CANCELLING_REFUSALS -> {
-        // The action is as specified.
+        // These faults do not change the action's guards or effects.
       }
     }
     faulty = new Action(action.name(), action.parameters(), guards, effects);
@@ -124,7 +124,7 @@ final class Program {
         isFaulty && fault == Fault.CANCELLING_REFUSALS ? new State(state.variables, !state.toggled) : state);
   }
 
-  /** Returns the last two arguments of the constructor, for {@link ChildProgram}. */
+  /** Returns the fault and the seed, from which {@link ChildProgram} recreates this program. */
   String id() {
     return fault + " " + seed;
   }
