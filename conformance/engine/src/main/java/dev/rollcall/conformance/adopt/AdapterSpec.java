@@ -40,31 +40,33 @@ import java.util.stream.Stream;
 record AdapterSpec(
     SortedMap<String, SpecMember<SpecAction>> actions, SortedMap<String, SpecMember<SpecVariable>> variables,
     SortedMap<String, SpecMember<SpecInvariant>> invariants, SortedMap<String, SpecMember<SpecDomain>> domains,
-    List<StateField> state, SortedMap<String, Call> constants, Optional<SpecMember<SpecInit>> init,
-    Optional<Call> store, Set<Field> mayDiffer, Set<Class<?>> immutable) {
+    List<StateField> state, SortedMap<String, MemberCall> constants, Optional<SpecMember<SpecInit>> init,
+    Optional<MemberCall> store, Set<Field> mayDiffer, Set<Class<?>> immutable) {
 
   /**
    * Parses the annotations of an adapter.
    *
-   * @param driven a new instance of the class under test
+   * @param target a new instance of the class under test
    * @throws BadAdapterException if the annotations are invalid
    */
-  static AdapterSpec of(Class<?> spec, Object driven) {
+  static AdapterSpec of(Class<?> spec, Object target) {
     AdapterErrors errors = new AdapterErrors(spec);
-    AdapterSpec adapter = new Reader(new Source(spec, driven.getClass(), errors), errors).read(driven);
+    AdapterSpec adapter = new Reader(new AdapterMembers(spec, target.getClass(), errors), errors).read(target);
     errors.throwIfAny();
     return adapter;
   }
 
   /** Returns whether an adapter has a {@link SpecState}, valid or not. */
   static boolean declaresState(Class<?> spec) {
-    return Stream.<AnnotatedElement>concat(Source.lineage(spec).stream(), Source.allFields(spec).stream())
+    return Stream.<AnnotatedElement>concat(AdapterMembers.hierarchy(spec).stream(),
+        AdapterMembers.allFields(spec).stream())
         .anyMatch(element -> element.isAnnotationPresent(SpecState.class));
   }
 
   /** Returns the variables that an adapter declares as {@link Unobserved}. */
   static Set<String> unobserved(Class<?> spec) {
-    return Source.lineage(spec).stream().map(type -> type.getAnnotation(Unobserved.class)).filter(Objects::nonNull)
+    return AdapterMembers.hierarchy(spec).stream().map(type -> type.getAnnotation(Unobserved.class))
+        .filter(Objects::nonNull)
         .findFirst().map(declared -> Set.copyOf(List.of(declared.value()))).orElse(Set.of());
   }
 
@@ -72,7 +74,8 @@ record AdapterSpec(
   Set<String> sets() {
     Set<String> sets = new TreeSet<>();
     Stream.of(actions, variables, invariants).flatMap(members -> members.values().stream())
-        .flatMap(member -> member.parameters().stream()).map(Parameter::domain).filter(domain -> !domain.isEmpty())
+        .flatMap(member -> member.parameters().stream()).map(AdapterParameter::domain)
+        .filter(domain -> !domain.isEmpty())
         .forEach(sets::add);
     sets.removeAll(domains.keySet());
     return sets;
@@ -89,15 +92,15 @@ record AdapterSpec(
   }
 
   /** Parses the annotations of one adapter, and collects all errors instead of stopping at the first. */
-  private record Reader(Source source, AdapterErrors errors) {
+  private record Reader(AdapterMembers source, AdapterErrors errors) {
 
-    AdapterSpec read(Object driven) {
+    AdapterSpec read(Object target) {
       AdapterSpec adapter = new AdapterSpec(
           members(SpecAction.class, SpecAction::value, this::checkAction),
           members(SpecVariable.class, SpecVariable::value, this::checkVariable),
           members(SpecInvariant.class, SpecInvariant::value, this::checkInvariant),
           members(SpecDomain.class, SpecDomain::value, this::checkDomain),
-          state(driven), constants(), init(), store(), mayDiffer(), immutable());
+          state(target), constants(), init(), store(), mayDiffer(), immutable());
       String name = source.spec().getSimpleName();
       if (source.methods(SpecAction.class).isEmpty()) {
         errors.add(name, "no action is declared; add @SpecAction to the methods that take steps");
@@ -119,8 +122,8 @@ record AdapterSpec(
         String otherwise =
             type == SpecVariable.class ? plain : Character.toUpperCase(plain.charAt(0)) + plain.substring(1);
         String name = givenName.apply(annotation).isEmpty() ? otherwise : givenName.apply(annotation);
-        boolean ranging = !(annotation instanceof SpecAction action && action.environment());
-        SpecMember<A> other = found.putIfAbsent(name, member(name, annotation, member, ranging));
+        boolean needsDomain = !(annotation instanceof SpecAction action && action.environment());
+        SpecMember<A> other = found.putIfAbsent(name, member(name, annotation, member, needsDomain));
         if (other != null) {
           errors.add(member, "it is named " + name + " like " + other.where()
               + "; give one of them another name in its annotation");
@@ -129,10 +132,10 @@ record AdapterSpec(
       return found;
     }
 
-    private <A extends Annotation> SpecMember<A> member(String name, A annotation, Member member, boolean ranging) {
+    private <A extends Annotation> SpecMember<A> member(String name, A annotation, Member member, boolean needsDomain) {
       boolean hasParameters = member instanceof Method && !(annotation instanceof SpecDomain);
       return new SpecMember<>(name, annotation, AdapterErrors.name(member), source.call(member), type(member),
-          hasParameters ? Parameter.of((Method) member, ranging, errors) : List.of());
+          hasParameters ? AdapterParameter.of((Method) member, needsDomain, errors) : List.of());
     }
 
     private static Type type(Member member) {
@@ -157,7 +160,8 @@ record AdapterSpec(
       if (!Set.of(void.class, boolean.class, String.class, Optional.class).contains(raw)
           && !StepResult.class.isAssignableFrom(raw)) {
         errors.add(member, "it returns " + raw.getSimpleName() + ", which does not say whether the step was taken;"
-            + " return void, boolean, String, Optional or StepResult, or compare the value with @SpecAction(returns = ...)");
+            + " return void, boolean, String, Optional or StepResult, or compare the value with"
+            + " @SpecAction(returns = ...)");
       }
     }
 
@@ -205,28 +209,28 @@ record AdapterSpec(
       Class<?> returned = method.getReturnType();
       if (found.size() > 1) {
         errors.add(method, "there is another @SpecInit method, " + AdapterErrors.name(found.get(1)) + "; keep one");
-      } else if (returned != void.class && !returned.isAssignableFrom(source.driven())) {
+      } else if (returned != void.class && !returned.isAssignableFrom(source.targetClass())) {
         errors.add(method, "it returns a " + returned.getSimpleName() + "; return nothing, or the "
-            + source.driven().getSimpleName() + " under test");
+            + source.targetClass().getSimpleName() + " under test");
       }
       return Optional.of(member("", method.getAnnotation(SpecInit.class), method, false));
     }
 
-    private List<StateField> state(Object driven) {
-      Optional<SpecState> whole = whole();
-      if (whole.isPresent()) {
-        return StateField.ofWhole(whole.get(), source, errors).stream().toList();
+    private List<StateField> state(Object target) {
+      Optional<SpecState> typeAnnotation = typeAnnotation();
+      if (typeAnnotation.isPresent()) {
+        return StateField.ofEntireObject(typeAnnotation.get(), source, errors).stream().toList();
       }
       List<StateField> fields = new ArrayList<>();
       source.fields(SpecState.class).forEach((field, annotation) -> {
         if ((field.getModifiers() & (Modifier.FINAL | Modifier.STATIC)) != 0) {
           errors.add(field, "it is final or static, so it cannot be restored; remove the modifier");
         } else {
-          StateField.ofField(field, annotation, source, Call.of(field).on(driven), errors).ifPresent(fields::add);
+          StateField.ofField(field, annotation, source, MemberCall.of(field).on(target), errors).ifPresent(fields::add);
         }
       });
       if (!fields.isEmpty()) {
-        Source.instanceFields(source.spec()).stream()
+        AdapterMembers.instanceFields(source.spec()).stream()
             .filter(field -> !Modifier.isFinal(field.getModifiers()) && !field.isAnnotationPresent(SpecState.class)
                 && !field.isAnnotationPresent(MayDiffer.class))
             .forEach(field -> errors.add(field,
@@ -237,29 +241,30 @@ record AdapterSpec(
     }
 
     /** Returns the {@link SpecState} on the adapter's type, which makes the entire object the state. */
-    private Optional<SpecState> whole() {
-      return Source.lineage(source.spec()).stream()
+    private Optional<SpecState> typeAnnotation() {
+      return AdapterMembers.hierarchy(source.spec()).stream()
           .map(type -> type.getAnnotation(SpecState.class)).filter(Objects::nonNull).findFirst();
     }
 
-    private SortedMap<String, Call> constants() {
-      SortedMap<String, Call> constants = new TreeMap<>();
-      if (whole().isEmpty() && !source.fields(SpecState.class).isEmpty()) {
-        Source.instanceFields(source.spec()).stream()
+    private SortedMap<String, MemberCall> constants() {
+      SortedMap<String, MemberCall> constants = new TreeMap<>();
+      if (typeAnnotation().isEmpty() && !source.fields(SpecState.class).isEmpty()) {
+        AdapterMembers.instanceFields(source.spec()).stream()
             .filter(field -> Modifier.isFinal(field.getModifiers()) && !field.isSynthetic()
                 && !field.isAnnotationPresent(MayDiffer.class))
-            .forEach(field -> constants.put(AdapterErrors.name(field), Call.of(field)));
+            .forEach(field -> constants.put(AdapterErrors.name(field), MemberCall.of(field)));
       }
       return constants;
     }
 
     private Set<Class<?>> immutable() {
-      Stream<Class<?>> declared = Stream.concat(whole().stream(), source.fields(SpecState.class).values().stream())
+      Stream<Class<?>> declared =
+          Stream.concat(typeAnnotation().stream(), source.fields(SpecState.class).values().stream())
           .flatMap(annotation -> Arrays.stream(annotation.immutable()));
       return Stream.concat(Stream.of(StoreFailures.class), declared).collect(Collectors.toUnmodifiableSet());
     }
 
-    private Optional<Call> store() {
+    private Optional<MemberCall> store() {
       Optional<Member> found = source.members(SpecStore.class).keySet().stream().findFirst();
       found.filter(member -> type(member) != StoreFailures.class
           || member instanceof Method method && method.getParameterCount() > 0).ifPresent(member -> errors.add(member,
@@ -270,7 +275,7 @@ record AdapterSpec(
 
     private Set<Field> mayDiffer() {
       Set<Field> fields = MayDifferFields.declaredBy(source.spec(), errors);
-      fields.addAll(MayDifferFields.declaredBy(source.driven(), errors));
+      fields.addAll(MayDifferFields.declaredBy(source.targetClass(), errors));
       return fields;
     }
   }

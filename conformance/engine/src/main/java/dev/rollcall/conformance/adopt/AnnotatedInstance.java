@@ -24,28 +24,28 @@ import java.util.stream.Stream;
 
 /** Adapts one annotated object under test to {@link ExplorableSystem}. Not thread-safe. */
 final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFingerprint {
-  private final Actions actions;
+  private final ActionInvoker actions;
   private final VariableMap.Names names;
   private final List<Function<Object, Value>> variables = new ArrayList<>();
   private final Map<SpecMember<SpecInvariant>, List<Domains.Choice>> invariants = new LinkedHashMap<>();
   private final List<ActionInstance> instances;
-  private final Optional<Call> store;
-  private final boolean goesBack;
-  private final State state;
-  private final Owned owned;
+  private final Optional<MemberCall> store;
+  private final boolean isRestorable;
+  private final RestorableState state;
+  private final OwnedResources owned;
 
-  AnnotatedInstance(AdapterSpec adapter, VariableMap.Names names, Object driven, TraceHeader header, TraceState first,
-      Owned owned) {
+  AnnotatedInstance(AdapterSpec adapter, VariableMap.Names names, Object target, TraceHeader header, TraceState first,
+      OwnedResources owned) {
     this.owned = owned;
-    this.actions = new Actions(adapter.actions());
+    this.actions = new ActionInvoker(adapter.actions());
     this.names = names;
     this.store = adapter.store();
-    this.goesBack = !adapter.state().isEmpty();
-    boolean isCopied = adapter.state().stream().anyMatch(StateField::isWhole);
-    this.state = new State(driven, adapter.state(), adapter.constants(),
-        new ObjectInspector(adapter.mayDiffer(), adapter.immutable(), isCopied ? null : driven));
+    this.isRestorable = !adapter.state().isEmpty();
+    boolean isCopied = adapter.state().stream().anyMatch(StateField::isEntireObject);
+    this.state = new RestorableState(target, adapter.state(), adapter.constants(),
+        new ObjectInspector(adapter.mayDiffer(), adapter.immutable(), isCopied ? null : target));
     Map<String, Value> own = new HashMap<>();
-    adapter.domains().forEach((name, domain) -> own.put(name, values(domain, driven)));
+    adapter.domains().forEach((name, domain) -> own.put(name, values(domain, target)));
     Domains domains = new Domains(own, header.constants());
     adapter.variables().forEach(
         (name, variable) -> variables.add(reader(variable, domains, first.vars().get(name))));
@@ -54,9 +54,9 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
     this.instances = actions.instances(domains);
   }
 
-  private static Value values(SpecMember<SpecDomain> domain, Object driven) {
+  private static Value values(SpecMember<SpecDomain> domain, Object target) {
     try {
-      return TypeConversion.toValue(domain.type(), null, null).apply(domain.call().on(driven));
+      return TypeConversion.toValue(domain.type(), null, null).apply(domain.call().on(target));
     } catch (Unconvertible e) {
       throw new BadAdapterException(domain.where() + ": " + e.getMessage());
     }
@@ -68,26 +68,26 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
     Value none = variable.annotation().none().isEmpty() ? null : Value.of(variable.annotation().none());
     if (variable.parameters().isEmpty()) {
       Function<Object, Value> conversion = TypeConversion.toValue(variable.type(), none, like);
-      return driven -> read(variable, driven, choices.get(0), conversion);
+      return target -> read(variable, target, choices.get(0), conversion);
     }
-    Function<Object, Value> conversion = TypeConversion.toValue(variable.type(), none, TypeConversion.any(like));
-    return driven -> {
+    Function<Object, Value> conversion = TypeConversion.toValue(variable.type(), none, TypeConversion.anyElement(like));
+    return target -> {
       Map<Value, Value> entries = new HashMap<>();
       choices.forEach(
-          choice -> entries.put(choice.values().get(0), read(variable, driven, choice, conversion)));
+          choice -> entries.put(choice.values().get(0), read(variable, target, choice, conversion)));
       return TypeConversion.function(entries, like);
     };
   }
 
-  private static Value read(SpecMember<SpecVariable> variable, Object driven, Domains.Choice choice,
+  private static Value read(SpecMember<SpecVariable> variable, Object target, Domains.Choice choice,
       Function<Object, Value> conversion) {
-    Object java = variable.show("variable", driven, choice);
+    Object java = variable.evaluate("variable", target, choice);
     try {
       return conversion.apply(java);
     } catch (Unconvertible e) {
-      throw new BadAdapterException(variable.place("variable", choice) + ": " + e.getMessage());
+      throw new BadAdapterException(variable.describe("variable", choice) + ": " + e.getMessage());
     } catch (ClassCastException e) {
-      throw new BadAdapterException(variable.place("variable", choice) + ": its value does not match its type "
+      throw new BadAdapterException(variable.describe("variable", choice) + ": its value does not match its type "
           + variable.type().getTypeName() + ": " + e.getMessage());
     }
   }
@@ -99,13 +99,13 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
 
   @Override
   public StepResult perform(String action, Map<String, Value> params, Map<String, Value> wanted) {
-    return actions.perform(state.driven(), action, params, wanted);
+    return actions.perform(state.target(), action, params, wanted);
   }
 
   @Override
   public Optional<FaultedStep> performUnder(
       StoreFault fault, String action, Map<String, Value> params, Map<String, Value> wanted) {
-    return store.map(store -> performUnder(fault, action, params, wanted, (StoreFailures) store.on(state.driven())));
+    return store.map(store -> performUnder(fault, action, params, wanted, (StoreFailures) store.on(state.target())));
   }
 
   private FaultedStep performUnder(
@@ -114,8 +114,8 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
     try {
       StepResult result = perform(action, params, wanted);
       // A step that succeeds by retrying after a conflict does not count as failed.
-      boolean struck = fault.kind() != Kind.CONFLICT || !(result instanceof StepResult.Performed);
-      return new FaultedStep(result, struck && failures.thrown().isPresent());
+      boolean isAffected = fault.kind() != Kind.CONFLICT || !(result instanceof StepResult.Performed);
+      return new FaultedStep(result, isAffected && failures.thrown().isPresent());
     } catch (RuntimeException e) {
       if (Stream.iterate((Throwable) e, Objects::nonNull, Throwable::getCause)
           .noneMatch(cause -> cause == failures.thrown().orElse(null))) {
@@ -136,7 +136,7 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
   public Map<String, Value> project() {
     Value[] values = new Value[variables.size()];
     for (int i = 0; i < values.length; i++) {
-      values[i] = variables.get(i).apply(state.driven());
+      values[i] = variables.get(i).apply(state.target());
     }
     return new VariableMap(names, values);
   }
@@ -150,7 +150,7 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
   }
 
   private Optional<InvariantViolation> violation(SpecMember<SpecInvariant> invariant, Domains.Choice choice) {
-    Object result = invariant.show("property", state.driven(), choice);
+    Object result = invariant.evaluate("property", state.target(), choice);
     Object broken = result instanceof Optional<?> optional ? optional.orElse(null)
         : Boolean.TRUE.equals(result) ? "" : Boolean.FALSE.equals(result) ? "it does not hold" : result;
     return broken == null || broken.toString().isEmpty() ? Optional.empty()
@@ -164,12 +164,12 @@ final class AnnotatedInstance implements ExplorableSystem, StepCheck.DeclaredFin
 
   @Override
   public Object fingerprint() {
-    return goesBack ? state.fingerprint() : project();
+    return isRestorable ? state.fingerprint() : project();
   }
 
   @Override
   public List<String> changesSince(Object fingerprint) {
-    return goesBack ? state.changesSince(fingerprint) : ExplorableSystem.super.changesSince(fingerprint);
+    return isRestorable ? state.changesSince(fingerprint) : ExplorableSystem.super.changesSince(fingerprint);
   }
 
   @Override

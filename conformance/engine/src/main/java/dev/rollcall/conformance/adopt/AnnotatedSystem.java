@@ -59,7 +59,7 @@ public final class AnnotatedSystem {
     if (AdapterSpec.declaresState(spec)) {
       return new Factory(spec, first, supplier, false);
     }
-    try (Owned sample = new Owned(true)) {
+    try (OwnedResources sample = new OwnedResources(true)) {
       Factory factory = new Factory(spec, sample.add(first), supplier, true);
       if (factory.adapter.init().isPresent()) {
         sample.closeUninitialized();
@@ -123,7 +123,7 @@ public final class AnnotatedSystem {
 
     @Override
     public ExplorableSystem start(TraceHeader header, TraceState first) {
-      Owned owned = new Owned(closes);
+      OwnedResources owned = new OwnedResources(closes);
       try {
         return start(header, first, owned);
       } catch (RuntimeException | Error e) {
@@ -133,7 +133,7 @@ public final class AnnotatedSystem {
       }
     }
 
-    private ExplorableSystem start(TraceHeader header, TraceState first, Owned owned) {
+    private ExplorableSystem start(TraceHeader header, TraceState first, OwnedResources owned) {
       Object driven = owned.add(next(supplier));
       if (driven.getClass() != type) {
         throw new BadAdapterException("the supplier returned a " + type.getName() + " first and a "
@@ -155,7 +155,7 @@ public final class AnnotatedSystem {
       return made;
     }
 
-    private static Object argument(Parameter parameter, TraceHeader header, TraceState first) {
+    private static Object argument(AdapterParameter parameter, TraceHeader header, TraceState first) {
       Value value = first.vars().getOrDefault(parameter.name(), header.constants().get(parameter.name()));
       if (value == null) {
         throw new BadAdapterException(parameter.where() + ": " + parameter.name() + " is neither a variable "

@@ -28,9 +28,9 @@ record Domains(Map<String, Value> own, Map<String, Value> constants) {
    *
    * @throws BadTraceConstantException if a domain is unknown, or is not a set
    */
-  List<Choice> choices(List<Parameter> parameters) {
+  List<Choice> choices(List<AdapterParameter> parameters) {
     List<List<Value>> rows = List.of(List.of());
-    for (Parameter parameter : parameters) {
+    for (AdapterParameter parameter : parameters) {
       List<List<Value>> longer = new ArrayList<>();
       for (List<Value> row : rows) {
         for (Value value : values(parameter)) {
@@ -44,10 +44,10 @@ record Domains(Map<String, Value> own, Map<String, Value> constants) {
     return rows.stream().map(row -> new Choice(row, arguments(parameters, row))).toList();
   }
 
-  private static Object[] arguments(List<Parameter> parameters, List<Value> values) {
+  private static Object[] arguments(List<AdapterParameter> parameters, List<Value> values) {
     Object[] arguments = new Object[values.size()];
     for (int i = 0; i < arguments.length; i++) {
-      Parameter parameter = parameters.get(i);
+      AdapterParameter parameter = parameters.get(i);
       try {
         arguments[i] = parameter.conversion().apply(values.get(i));
       } catch (Unconvertible e) {
@@ -59,7 +59,7 @@ record Domains(Map<String, Value> own, Map<String, Value> constants) {
     return arguments;
   }
 
-  private List<Value> values(Parameter parameter) {
+  private List<Value> values(AdapterParameter parameter) {
     if (parameter.domain().isEmpty()) {
       return parameter.values();
     }

@@ -68,10 +68,10 @@ final class JdkClasses {
   /** Loggers hold no state that a step depends on. They are matched by name, as they may not be on the class path. */
   private static final Set<String> LOGGERS = Set.of("java.util.logging.Logger", "java.lang.System$Logger",
       "org.slf4j.Logger", "org.apache.logging.log4j.Logger", "org.apache.commons.logging.Log");
-  private static final Pattern UNCHANGEABLE = Pattern.compile(
+  private static final Pattern IMMUTABLE_COLLECTION = Pattern.compile(
       "java\\.util\\.(ImmutableCollections\\$|Collections\\$(Empty|Singleton|Copies)).*");
   /** Functions that extract the state of mutable JDK classes. */
-  private static final Map<Class<?>, Function<Object, Object>> CHANGING = new LinkedHashMap<>();
+  private static final Map<Class<?>, Function<Object, Object>> MUTABLE = new LinkedHashMap<>();
   /** Functions that extract the state of JDK classes that are immutable, or the same after every step. */
   private static final Map<Class<?>, Function<Object, Object>> CONSTANT = new LinkedHashMap<>();
 
@@ -82,15 +82,15 @@ final class JdkClasses {
     for (Class<?> shown : List.of(AtomicBoolean.class, AtomicInteger.class, AtomicLong.class, AtomicIntegerArray.class,
         AtomicLongArray.class, LongAdder.class, DoubleAdder.class, BitSet.class, StringBuilder.class,
         StringBuffer.class)) {
-      CHANGING.put(shown, Object::toString);
+      MUTABLE.put(shown, Object::toString);
     }
-    put(CHANGING, AtomicReference.class, reference -> new Object[] {reference.get()});
-    put(CHANGING, AtomicReferenceArray.class, array -> elements(array.length(), array::get));
-    put(CHANGING, Date.class, JdkClasses::time);
-    put(CHANGING, Random.class, JdkClasses::seed);
-    put(CHANGING, Semaphore.class, semaphore -> "permits " + semaphore.availablePermits());
-    put(CHANGING, CountDownLatch.class, latch -> "count " + latch.getCount());
-    put(CHANGING, CompletableFuture.class, JdkClasses::outcome);
+    put(MUTABLE, AtomicReference.class, reference -> new Object[] {reference.get()});
+    put(MUTABLE, AtomicReferenceArray.class, array -> elements(array.length(), array::get));
+    put(MUTABLE, Date.class, JdkClasses::time);
+    put(MUTABLE, Random.class, JdkClasses::seed);
+    put(MUTABLE, Semaphore.class, semaphore -> "permits " + semaphore.availablePermits());
+    put(MUTABLE, CountDownLatch.class, latch -> "count " + latch.getCount());
+    put(MUTABLE, CompletableFuture.class, JdkClasses::outcome);
 
     put(CONSTANT, Optional.class, optional -> optional.stream().toArray());
     put(CONSTANT, Map.Entry.class, entry -> new Object[] {entry.getKey(), entry.getValue()});
@@ -124,8 +124,8 @@ final class JdkClasses {
   /** Returns whether instances of a class are compared with {@code equals} instead of being inspected. */
   static boolean isValue(Class<?> type) {
     return VALUES.stream().anyMatch(value -> value.isAssignableFrom(type)) || type.getName().startsWith("java.time.")
-        || Source.lineage(type).stream().anyMatch(each -> LOGGERS.contains(each.getName()))
-        || Source.isOfJdk(type) && (type.isHidden() ? type.getDeclaredFields().length == 0
+        || AdapterMembers.hierarchy(type).stream().anyMatch(each -> LOGGERS.contains(each.getName()))
+        || AdapterMembers.isJdkClass(type) && (type.isHidden() ? type.getDeclaredFields().length == 0
             : Comparator.class.isAssignableFrom(type));
   }
 
@@ -133,24 +133,24 @@ final class JdkClasses {
    * Returns a function that extracts the state of an array or JDK object, or null if the class is unsupported. The
    * inspector descends into a result that is an array, a collection or a map.
    */
-  static Function<Object, Object> contents(Class<?> ofJdk) {
-    if (Collection.class.isAssignableFrom(ofJdk) || Map.class.isAssignableFrom(ofJdk)) {
+  static Function<Object, Object> contents(Class<?> jdkClass) {
+    if (Collection.class.isAssignableFrom(jdkClass) || Map.class.isAssignableFrom(jdkClass)) {
       return Function.identity();
-    } else if (ofJdk.isArray()) {
+    } else if (jdkClass.isArray()) {
       return array -> elements(Array.getLength(array), i -> Array.get(array, i));
-    } else if (Random.class.isAssignableFrom(ofJdk) && ofJdk != Random.class) {
+    } else if (Random.class.isAssignableFrom(jdkClass) && jdkClass != Random.class) {
       return null;
     }
-    return find(CHANGING, ofJdk).or(() -> find(CONSTANT, ofJdk)).orElse(null);
+    return find(MUTABLE, jdkClass).or(() -> find(CONSTANT, jdkClass)).orElse(null);
   }
 
   /** Returns whether the contents of a JDK class are mutable, immutable or an unmodifiable view. */
-  static ObjectInspector.Change change(Class<?> ofJdk) {
-    if (ofJdk.getName().startsWith("java.util.Collections$Unmodifiable")) {
-      return ObjectInspector.Change.REFUSED;
+  static ObjectInspector.Mutability mutability(Class<?> jdkClass) {
+    if (jdkClass.getName().startsWith("java.util.Collections$Unmodifiable")) {
+      return ObjectInspector.Mutability.UNMODIFIABLE;
     }
-    return find(CONSTANT, ofJdk).isPresent() || UNCHANGEABLE.matcher(ofJdk.getName()).matches()
-        ? ObjectInspector.Change.NEVER : ObjectInspector.Change.POSSIBLE;
+    return find(CONSTANT, jdkClass).isPresent() || IMMUTABLE_COLLECTION.matcher(jdkClass.getName()).matches()
+        ? ObjectInspector.Mutability.IMMUTABLE : ObjectInspector.Mutability.MUTABLE;
   }
 
   private static <T> Optional<T> find(Map<Class<?>, T> known, Class<?> type) {

@@ -16,11 +16,11 @@ final class MayDifferFields {
   /** Returns the fields that a class and its supertypes declare as {@link MayDiffer}. */
   static Set<Field> declaredBy(Class<?> owner, AdapterErrors errors) {
     Set<Field> fields = new HashSet<>();
-    for (Class<?> type : Source.lineage(owner)) {
+    for (Class<?> type : AdapterMembers.hierarchy(owner)) {
       for (MayDiffer declared : type.getAnnotationsByType(MayDiffer.class)) {
         find(type, declared, errors).ifPresent(fields::add);
       }
-      if (!Source.isOfJdk(type)) {
+      if (!AdapterMembers.isJdkClass(type)) {
         Arrays.stream(type.getDeclaredFields()).filter(field -> field.isAnnotationPresent(MayDiffer.class))
             .forEach(fields::add);
       }

@@ -31,16 +31,16 @@ final class ObjectInspector {
   private final Object holder;
   private final Map<Class<?>, Shape> shapes = new HashMap<>();
   /** The objects on the path from the root to the current object. */
-  private final List<Object> within = new ArrayList<>();
+  private final List<Object> ancestors = new ArrayList<>();
   /** The path to the current object: the root's name, then one field, index or key per level. */
   private final List<Object> steps = new ArrayList<>();
   /** An error message for the first uninspectable object of each class. */
-  private final Map<Class<?>, String> closed = new LinkedHashMap<>();
+  private final Map<Class<?>, String> uninspectable = new LinkedHashMap<>();
   /** The {@link MayDiffer} fields that the classes of the enclosing objects declare. */
-  private final List<Field> declaredWithin = new ArrayList<>();
-  private boolean leavesOut;
+  private final List<Field> ignoredByAncestors = new ArrayList<>();
+  private boolean omitsIgnored;
   private boolean lenient;
-  private Sharing sharing;
+  private Aliasing aliasing;
 
   /**
    * @param mayDiffer the fields declared as {@link MayDiffer}
@@ -59,38 +59,39 @@ final class ObjectInspector {
    * @param path the object's name in error messages
    * @throws BadAdapterException if uninspectable objects are reachable; the message names one of each class
    */
-  Object all(String path, Object object) {
-    return all(path, object, null);
+  Object snapshot(String path, Object object) {
+    return snapshot(path, object, null);
   }
 
   /** Returns a deep snapshot, and records the aliasing outside {@link MayDiffer} fields. */
-  Object all(String path, Object object, Sharing noted) {
-    return look(path, object, false, false, noted);
+  Object snapshot(String path, Object object, Aliasing references) {
+    return inspectRoot(path, object, false, false, references);
   }
 
   /** Returns a deep snapshot that omits {@link MayDiffer} fields. */
   Object hidden(String path, Object object) {
-    return look(path, object, true, false, null);
+    return inspectRoot(path, object, true, false, null);
   }
 
   /** Returns a deep snapshot of a supposedly constant object. Uninspectable parts are assumed not to change. */
   Object constant(String path, Object object) {
-    return look(path, object, false, true, null);
+    return inspectRoot(path, object, false, true, null);
   }
 
-  private Object look(String path, Object object, boolean without, boolean trusting, Sharing noted) {
-    sharing = noted;
-    leavesOut = without;
+  private Object inspectRoot(String path, Object object, boolean without, boolean trusting, Aliasing references) {
+    aliasing = references;
+    omitsIgnored = without;
     lenient = trusting;
-    within.clear();
-    declaredWithin.clear();
-    closed.clear();
+    ancestors.clear();
+    ignoredByAncestors.clear();
+    uninspectable.clear();
     steps.clear();
     steps.add(path);
-    Object seen = see(object);
-    if (!closed.isEmpty()) {
+    Object seen = inspect(object);
+    if (!uninspectable.isEmpty()) {
       throw new BadAdapterException("these objects cannot be inspected:\n  "
-          + String.join("\n  ", closed.values()) + "\nIf no step depends on it, say so with @MayDiffer. If it never"
+          + String.join("\n  ", uninspectable.values())
+          + "\nIf no step depends on it, say so with @MayDiffer. If it never"
           + " changes, name its class in @SpecState(immutable = ...)");
     }
     return seen;
@@ -104,12 +105,12 @@ final class ObjectInspector {
     return path.toString();
   }
 
-  private Object see(Object step, Object object) {
+  private Object inspect(Object step, Object object) {
     steps.set(steps.size() - 1, step);
-    return see(object);
+    return inspect(object);
   }
 
-  private Object see(Object object) {
+  private Object inspect(Object object) {
     if (object == null) {
       return null;
     }
@@ -126,29 +127,29 @@ final class ObjectInspector {
       // A test clock that is declared irrelevant or constant may tick, and be shared between copies.
       return new ObjectSnapshot.Opaque(object.getClass());
     }
-    for (int i = within.size() - 1; i >= 0; i--) {
-      if (within.get(i) == object) {
-        return new ObjectSnapshot.Loop(within.size() - i);
+    for (int i = ancestors.size() - 1; i >= 0; i--) {
+      if (ancestors.get(i) == object) {
+        return new ObjectSnapshot.Loop(ancestors.size() - i);
       }
     }
     if (object == holder) {
-      return new ObjectSnapshot.Loop(within.size() + 1);
+      return new ObjectSnapshot.Loop(ancestors.size() + 1);
     }
-    if (sharing != null && !lenient) {
-      sharing.met(object, shape.change, steps);
+    if (aliasing != null && !lenient) {
+      aliasing.addReference(object, shape.mutability, steps);
     }
-    within.add(object);
+    ancestors.add(object);
     steps.add(null);
     Object seen =
         shape.contents != null && shape.names.isEmpty() ? contents(object, shape) : fields(object, shape);
     steps.remove(steps.size() - 1);
-    within.remove(within.size() - 1);
+    ancestors.remove(ancestors.size() - 1);
     return seen;
   }
 
   private Object opaque(Class<?> type, String obstacle) {
     if (!lenient) {
-      closed.computeIfAbsent(type, first -> path(steps) + " is a " + type.getName()
+      uninspectable.computeIfAbsent(type, first -> path(steps) + " is a " + type.getName()
           + (obstacle.isEmpty() ? "" : ": " + obstacle));
     }
     return new ObjectSnapshot.Opaque(type);
@@ -160,14 +161,14 @@ final class ObjectInspector {
       values.add(contents(object, shape));
     }
     boolean outer = lenient;
-    int declaredOutside = declaredWithin.size();
-    declaredWithin.addAll(shape.declared);
+    int declaredOutside = ignoredByAncestors.size();
+    ignoredByAncestors.addAll(shape.declared);
     for (Part part : shape.fields) {
-      boolean differs = part.mayDiffer || declaredWithin.contains(part.field);
+      boolean differs = part.mayDiffer || ignoredByAncestors.contains(part.field);
       lenient = outer || differs;
-      values.add(differs && leavesOut ? ObjectSnapshot.LEFT_OUT : see(part, part.call.on(object)));
+      values.add(differs && omitsIgnored ? ObjectSnapshot.LEFT_OUT : inspect(part, part.call.on(object)));
     }
-    declaredWithin.subList(declaredOutside, declaredWithin.size()).clear();
+    ignoredByAncestors.subList(declaredOutside, ignoredByAncestors.size()).clear();
     lenient = outer;
     return new ObjectSnapshot(object.getClass(), shape.names, values.toArray());
   }
@@ -191,14 +192,14 @@ final class ObjectInspector {
   private List<Object> list(Object[] elements) {
     List<Object> seen = new ArrayList<>(elements.length);
     for (Object element : elements) {
-      seen.add(see(seen.size(), element));
+      seen.add(inspect(seen.size(), element));
     }
     return seen;
   }
 
   private List<Object> elements(Collection<?> collection) {
     List<Object> seen = new ArrayList<>(collection.size());
-    collection.forEach(element -> seen.add(see(ELEMENT, element)));
+    collection.forEach(element -> seen.add(inspect(ELEMENT, element)));
     return seen;
   }
 
@@ -206,8 +207,8 @@ final class ObjectInspector {
     Map<Object, Object> seen = new LinkedHashMap<>();
     List<Object> pairs = new ArrayList<>(map.size());
     map.forEach((key, value) -> {
-      Object seenKey = see(KEY, key);
-      Object seenValue = see(seenKey, value);
+      Object seenKey = inspect(KEY, key);
+      Object seenValue = inspect(seenKey, value);
       seen.put(seenKey, seenValue);
       pairs.add(Arrays.asList(seenKey, seenValue));
     });
@@ -229,14 +230,14 @@ final class ObjectInspector {
   }
 
   /** The shallow mutability of an object, ignoring its {@link MayDiffer} fields. */
-  enum Change {
-    NEVER,
+  enum Mutability {
+    IMMUTABLE,
     /** An unmodifiable view, which rejects changes that its type otherwise allows. */
-    REFUSED,
-    POSSIBLE
+    UNMODIFIABLE,
+    MUTABLE
   }
 
-  private record Part(Field field, Call call, boolean mayDiffer) {
+  private record Part(Field field, MemberCall call, boolean mayDiffer) {
     @Override
     public String toString() {
       return "." + field.getName();
@@ -253,21 +254,21 @@ final class ObjectInspector {
    * @param extendsJdk whether the class extends a stateless abstract JDK class, such as {@code Clock}
    */
   private record Shape(
-      List<String> names, List<Part> fields, Function<Object, Object> contents, Change change, String obstacle,
+      List<String> names, List<Part> fields, Function<Object, Object> contents, Mutability mutability, String obstacle,
       Set<Field> declared, boolean extendsJdk) {
 
     /** The shape of immutable values, which are compared with {@code equals}. */
     static final Shape PLAIN = opaque(null);
 
     private static Shape opaque(String obstacle) {
-      return new Shape(List.of(), List.of(), null, Change.NEVER, obstacle, Set.of(), false);
+      return new Shape(List.of(), List.of(), null, Mutability.IMMUTABLE, obstacle, Set.of(), false);
     }
 
-    private static boolean isStateless(Class<?> ofJdk) {
+    private static boolean isStateless(Class<?> jdkClass) {
       // Reflection hides the fields of ClassLoader.
-      return Modifier.isAbstract(ofJdk.getModifiers()) && !ClassLoader.class.isAssignableFrom(ofJdk)
-          && JdkClasses.obstacle(ofJdk).isEmpty()
-          && Source.lineage(ofJdk).stream().flatMap(type -> Arrays.stream(type.getDeclaredFields()))
+      return Modifier.isAbstract(jdkClass.getModifiers()) && !ClassLoader.class.isAssignableFrom(jdkClass)
+          && JdkClasses.obstacle(jdkClass).isEmpty()
+          && AdapterMembers.hierarchy(jdkClass).stream().flatMap(type -> Arrays.stream(type.getDeclaredFields()))
               .allMatch(field -> Modifier.isStatic(field.getModifiers()));
     }
 
@@ -275,14 +276,14 @@ final class ObjectInspector {
       if (JdkClasses.isValue(type) || immutable.stream().anyMatch(declared -> declared.isAssignableFrom(type))) {
         return PLAIN;
       }
-      Class<?> ofJdk = type;
-      while (!ofJdk.isArray() && !Source.isOfJdk(ofJdk)) {
-        ofJdk = ofJdk.getSuperclass();
+      Class<?> jdkClass = type;
+      while (!jdkClass.isArray() && !AdapterMembers.isJdkClass(jdkClass)) {
+        jdkClass = jdkClass.getSuperclass();
       }
-      boolean isBare = ofJdk == Object.class || ofJdk == Record.class;
-      Function<Object, Object> contents = isBare ? null : JdkClasses.contents(ofJdk);
+      boolean isBare = jdkClass == Object.class || jdkClass == Record.class;
+      Function<Object, Object> contents = isBare ? null : JdkClasses.contents(jdkClass);
       boolean extendsJdk = !isBare && contents == null;
-      if (extendsJdk && !isStateless(ofJdk)) {
+      if (extendsJdk && !isStateless(jdkClass)) {
         return opaque(JdkClasses.obstacle(type));
       }
       AdapterErrors errors = new AdapterErrors(type);
@@ -290,17 +291,17 @@ final class ObjectInspector {
       errors.throwIfAny();
       Set<Field> mayDiffer = new HashSet<>(ofAdapter);
       mayDiffer.addAll(declared);
-      List<Field> fields = Source.instanceFields(type);
+      List<Field> fields = AdapterMembers.instanceFields(type);
       boolean changes =
           fields.stream().anyMatch(field -> !Modifier.isFinal(field.getModifiers()) && !mayDiffer.contains(field));
-      List<String> names = new ArrayList<>(contents == null || ofJdk == type ? List.of() : List.of("contents"));
+      List<String> names = new ArrayList<>(contents == null || jdkClass == type ? List.of() : List.of("contents"));
       fields.forEach(field -> names.add(field.getName()));
       try {
         List<Part> parts = fields.stream()
-            .map(field -> new Part(field, Call.of(field), mayDiffer.contains(field))).toList();
+            .map(field -> new Part(field, MemberCall.of(field), mayDiffer.contains(field))).toList();
         return new Shape(List.copyOf(names), parts, contents,
-            changes ? Change.POSSIBLE : contents == null ? Change.NEVER : JdkClasses.change(ofJdk), null, declared,
-            extendsJdk);
+            changes ? Mutability.MUTABLE : contents == null ? Mutability.IMMUTABLE : JdkClasses.mutability(jdkClass),
+            null, declared, extendsJdk);
       } catch (Unconvertible e) {
         return opaque(e.getMessage());
       }

@@ -13,7 +13,7 @@ import java.util.StringJoiner;
  * @param type the method's return type, or the field's type
  */
 record SpecMember<A extends Annotation>(
-    String name, A annotation, String where, Call call, Type type, List<Parameter> parameters) {
+    String name, A annotation, String where, MemberCall call, Type type, List<AdapterParameter> parameters) {
 
   /**
    * Evaluates a variable or invariant on the object under test.
@@ -21,17 +21,17 @@ record SpecMember<A extends Annotation>(
    * @param kind "variable" or "property", for error messages
    * @throws IllegalStateException if the member throws; it must be defined in every state
    */
-  Object show(String kind, Object driven, Domains.Choice choice) {
+  Object evaluate(String kind, Object target, Domains.Choice choice) {
     try {
-      return call.on(driven, choice.arguments());
+      return call.on(target, choice.arguments());
     } catch (RuntimeException | AssertionError e) {
       throw new IllegalStateException(
-          place(kind, choice) + ": it threw an exception, but must succeed in every state", e);
+          describe(kind, choice) + ": it threw an exception, but must succeed in every state", e);
     }
   }
 
   /** Formats the member and its arguments for an error message. */
-  String place(String kind, Domains.Choice choice) {
+  String describe(String kind, Domains.Choice choice) {
     return kind + " " + name + " in " + where + at(choice);
   }
 

@@ -18,7 +18,7 @@ import java.util.function.BinaryOperator;
  * @param mayDiffer whether the field is annotated with {@link MayDiffer}
  * @param hasPartsThatMayDiffer whether its type has {@link MayDiffer} fields, which {@code equals} would compare
  */
-record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, boolean mayDiffer,
+record StateField(String name, MemberCall get, MemberCall set, BinaryOperator<Object> copy, boolean mayDiffer,
     boolean hasPartsThatMayDiffer) {
 
   boolean isCopied() {
@@ -26,47 +26,47 @@ record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, 
   }
 
   /** Returns whether this is the entire object under test, rather than one of its fields. */
-  boolean isWhole() {
+  boolean isEntireObject() {
     return get == null;
   }
 
-  Object value(Object driven) {
-    return isWhole() ? driven : get.on(driven);
+  Object value(Object target) {
+    return isEntireObject() ? target : get.on(target);
   }
 
   /** Restores a value, and returns the object under test, which the value may have replaced. */
-  Object put(Object driven, Object value) {
-    if (isWhole()) {
+  Object put(Object target, Object value) {
+    if (isEntireObject()) {
       return value;
     }
-    set.on(driven, value);
-    return driven;
+    set.on(target, value);
+    return target;
   }
 
   /** Returns the state for a {@link SpecState} on a type, which is the entire object under test. */
-  static Optional<StateField> ofWhole(SpecState annotation, Source source, AdapterErrors errors) {
-    Class<?> driven = source.driven();
+  static Optional<StateField> ofEntireObject(SpecState annotation, AdapterMembers source, AdapterErrors errors) {
+    Class<?> target = source.targetClass();
     if (annotation.copy().isEmpty()) {
       errors.add(source.spec().getSimpleName(), "@SpecState on a type needs the name of the method that copies the"
           + " object, such as @SpecState(copy = \"copy\")");
       return Optional.empty();
     }
-    return copy(annotation.copy(), driven, source, driven.getSimpleName(), errors)
-        .map(copy -> new StateField(driven.getSimpleName(), null, null, copy, false, false));
+    return copy(annotation.copy(), target, source, target.getSimpleName(), errors)
+        .map(copy -> new StateField(target.getSimpleName(), null, null, copy, false, false));
   }
 
   /** @param initial the field's value in a new object */
-  static Optional<StateField> ofField(Field field, SpecState annotation, Source source, Object initial,
+  static Optional<StateField> ofField(Field field, SpecState annotation, AdapterMembers source, Object initial,
       AdapterErrors errors) {
     boolean mayDiffer = field.isAnnotationPresent(MayDiffer.class);
     String where = AdapterErrors.name(field);
     if (annotation.copy().isEmpty()) {
       checkEquals(field, initial, errors);
-      return Optional.of(new StateField(where, Call.of(field), Call.setting(field), null, mayDiffer,
+      return Optional.of(new StateField(where, MemberCall.of(field), MemberCall.setter(field), null, mayDiffer,
           MayDifferFields.occurIn(field.getGenericType())));
     }
     return copy(annotation.copy(), field.getType(), source, where, errors)
-        .map(copy -> new StateField(where, Call.of(field), Call.setting(field), copy, mayDiffer, false));
+        .map(copy -> new StateField(where, MemberCall.of(field), MemberCall.setter(field), copy, mayDiffer, false));
   }
 
   private static void checkEquals(Field field, Object initial, AdapterErrors errors) {
@@ -94,24 +94,24 @@ record StateField(String name, Call get, Call set, BinaryOperator<Object> copy, 
   }
 
   private static Optional<BinaryOperator<Object>> copy(
-      String name, Class<?> type, Source source, String where, AdapterErrors errors) {
+      String name, Class<?> type, AdapterMembers source, String where, AdapterErrors errors) {
     Optional<Method> own = find(name, type, type);
     if (own.isPresent()) {
-      Call call = Call.of(own.get());
-      return Optional.of((driven, original) -> call.on(original));
+      MemberCall call = MemberCall.of(own.get());
+      return Optional.of((target, original) -> call.on(original));
     }
     Optional<Method> ofAdapter = find(name, source.spec(), type, type);
-    Optional<Call> call = ofAdapter.map(source::call);
+    Optional<MemberCall> call = ofAdapter.map(source::call);
     if (call.isEmpty()) {
       errors.add(where, "there is no method " + name + " to copy it with; write " + type.getSimpleName() + " " + name
           + "() in " + type.getSimpleName() + ", or " + type.getSimpleName() + " " + name + "(" + type.getSimpleName()
           + ") in " + source.spec().getSimpleName());
     }
-    return call.map(c -> (driven, original) -> c.on(driven, original));
+    return call.map(c -> (target, original) -> c.on(target, original));
   }
 
   private static Optional<Method> find(String name, Class<?> in, Class<?> returned, Class<?>... parameters) {
-    return Source.lineage(in).stream().flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+    return AdapterMembers.hierarchy(in).stream().flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
         .filter(method -> method.getName().equals(name) && Arrays.equals(method.getParameterTypes(), parameters))
         .filter(method -> !method.isBridge() && (method.getReturnType().isAssignableFrom(returned)
             || returned.isAssignableFrom(method.getReturnType())))

@@ -77,15 +77,15 @@ final class TypeConversion {
     } else if (raw == Optional.class) {
       Function<Object, Value> inner = toValue(argument(type, 0), none, like);
       return java -> inner.apply(((Optional<?>) java).orElse(null));
-    } else if (isOfJdk(Set.class, raw)) {
-      Function<Object, Value> element = toValue(argument(type, 0), none, any(like));
+    } else if (isJdkSubtype(Set.class, raw)) {
+      Function<Object, Value> element = toValue(argument(type, 0), none, anyElement(like));
       return java -> Value.setOf(all((Set<?>) java, element));
-    } else if (isOfJdk(List.class, raw)) {
-      Function<Object, Value> element = toValue(argument(type, 0), none, any(like));
+    } else if (isJdkSubtype(List.class, raw)) {
+      Function<Object, Value> element = toValue(argument(type, 0), none, anyElement(like));
       return java -> Value.seqOf(all((List<?>) java, element));
-    } else if (isOfJdk(Map.class, raw)) {
+    } else if (isJdkSubtype(Map.class, raw)) {
       Function<Object, Value> key = toValue(argument(type, 0), none, null);
-      Function<Object, Value> value = toValue(argument(type, 1), none, any(like));
+      Function<Object, Value> value = toValue(argument(type, 1), none, anyElement(like));
       return java -> {
         Map<Value, Value> entries = new HashMap<>();
         ((Map<?, ?>) java).forEach((k, v) -> entries.put(part("key", k, key, k), part("value of", k, value, v)));
@@ -115,7 +115,7 @@ final class TypeConversion {
   private static Function<Object, Value> recordToValue(Class<?> raw, Value none, Value like) {
     Map<String, Function<Object, Value>> fields = new LinkedHashMap<>();
     components(raw).forEach((name, component) -> {
-      Call accessor = Call.of(component.getAccessor());
+      MemberCall accessor = MemberCall.of(component.getAccessor());
       Value field = like instanceof Value.Rec rec ? rec.fields().get(name) : null;
       Function<Object, Value> conversion = toValue(component.getGenericType(), none, field);
       fields.put(name, java -> part("field", name, conversion, accessor.on(java)));
@@ -145,13 +145,13 @@ final class TypeConversion {
   }
 
   /** Returns any element of a composite value, or null if it has none. */
-  static Value any(Value like) {
+  static Value anyElement(Value like) {
     return like == null ? null : like.parts().stream().findFirst().orElse(null);
   }
 
   /**
    * Returns the conversion from TLA+ values to a Java parameter type. On a mismatch, the conversion throws an {@link
-   * Unconvertible} that names the expected type. Collections are unmodifiable views, so that {@link Sharing} can
+   * Unconvertible} that names the expected type. Collections are unmodifiable views, so that {@link Aliasing} can
    * distinguish a retained argument from an immutable copy of it.
    *
    * @throws Unconvertible if the type is unsupported
@@ -165,11 +165,11 @@ final class TypeConversion {
     } else if (raw == Boolean.class) {
       return value -> value instanceof Value.Bool bool ? (Object) bool.value() : expected("TRUE or FALSE");
     } else if (raw == Integer.class) {
-      return value -> fits(value, 31) ? (Object) whole(value).intValue() : expected("an int");
+      return value -> fits(value, 31) ? (Object) integer(value).intValue() : expected("an int");
     } else if (raw == Long.class) {
-      return value -> fits(value, 63) ? (Object) whole(value).longValue() : expected("a long");
+      return value -> fits(value, 63) ? (Object) integer(value).longValue() : expected("a long");
     } else if (raw == BigInteger.class) {
-      return value -> value instanceof Value.Int ? whole(value) : expected("an integer");
+      return value -> value instanceof Value.Int ? integer(value) : expected("an integer");
     } else if (Enum.class.isAssignableFrom(raw)) {
       return enumFromValue(raw);
     } else if (raw == List.class) {
@@ -200,7 +200,7 @@ final class TypeConversion {
     Map<String, RecordComponent> components = components(raw);
     Map<String, Function<Value, Object>> conversions = new LinkedHashMap<>();
     components.forEach((name, component) -> conversions.put(name, fromValue(component.getGenericType())));
-    Call constructor = constructor(raw, components);
+    MemberCall constructor = constructor(raw, components);
     return value -> {
       if (!(value instanceof Value.Rec rec && rec.fields().keySet().equals(components.keySet()))) {
         return expected("a record with the fields " + components.keySet());
@@ -210,12 +210,13 @@ final class TypeConversion {
     };
   }
 
-  private static Call constructor(Class<?> raw, Map<String, RecordComponent> components) {
+  private static MemberCall constructor(Class<?> raw, Map<String, RecordComponent> components) {
     try {
       Constructor<?> constructor = raw.getDeclaredConstructor(
           components.values().stream().map(RecordComponent::getType).toArray(Class<?>[]::new));
-      return Call.ofStatic(
-          Call.handle(constructor, () -> MethodHandles.lookup().unreflectConstructor(constructor)), components.size());
+      return MemberCall.ofStatic(
+          MemberCall.handle(constructor, () -> MethodHandles.lookup().unreflectConstructor(constructor)),
+          components.size());
     } catch (NoSuchMethodException e) {
       throw new IllegalStateException("every record has this constructor", e);
     }
@@ -225,7 +226,7 @@ final class TypeConversion {
     return value instanceof Value.Int number && number.value().bitLength() <= bits;
   }
 
-  private static BigInteger whole(Value value) {
+  private static BigInteger integer(Value value) {
     return ((Value.Int) value).value();
   }
 
@@ -255,7 +256,7 @@ final class TypeConversion {
   }
 
   /** Returns whether a class is a JDK subtype of {@code kind}, and so has the same type parameters. */
-  private static boolean isOfJdk(Class<?> kind, Class<?> raw) {
+  private static boolean isJdkSubtype(Class<?> kind, Class<?> raw) {
     return kind.isAssignableFrom(raw) && raw.getName().startsWith("java.util.");
   }
 

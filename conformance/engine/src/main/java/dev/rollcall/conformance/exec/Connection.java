@@ -35,7 +35,7 @@ final class Connection {
   /** How long to wait for the child to exit gracefully, or for its last line after it has exited. */
   private static final long GRACE_MILLIS = 2_000;
   /** How long to wait for the exit code and standard error of a terminating child; allows for an overloaded machine. */
-  private static final long ENDING_MILLIS = 10_000;
+  private static final long TERMINATION_MILLIS = 10_000;
 
   private enum Kind {
     LINE, TOO_LONG, END
@@ -132,7 +132,7 @@ final class Connection {
         case LINE -> parse(line);
         case TOO_LONG -> throw fail(String.format(Locale.ROOT, "printed a line of more than %,d bytes, the limit",
             options.maxLineBytes()) + "\n  line: " + line.shown());
-        case END -> throw fail((process.waitFor(ENDING_MILLIS, TimeUnit.MILLISECONDS)
+        case END -> throw fail((process.waitFor(TERMINATION_MILLIS, TimeUnit.MILLISECONDS)
             ? "exited with code " + process.exitValue() : "closed its standard output") + " before it answered"
             + (line.bytes.size() == 0 ? "" : "\n  unfinished line: " + line.shown()));
       };
@@ -288,8 +288,8 @@ final class Connection {
     process.toHandle().destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
     try {
-      if (process.waitFor(ENDING_MILLIS, TimeUnit.MILLISECONDS)) {
-        errorReader.join(ENDING_MILLIS);
+      if (process.waitFor(TERMINATION_MILLIS, TimeUnit.MILLISECONDS)) {
+        errorReader.join(TERMINATION_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

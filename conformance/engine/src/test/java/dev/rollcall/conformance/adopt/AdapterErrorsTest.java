@@ -238,14 +238,15 @@ class AdapterErrorsTest {
   }
 
   @SpecState
-  static class Whole extends Fine {}
+  static class Uncopied extends Fine {}
 
   @MayDiffer(of = Fine.class, field = "number", reason = "nobody reads it")
   static class Mistaken extends Fine {}
 
   @Test
   void a_missing_copy_method_and_an_unknown_ignored_field_are_rejected() {
-    assertHasErrors(new Whole(), "Whole: @SpecState on a type needs the name of the method that copies the object");
+    assertHasErrors(new Uncopied(),
+        "Uncopied: @SpecState on a type needs the name of the method that copies the object");
     assertHasErrors(new Mistaken(), "Mistaken: @MayDiffer names the field \"number\" of " + Fine.class.getName()
         + ", which has no such field; it has [count]");
   }

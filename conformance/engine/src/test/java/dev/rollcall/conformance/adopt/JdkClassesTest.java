@@ -68,8 +68,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class JdkClassesTest {
   private final ObjectInspector inspector = new ObjectInspector(Set.of(), Set.of(), null);
 
-  private Object see(Object object) {
-    return inspector.all("it", new Object[] {object});
+  private Object snapshot(Object object) {
+    return inspector.snapshot("it", new Object[] {object});
   }
 
   /** Returns a test case that compares a new object with a mutated one. */
@@ -153,20 +153,21 @@ class JdkClassesTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("known")
   void snapshots_are_equal_only_for_equal_contents(String name, Supplier<?> made, Supplier<?> other) {
-    assertThat(see(made.get())).isEqualTo(see(made.get())).hasSameHashCodeAs(see(made.get()));
-    assertThat(see(made.get())).isNotEqualTo(see(other.get()));
+    assertThat(snapshot(made.get())).isEqualTo(snapshot(made.get())).hasSameHashCodeAs(snapshot(made.get()));
+    assertThat(snapshot(made.get())).isNotEqualTo(snapshot(other.get()));
   }
 
   @ParameterizedTest
   @MethodSource("known")
   void taking_a_snapshot_does_not_change_the_object(String name, Supplier<?> made, Supplier<?> other) {
     Object object = other.get();
-    assertThat(see(object)).isEqualTo(see(object));
+    assertThat(snapshot(object)).isEqualTo(snapshot(object));
   }
 
   @Test
   void the_insertion_order_of_a_priority_queue_is_ignored() {
-    assertThat(see(new PriorityQueue<>(List.of(1, 2, 3)))).isEqualTo(see(new PriorityQueue<>(List.of(1, 3, 2))));
+    assertThat(snapshot(new PriorityQueue<>(List.of(1, 2, 3))))
+        .isEqualTo(snapshot(new PriorityQueue<>(List.of(1, 3, 2))));
   }
 
   static Stream<Arguments> closed() {
@@ -183,7 +184,7 @@ class JdkClassesTest {
   @ParameterizedTest
   @MethodSource("closed")
   void an_uninspectable_object_is_reported_with_the_reason(Object object, String remedy) {
-    assertThatThrownBy(() -> see(object)).isInstanceOf(BadAdapterException.class)
+    assertThatThrownBy(() -> snapshot(object)).isInstanceOf(BadAdapterException.class)
         .hasMessageContainingAll("it[0] is a " + object.getClass().getName() + ": ", remedy);
   }
 }

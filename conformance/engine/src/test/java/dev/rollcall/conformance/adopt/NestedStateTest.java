@@ -79,7 +79,8 @@ class NestedStateTest {
   void only_the_field_marked_may_differ_in_a_nested_object_is_ignored() {
     assertThat(hidden(new Counted(true, 1))).isEqualTo(hidden(new Counted(true, 2)))
         .isNotEqualTo(hidden(new Counted(false, 1)));
-    assertThat(inspector.all("state", new Counted(true, 1))).isNotEqualTo(inspector.all("state", new Counted(true, 2)));
+    assertThat(inspector.snapshot("state", new Counted(true, 1)))
+        .isNotEqualTo(inspector.snapshot("state", new Counted(true, 2)));
   }
 
   @Test
@@ -110,8 +111,8 @@ class NestedStateTest {
   @Test
   void a_subclass_of_a_stateless_jdk_class_is_compared_by_its_fields() {
     assertThat(hidden(new TestClock(1))).isEqualTo(hidden(new TestClock(1))).isNotEqualTo(hidden(new TestClock(2)));
-    assertThat(inspector.all("state", new Silenced(new TestClock(1))))
-        .isEqualTo(inspector.all("state", new Silenced(new TestClock(2))));
+    assertThat(inspector.snapshot("state", new Silenced(new TestClock(1))))
+        .isEqualTo(inspector.snapshot("state", new Silenced(new TestClock(2))));
   }
 
   @Test

@@ -59,16 +59,16 @@ class ObjectInspectorTest {
 
   private final ObjectInspector inspector = new ObjectInspector(Set.of(), Set.of(), null);
 
-  private Object see(Object object) {
-    return inspector.all("it", object);
+  private Object snapshot(Object object) {
+    return inspector.snapshot("it", object);
   }
 
   private void assertSame(Object one, Object other) {
-    assertThat(see(one)).isEqualTo(see(other)).hasSameHashCodeAs(see(other));
+    assertThat(snapshot(one)).isEqualTo(snapshot(other)).hasSameHashCodeAs(snapshot(other));
   }
 
   private void assertDifferent(Object one, Object other) {
-    assertThat(see(one)).isNotEqualTo(see(other));
+    assertThat(snapshot(one)).isNotEqualTo(snapshot(other));
   }
 
   @Test
@@ -83,22 +83,22 @@ class ObjectInspectorTest {
     other.passing = 0;
     ((Base) other).inherited = 1;
     assertDifferent(one, other);
-    assertThat(see(other)).hasToString("Holder(held = a, passing = 0, inherited = 1)");
+    assertThat(snapshot(other)).hasToString("Holder(held = a, passing = 0, inherited = 1)");
   }
 
   @Test
   void a_snapshot_excludes_static_fields() {
-    Object before = see(new Holder("a"));
+    Object before = snapshot(new Holder("a"));
     Holder.common++;
-    assertThat(see(new Holder("a"))).isEqualTo(before);
+    assertThat(snapshot(new Holder("a"))).isEqualTo(before);
   }
 
   @Test
   void a_snapshot_is_unaffected_by_later_mutations() {
     Holder holder = new Holder(new ArrayList<>(List.of("a")));
-    Object before = see(holder);
+    Object before = snapshot(holder);
     ((List<?>) holder.held).clear();
-    assertThat(before).isNotEqualTo(see(holder)).isEqualTo(see(new Holder(List.of("a"))));
+    assertThat(before).isNotEqualTo(snapshot(holder)).isEqualTo(snapshot(new Holder(List.of("a"))));
   }
 
   @Test
@@ -184,21 +184,21 @@ class ObjectInspectorTest {
     other.held = new Pair("a", other);
     assertSame(one, other);
     assertDifferent(one, new Holder(new Pair("a", new Holder(null))));
-    assertThat(see(one)).asString().contains("Loop[levels=2]");
+    assertThat(snapshot(one)).asString().contains("Loop[levels=2]");
   }
 
   @Test
   void each_uninspectable_class_is_reported_with_its_path() {
     Map<String, Object> held = new TreeMap<>(Map.of("a", new Pair(new Thread(), 1), "b", List.of(1, new Odd())));
     held.put("c", new Thread());
-    assertThatThrownBy(() -> see(new Holder(held))).isInstanceOf(BadAdapterException.class)
+    assertThatThrownBy(() -> snapshot(new Holder(held))).isInstanceOf(BadAdapterException.class)
         .hasMessage("these objects cannot be inspected:\n"
             + "  it.held[a].left is a java.lang.Thread: it runs concurrently; do its work in a step instead\n"
             + "  it.held[b][1] is a " + Odd.class.getName() + ": it runs concurrently; do its work in a step instead\n"
             + "If no step depends on it, say so with @MayDiffer. If it never changes, name its class in"
             + " @SpecState(immutable = ...)");
     // The inspector is still usable after the error.
-    assertThat(see(new Holder("a"))).hasToString("Holder(held = a, passing = 0, inherited = 0)");
+    assertThat(snapshot(new Holder("a"))).hasToString("Holder(held = a, passing = 0, inherited = 0)");
   }
 
   private static Supplier<Object> capturing(Object captured) {
@@ -212,18 +212,18 @@ class ObjectInspectorTest {
     Supplier<Object> other = () -> null;
     assertDifferent(capturing(null), other);
     assertSame(Function.identity(), Function.identity());
-    assertThatThrownBy(() -> see(Comparator.comparing(Object::toString))).isInstanceOf(BadAdapterException.class);
+    assertThatThrownBy(() -> snapshot(Comparator.comparing(Object::toString))).isInstanceOf(BadAdapterException.class);
   }
 
   @Test
   void an_uninspectable_object_in_a_field_marked_may_differ_is_compared_by_class() throws NoSuchFieldException {
     ObjectInspector lenient = new ObjectInspector(Set.of(Holder.class.getDeclaredField("held")), Set.of(), null);
     Thread thread = new Thread();
-    Object seen = lenient.all("it", new Holder(new Pair(thread, 1)));
-    assertThat(seen).isEqualTo(lenient.all("it", new Holder(new Pair(new Thread(), 1))));
-    assertThat(seen).isNotEqualTo(lenient.all("it", new Holder(new Pair(new Odd(), 1))));
-    assertThat(seen).isNotEqualTo(lenient.all("it", new Holder(new Pair(null, 1))));
-    assertThat(seen).isNotEqualTo(lenient.all("it", new Holder(new Pair(thread, 2))));
+    Object seen = lenient.snapshot("it", new Holder(new Pair(thread, 1)));
+    assertThat(seen).isEqualTo(lenient.snapshot("it", new Holder(new Pair(new Thread(), 1))));
+    assertThat(seen).isNotEqualTo(lenient.snapshot("it", new Holder(new Pair(new Odd(), 1))));
+    assertThat(seen).isNotEqualTo(lenient.snapshot("it", new Holder(new Pair(null, 1))));
+    assertThat(seen).isNotEqualTo(lenient.snapshot("it", new Holder(new Pair(thread, 2))));
     assertThat(lenient.hidden("it", new Holder(thread))).isEqualTo(lenient.hidden("it", new Holder("a")))
         .hasToString("Holder(held = (may differ), passing = 0, inherited = 0)");
   }
@@ -233,17 +233,18 @@ class ObjectInspectorTest {
   void a_class_declared_immutable_is_compared_with_equals() {
     ObjectInspector trusting = new ObjectInspector(Set.of(), Set.of(CharSequence.class, Base.class), null);
     StringBuilder one = new StringBuilder("a");
-    assertThat(trusting.all("it", one)).isSameAs(one);
+    assertThat(trusting.snapshot("it", one)).isSameAs(one);
     Holder holder = new Holder("a");
-    assertThat(trusting.all("it", new Pair(holder, 1))).isEqualTo(trusting.all("it", new Pair(holder, 1)))
-        .isNotEqualTo(trusting.all("it", new Pair(new Holder("a"), 1)));
+    assertThat(trusting.snapshot("it", new Pair(holder, 1))).isEqualTo(trusting.snapshot("it", new Pair(holder, 1)))
+        .isNotEqualTo(trusting.snapshot("it", new Pair(new Holder("a"), 1)));
   }
 
   @Test
   void a_difference_between_snapshots_is_reported_with_its_path() {
-    assertThat(ObjectSnapshot.difference("it", see(new Holder(new Pair(1, 2))), see(new Holder(new Pair(1, 3)))))
+    assertThat(ObjectSnapshot.difference(
+        "it", snapshot(new Holder(new Pair(1, 2))), snapshot(new Holder(new Pair(1, 3)))))
         .isEqualTo("it.held.right was 2 and is 3");
-    assertThat(ObjectSnapshot.difference("it", see(new Base()), see(new Holder(1))))
+    assertThat(ObjectSnapshot.difference("it", snapshot(new Base()), snapshot(new Holder(1))))
         .isEqualTo("it was Base(inherited = 0) and is Holder(held = 1, passing = 0, inherited = 0)");
   }
 }

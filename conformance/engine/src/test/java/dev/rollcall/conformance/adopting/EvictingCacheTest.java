@@ -29,8 +29,8 @@ class EvictingCacheTest {
     final Map<String, Integer> entries = new LinkedHashMap<>();
     private int size;
 
-    void resize(int most) {
-      size = most;
+    void resize(int capacity) {
+      size = capacity;
     }
 
     /** Stores an entry; returns false if it is already present. */
@@ -74,7 +74,7 @@ class EvictingCacheTest {
   @MayDiffer(of = EvictingCache.class, field = "entries", reason = "their order only decides which goes first")
   interface EvictingCacheSpec {
     @SpecInit
-    void resize(@SpecParam("Size") int most);
+    void resize(@SpecParam("Size") int capacity);
 
     @SpecAction(refusal = "it is there already")
     boolean put(@SpecParam("k") @In("Keys") String key, @SpecParam("v") @In("Values") int value);
@@ -92,8 +92,8 @@ class EvictingCacheTest {
     }
 
     @SpecInvariant
-    default boolean fitsIn(@In("{Size}") int most) {
-      return count() <= most;
+    default boolean fitsIn(@In("{Size}") int capacity) {
+      return count() <= capacity;
     }
   }
 

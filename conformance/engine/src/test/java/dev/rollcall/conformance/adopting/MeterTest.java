@@ -180,7 +180,7 @@ class MeterTest {
 
   /** An adapter that passes the expected next value to the meter as a hint. */
   @SpecState(copy = "copy")
-  interface ToldMeterSpec {
+  interface HintedMeterSpec {
     @SpecAction(value = "Count", refusal = "it is full")
     boolean countTo(@Wanted("count") Integer next);
 
@@ -193,7 +193,7 @@ class MeterTest {
 
   @Test
   void hints_are_also_passed_to_steps_with_injected_store_failures() {
-    class Told extends Meter {
+    class Hinted extends Meter {
       @SuppressWarnings("unused") // Called by reflection through the adapter interface.
       boolean countTo(Integer next) {
         return store.value < 3 && next.equals(store.value + 1) && count();
@@ -201,10 +201,10 @@ class MeterTest {
 
       @Override
       Meter copy() {
-        return copyTo(new Told());
+        return copyTo(new Hinted());
       }
     }
 
-    assertThat(Conformance.check(SPEC, CFG, ToldMeterSpec.class, Told::new).faults().total()).isPositive();
+    assertThat(Conformance.check(SPEC, CFG, HintedMeterSpec.class, Hinted::new).faults().total()).isPositive();
   }
 }

@@ -31,8 +31,8 @@ class TicketQueueTest {
     private int last;
     int size;
 
-    void open(int most, int lastTicket) {
-      size = most;
+    void open(int capacity, int lastTicket) {
+      size = capacity;
       last = lastTicket;
     }
 
@@ -97,7 +97,7 @@ class TicketQueueTest {
   @SpecState(copy = "copy")
   interface TicketQueueSpec {
     @SpecInit
-    void open(@SpecParam("Size") int most, @SpecParam("Last") int lastTicket);
+    void open(@SpecParam("Size") int capacity, @SpecParam("Last") int lastTicket);
 
     @SpecAction(refusal = "there is no ticket left, or it has one")
     boolean draw(@SpecParam("self") @In("Producers") String producer);

@@ -29,7 +29,7 @@ class WithoutCopyTest {
 
   private final AtomicInteger created = new AtomicInteger();
   private final AtomicInteger open = new AtomicInteger();
-  private final AtomicInteger mostOpen = new AtomicInteger();
+  private final AtomicInteger maxOpen = new AtomicInteger();
 
   class Locks implements AutoCloseable {
     @SpecVariable
@@ -37,7 +37,7 @@ class WithoutCopyTest {
 
     Locks() {
       created.incrementAndGet();
-      mostOpen.accumulateAndGet(open.incrementAndGet(), Math::max);
+      maxOpen.accumulateAndGet(open.incrementAndGet(), Math::max);
     }
 
     @SpecAction(refusal = "it overlaps")
@@ -63,7 +63,7 @@ class WithoutCopyTest {
   @AfterEach
   void every_object_was_closed_once_before_the_next_was_created() {
     assertThat(open).hasValue(0);
-    assertThat(mostOpen).hasValue(1);
+    assertThat(maxOpen).hasValue(1);
   }
 
   @Test

@@ -28,23 +28,23 @@ import java.util.Set;
  * <p>If the object does not implement the interface, each abstract method is bound to the object's method with the same
  * name and parameters, whatever its visibility. Default methods run on a proxy that delegates to the object.
  */
-final class Source {
+final class AdapterMembers {
   private final Class<?> spec;
-  private final Class<?> driven;
+  private final Class<?> targetClass;
   private final AdapterErrors errors;
   /** The bound methods of the adapter interface; empty if the class under test implements it. */
-  private final Map<Method, Call> ofInterface = new HashMap<>();
+  private final Map<Method, MemberCall> interfaceCalls = new HashMap<>();
 
   /**
    * @param spec the annotated type
-   * @param driven the class under test, which must extend {@code spec} unless that is an interface
+   * @param targetClass the class under test, which must extend {@code spec} unless that is an interface
    */
-  Source(Class<?> spec, Class<?> driven, AdapterErrors errors) {
+  AdapterMembers(Class<?> spec, Class<?> targetClass, AdapterErrors errors) {
     this.spec = spec;
-    this.driven = driven;
+    this.targetClass = targetClass;
     this.errors = errors;
-    if (!spec.isAssignableFrom(driven)) {
-      lineage(spec).forEach(type -> Arrays.stream(type.getDeclaredMethods()).forEach(this::bind));
+    if (!spec.isAssignableFrom(targetClass)) {
+      hierarchy(spec).forEach(type -> Arrays.stream(type.getDeclaredMethods()).forEach(this::bind));
     }
   }
 
@@ -52,14 +52,14 @@ final class Source {
     return spec;
   }
 
-  Class<?> driven() {
-    return driven;
+  Class<?> targetClass() {
+    return targetClass;
   }
 
   /** Returns the methods with an annotation, those of subtypes first. */
   <A extends Annotation> Map<Method, A> methods(Class<A> annotation) {
     Map<List<Object>, Method> bySignature = new LinkedHashMap<>();
-    for (Class<?> type : lineage(spec)) {
+    for (Class<?> type : hierarchy(spec)) {
       for (Method method : type.getDeclaredMethods()) {
         if (method.isAnnotationPresent(annotation) && !method.isBridge()) {
           bySignature.putIfAbsent(List.of(method.getName(), List.of(method.getParameterTypes())), method);
@@ -86,10 +86,10 @@ final class Source {
   }
 
   /** Returns the call for a member. If the member is inaccessible, records an error and returns null. */
-  Call call(Member member) {
+  MemberCall call(Member member) {
     try {
-      return member instanceof Field field ? Call.of(field)
-          : spec.isAssignableFrom(driven) ? Call.of((Method) member) : ofInterface.get(member);
+      return member instanceof Field field ? MemberCall.of(field)
+          : spec.isAssignableFrom(targetClass) ? MemberCall.of((Method) member) : interfaceCalls.get(member);
     } catch (Unconvertible e) {
       errors.add(member, e.getMessage());
       return null;
@@ -99,24 +99,26 @@ final class Source {
   private void bind(Method method) {
     try {
       if (Modifier.isAbstract(method.getModifiers())) {
-        ofInterface.put(method, Call.of(namesake(method)));
+        interfaceCalls.put(method, MemberCall.of(matchingMethod(method)));
       } else if (!method.isSynthetic()) {
-        ofInterface.put(method, Modifier.isStatic(method.getModifiers()) ? Call.of(method) : ofDefault(method));
+        interfaceCalls.put(method,
+            Modifier.isStatic(method.getModifiers()) ? MemberCall.of(method) : ofDefault(method));
       }
     } catch (Unconvertible e) {
       errors.add(method, e.getMessage());
     }
   }
 
-  private Method namesake(Method named) {
-    Method method = lineage(driven).stream().flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+  private Method matchingMethod(Method named) {
+    Method method = hierarchy(targetClass).stream().flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
         .filter(m -> m.getName().equals(named.getName()) && !m.isBridge()
             && Arrays.equals(m.getParameterTypes(), named.getParameterTypes()))
-        .findFirst().orElseThrow(() -> new Unconvertible(driven.getName() + " has no method of this name with these"
+        .findFirst().orElseThrow(() ->
+            new Unconvertible(targetClass.getName() + " has no method of this name with these"
             + " parameters; match the class's method, or add a default body"));
-    Class<?> promised = named.getReturnType();
-    if (!promised.isAssignableFrom(method.getReturnType()) && !widens(method.getReturnType(), promised)) {
-      throw new Unconvertible("it returns " + promised.getSimpleName() + " here, but " + method.getReturnType()
+    Class<?> declaredType = named.getReturnType();
+    if (!declaredType.isAssignableFrom(method.getReturnType()) && !widens(method.getReturnType(), declaredType)) {
+      throw new Unconvertible("it returns " + declaredType.getSimpleName() + " here, but " + method.getReturnType()
           .getSimpleName() + " in " + method.getDeclaringClass().getName() + "; the types must match");
     }
     return method;
@@ -132,17 +134,17 @@ final class Source {
     }
   }
 
-  private Call ofDefault(Method method) {
+  private MemberCall ofDefault(Method method) {
     Class<?> declaring = method.getDeclaringClass();
-    MethodHandle body = Call.handle(method,
+    MethodHandle body = MemberCall.handle(method,
         () -> MethodHandles.privateLookupIn(declaring, MethodHandles.lookup()).unreflectSpecial(method, declaring));
-    return new Call(body, method.getParameterCount(), this::asInterface);
+    return new MemberCall(body, method.getParameterCount(), this::asInterface);
   }
 
   private Object asInterface(Object object) {
     InvocationHandler handler = (proxy, method, arguments) -> {
-      Object[] given = arguments == null ? Call.NO_ARGUMENTS : arguments;
-      Call call = ofInterface.get(method);
+      Object[] given = arguments == null ? MemberCall.NO_ARGUMENTS : arguments;
+      MemberCall call = interfaceCalls.get(method);
       return call == null ? method.invoke(object, given) : call.on(object, given);
     };
     return Proxy.newProxyInstance(spec.getClassLoader(), new Class<?>[] {spec}, handler);
@@ -151,7 +153,7 @@ final class Source {
   /** Returns the static and instance fields of a class and of its superclasses outside the JDK. */
   static List<Field> allFields(Class<?> type) {
     List<Field> fields = new ArrayList<>();
-    for (Class<?> at = type; at != null && !isOfJdk(at); at = at.getSuperclass()) {
+    for (Class<?> at = type; at != null && !isJdkClass(at); at = at.getSuperclass()) {
       fields.addAll(Arrays.asList(at.getDeclaredFields()));
     }
     return fields;
@@ -161,12 +163,12 @@ final class Source {
     return allFields(type).stream().filter(field -> !Modifier.isStatic(field.getModifiers())).toList();
   }
 
-  static boolean isOfJdk(Class<?> type) {
+  static boolean isJdkClass(Class<?> type) {
     return type.getName().matches("(java|javax|jdk|sun|com\\.sun)\\..*");
   }
 
   /** Returns a class, followed by all its superclasses and interfaces. */
-  static Set<Class<?>> lineage(Class<?> type) {
+  static Set<Class<?>> hierarchy(Class<?> type) {
     Set<Class<?>> all = new LinkedHashSet<>();
     for (Class<?> at = type; at != null; at = at.getSuperclass()) {
       all.add(at);

@@ -18,11 +18,11 @@ import java.util.Set;
  *
  * <p>Not thread-safe.
  */
-final class Sharing {
+final class Aliasing {
   private final IdentityHashMap<Object, List<Place>> places = new IdentityHashMap<>();
   /** The paths to each mutable object, in traversal order. */
   private final List<List<Place>> inOrder = new ArrayList<>();
-  private final Set<Place> refusing = new HashSet<>();
+  private final Set<Place> unmodifiable = new HashSet<>();
 
   /** A path from the root to an object. The array is never modified. */
   private record Place(Object[] steps) {
@@ -43,37 +43,38 @@ final class Sharing {
   }
 
   /** Records one reference to an object. */
-  void met(Object object, ObjectInspector.Change change, List<Object> steps) {
-    if (change == ObjectInspector.Change.POSSIBLE) {
+  void addReference(Object object, ObjectInspector.Mutability change, List<Object> steps) {
+    if (change == ObjectInspector.Mutability.MUTABLE) {
       places.computeIfAbsent(object, first -> {
         List<Place> all = new ArrayList<>(1);
         inOrder.add(all);
         return all;
       }).add(new Place(steps.toArray()));
-    } else if (change == ObjectInspector.Change.REFUSED) {
-      refusing.add(new Place(steps.toArray()));
+    } else if (change == ObjectInspector.Mutability.UNMODIFIABLE) {
+      unmodifiable.add(new Place(steps.toArray()));
     }
   }
 
   /** Describes how a copy differs from this graph in aliasing or modifiability, and suggests a fix. */
-  Optional<String> differenceOf(Sharing copy) {
-    return apart(copy).map(pair -> pair + " refer to one object, but to two in the copy. If the aliasing is"
+  Optional<String> differenceOf(Aliasing copy) {
+    return aliasesMissingIn(copy).map(pair -> pair + " refer to one object, but to two in the copy. If the aliasing is"
         + " intended, preserve it in the copy. If not, the copy hides a bug: use two separate"
         + " objects. If it never changes, make it immutable, or name its class in @SpecState(immutable = ...)")
-        .or(() -> copy.apart(this).map(pair -> pair + " refer to two objects, but to one in the copy. The copy must"
+        .or(() -> copy.aliasesMissingIn(this)
+            .map(pair -> pair + " refer to two objects, but to one in the copy. The copy must"
             + " keep them apart"))
-        .or(() -> refusing.stream().filter(place -> !copy.refusing.contains(place)).findFirst()
+        .or(() -> unmodifiable.stream().filter(place -> !copy.unmodifiable.contains(place)).findFirst()
             .map(place -> place + " is unmodifiable, like an argument, but modifiable in the copy, which hides steps"
                 + " that fail. If it is a retained argument, keep a copy of it instead. If it never changes, "
                 + "share it with the copy"));
   }
 
   /** Returns two paths that are aliases in this graph, but not in the other one. */
-  private Optional<String> apart(Sharing there) {
+  private Optional<String> aliasesMissingIn(Aliasing other) {
     for (List<Place> shared : inOrder) {
       Place first = shared.get(0);
       for (Place second : shared.subList(1, shared.size())) {
-        if (there.inOrder.stream().noneMatch(all -> holds(all, first, second))) {
+        if (other.inOrder.stream().noneMatch(all -> containsBoth(all, first, second))) {
           return Optional.of(first + " and " + second);
         }
       }
@@ -82,7 +83,7 @@ final class Sharing {
   }
 
   /** Returns whether both paths are listed. Equal paths must occur twice, as all elements of a set share one path. */
-  private static boolean holds(List<Place> all, Place first, Place second) {
+  private static boolean containsBoth(List<Place> all, Place first, Place second) {
     return all.size() > 1 && (first.equals(second)
         ? Collections.frequency(all, first) > 1 : all.contains(first) && all.contains(second));
   }

@@ -13,7 +13,7 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.util.function.UnaryOperator;
 
 /** A method call or field access on the object under test, resolved once to a method handle. Immutable. */
-final class Call {
+final class MemberCall {
   static final Object[] NO_ARGUMENTS = {};
 
   private final MethodHandle handle;
@@ -23,37 +23,37 @@ final class Call {
    * @param handle takes a receiver followed by {@code arguments} arguments
    * @param receiver maps the object under test to the receiver
    */
-  Call(MethodHandle handle, int arguments, UnaryOperator<Object> receiver) {
+  MemberCall(MethodHandle handle, int arguments, UnaryOperator<Object> receiver) {
     this.handle = handle.asFixedArity().asType(MethodType.genericMethodType(arguments + 1))
         .asSpreader(Object[].class, arguments);
     this.receiver = receiver;
   }
 
-  private Call(MethodHandle handle, int arguments) {
+  private MemberCall(MethodHandle handle, int arguments) {
     this(handle, arguments, UnaryOperator.identity());
   }
 
   /** Returns a call of a method, which dispatches to overrides. */
-  static Call of(Method method) {
+  static MemberCall of(Method method) {
     MethodHandle handle = handle(method, () -> MethodHandles.lookup().unreflect(method));
     return Modifier.isStatic(method.getModifiers())
-        ? ofStatic(handle, method.getParameterCount()) : new Call(handle, method.getParameterCount());
+        ? ofStatic(handle, method.getParameterCount()) : new MemberCall(handle, method.getParameterCount());
   }
 
   /** Returns a call that reads a field. */
-  static Call of(Field field) {
+  static MemberCall of(Field field) {
     MethodHandle handle = handle(field, () -> MethodHandles.lookup().unreflectGetter(field));
-    return Modifier.isStatic(field.getModifiers()) ? ofStatic(handle, 0) : new Call(handle, 0);
+    return Modifier.isStatic(field.getModifiers()) ? ofStatic(handle, 0) : new MemberCall(handle, 0);
   }
 
   /** Returns a call that ignores the object under test. */
-  static Call ofStatic(MethodHandle handle, int arguments) {
-    return new Call(MethodHandles.dropArguments(handle.asFixedArity(), 0, Object.class), arguments);
+  static MemberCall ofStatic(MethodHandle handle, int arguments) {
+    return new MemberCall(MethodHandles.dropArguments(handle.asFixedArity(), 0, Object.class), arguments);
   }
 
   /** Returns a call that assigns its argument to a field. */
-  static Call setting(Field field) {
-    return new Call(handle(field, () -> MethodHandles.lookup().unreflectSetter(field)), 1);
+  static MemberCall setter(Field field) {
+    return new MemberCall(handle(field, () -> MethodHandles.lookup().unreflectSetter(field)), 1);
   }
 
   interface Finder {
@@ -71,9 +71,9 @@ final class Call {
   }
 
   /** Invokes the member. A checked exception is wrapped in an {@link UndeclaredThrowableException}. */
-  Object on(Object driven, Object... arguments) {
+  Object on(Object target, Object... arguments) {
     try {
-      return (Object) handle.invokeExact(receiver.apply(driven), arguments);
+      return (Object) handle.invokeExact(receiver.apply(target), arguments);
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {

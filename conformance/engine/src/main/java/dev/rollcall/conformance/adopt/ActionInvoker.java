@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Performs steps by invoking the {@link SpecAction} methods of an adapter. Immutable. */
-record Actions(Map<String, SpecMember<SpecAction>> byName) {
+record ActionInvoker(Map<String, SpecMember<SpecAction>> byName) {
 
-  StepResult perform(Object driven, String name, Map<String, Value> params, Map<String, Value> wanted) {
+  StepResult perform(Object target, String name, Map<String, Value> params, Map<String, Value> wanted) {
     SpecMember<SpecAction> action = byName.get(name);
     if (action == null) {
       throw new UnknownActionException(name, byName.keySet());
@@ -27,7 +27,7 @@ record Actions(Map<String, SpecMember<SpecAction>> byName) {
     Object[] arguments = arguments(action, params, wanted);
     Object returned;
     try {
-      returned = action.call().on(driven, arguments);
+      returned = action.call().on(target, arguments);
     } catch (RuntimeException e) {
       Throwable thrown = e instanceof UndeclaredThrowableException ? e.getCause() : e;
       for (Class<?> refusing : action.annotation().refusedBy()) {
@@ -70,7 +70,7 @@ record Actions(Map<String, SpecMember<SpecAction>> byName) {
     Object[] arguments = new Object[action.parameters().size()];
     Iterator<Map.Entry<String, Value>> inOrder = params.entrySet().iterator();
     for (int i = 0; i < arguments.length; i++) {
-      Parameter parameter = action.parameters().get(i);
+      AdapterParameter parameter = action.parameters().get(i);
       Value value;
       if (parameter.hint()) {
         value = wanted.get(parameter.name());
@@ -83,7 +83,7 @@ record Actions(Map<String, SpecMember<SpecAction>> byName) {
         Map.Entry<String, Value> param = inOrder.next();
         // Steps are identified by their text, so the order of the parameters matters.
         if (!parameter.name().equals(param.getKey())) {
-          throw otherParameters(action, params);
+          throw parameterMismatch(action, params);
         }
         value = param.getValue();
       }
@@ -94,16 +94,16 @@ record Actions(Map<String, SpecMember<SpecAction>> byName) {
       }
     }
     if (inOrder.hasNext() && !(params instanceof Picks)) {
-      throw otherParameters(action, params);
+      throw parameterMismatch(action, params);
     }
     return arguments;
   }
 
-  private static BadAdapterException otherParameters(SpecMember<SpecAction> action, Map<String, Value> params) {
+  private static BadAdapterException parameterMismatch(SpecMember<SpecAction> action, Map<String, Value> params) {
     List<String> names = new ArrayList<>(params.keySet());
     names.addAll(List.of(action.annotation().chooses()));
     return new BadAdapterException("action " + action.name() + " has the parameters " + names + " in the spec, but "
-        + action.parameters().stream().filter(parameter -> !parameter.hint()).map(Parameter::name).toList()
+        + action.parameters().stream().filter(parameter -> !parameter.hint()).map(AdapterParameter::name).toList()
         + " in the adapter; give the method the same names in the same order, with @SpecParam where Java calls them"
         + " something else, and name those that your class chooses itself in @SpecAction(chooses = ...)");
   }
@@ -118,7 +118,7 @@ record Actions(Map<String, SpecMember<SpecAction>> byName) {
   List<ActionInstance> instances(Domains domains) {
     List<ActionInstance> instances = new ArrayList<>();
     byName.values().stream().filter(action -> !action.annotation().environment()).forEach(action -> {
-      List<Parameter> asked = action.parameters().stream().filter(parameter -> !parameter.hint()).toList();
+      List<AdapterParameter> asked = action.parameters().stream().filter(parameter -> !parameter.hint()).toList();
       for (Domains.Choice choice : domains.choices(asked)) {
         Map<String, Value> params = new LinkedHashMap<>();
         for (int i = 0; i < asked.size(); i++) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that a copy must preserve aliasing, so that copying cannot hide a bug of the class under test. */
 @SuppressWarnings("unused") // Fields and methods are found by reflection.
-class SharingTest {
+class AliasingTest {
 
   /** Gives resources to clients. */
   static class Allocator {
@@ -80,7 +80,8 @@ class SharingTest {
     }
 
     assertThatThrownBy(start(Shared::new)::snapshot).isInstanceOf(BadAdapterException.class)
-        .hasMessageStartingWith("a copy differs from its original: Shared.held[a] and Shared.held[b] refer to one object,"
+        .hasMessageStartingWith(
+            "a copy differs from its original: Shared.held[a] and Shared.held[b] refer to one object,"
             + " but to two in the copy.")
         .hasMessageContaining("the copy hides a bug: use two separate objects");
   }
@@ -140,9 +141,9 @@ class SharingTest {
 
   private static String difference(Object original, Object copy) {
     ObjectInspector inspector = new ObjectInspector(Set.of(), Set.of(), null);
-    Sharing ofOriginal = new Sharing();
-    Sharing ofCopy = new Sharing();
-    assertThat(inspector.all("it", original, ofOriginal)).isEqualTo(inspector.all("it", copy, ofCopy));
+    Aliasing ofOriginal = new Aliasing();
+    Aliasing ofCopy = new Aliasing();
+    assertThat(inspector.snapshot("it", original, ofOriginal)).isEqualTo(inspector.snapshot("it", copy, ofCopy));
     return ofOriginal.differenceOf(ofCopy).orElse("");
   }
 

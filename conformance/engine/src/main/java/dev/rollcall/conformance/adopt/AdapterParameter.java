@@ -19,22 +19,22 @@ import java.util.function.Function;
  * @param conversion converts a TLA+ value to the Java argument
  * @param hint whether this is a {@link Wanted} parameter, in which case {@code name} is a variable
  */
-record Parameter(
+record AdapterParameter(
     String where, String name, String domain, List<Value> values, Function<Value, Object> conversion, boolean hint) {
 
   /**
    * Returns the parameters of a method.
    *
-   * @param ranging whether each parameter must have a domain
+   * @param needsDomain whether each parameter must have a domain
    */
-  static List<Parameter> of(Method method, boolean ranging, AdapterErrors errors) {
-    List<Parameter> all = new ArrayList<>();
+  static List<AdapterParameter> of(Method method, boolean needsDomain, AdapterErrors errors) {
+    List<AdapterParameter> all = new ArrayList<>();
     java.lang.reflect.Parameter[] declared = method.getParameters();
     for (int i = 0; i < declared.length; i++) {
       try {
-        Parameter parameter = of(method, declared[i], i + 1, errors);
+        AdapterParameter parameter = of(method, declared[i], i + 1, errors);
         all.add(parameter);
-        if (ranging && !parameter.hint && parameter.domain.isEmpty() && parameter.values.isEmpty()) {
+        if (needsDomain && !parameter.hint && parameter.domain.isEmpty() && parameter.values.isEmpty()) {
           errors.add(method,
               "parameter " + parameter.name + " has no domain; put @In(\"Name\") before it, naming"
                   + " a set of the spec, such as a CONSTANT, or a @SpecDomain");
@@ -46,12 +46,13 @@ record Parameter(
     return all;
   }
 
-  private static Parameter of(Method method, java.lang.reflect.Parameter declared, int place, AdapterErrors errors) {
+  private static AdapterParameter of(
+      Method method, java.lang.reflect.Parameter declared, int place, AdapterErrors errors) {
     String where = AdapterErrors.name(method);
     Type type = declared.getParameterizedType();
     Wanted wanted = declared.getAnnotation(Wanted.class);
     if (wanted != null) {
-      return new Parameter(where, wanted.value(), "", List.of(), hint(type), true);
+      return new AdapterParameter(where, wanted.value(), "", List.of(), hint(type), true);
     }
     SpecParam named = declared.getAnnotation(SpecParam.class);
     if (named == null && !declared.isNamePresent()) {
@@ -59,7 +60,7 @@ record Parameter(
           + " @SpecParam(\"name\") before it, or compile with -parameters");
     }
     In domain = declared.getAnnotation(In.class);
-    return new Parameter(where, named == null ? declared.getName() : named.value(),
+    return new AdapterParameter(where, named == null ? declared.getName() : named.value(),
         domain == null ? "" : domain.value(), domain == null ? valuesOf(declared.getType()) : List.of(),
         TypeConversion.fromValue(type), false);
   }

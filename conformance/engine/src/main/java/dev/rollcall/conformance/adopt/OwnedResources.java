@@ -4,12 +4,12 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** The objects that were created for one system, to be closed with it. Not thread-safe. */
-final class Owned implements AutoCloseable {
+final class OwnedResources implements AutoCloseable {
   private final boolean closes;
   private final Deque<AutoCloseable> open = new ArrayDeque<>();
 
   /** @param closes false if the objects must stay open, because copies may share their resources */
-  Owned(boolean closes) {
+  OwnedResources(boolean closes) {
     this.closes = closes;
   }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that snapshots restore annotated objects, and that faulty copy methods are detected. */
 @SuppressWarnings("unused") // Fields and methods are found by reflection.
-class GoingBackTest {
+class SnapshotRestoreTest {
 
   private static ExplorableSystem start(ExplorableSystem.Factory factory) {
     return factory.start(TraceHeader.of("Spec", "Model", "", List.of()), new TraceState(0, "Init", Map.of(), Map.of()));
@@ -30,7 +30,7 @@ class GoingBackTest {
     return system.project().get("log");
   }
 
-  private static void assertGoesBack(ExplorableSystem system) {
+  private static void assertRestores(ExplorableSystem system) {
     Object initial = system.snapshot();
     assertThat(system.snapshot()).isEqualTo(initial).hasSameHashCodeAs(initial);
     assertThat(system.fingerprint()).isEqualTo(initial);
@@ -107,7 +107,7 @@ class GoingBackTest {
 
   @Test
   void an_object_described_by_an_adapter_interface_is_restored_from_a_snapshot() {
-    assertGoesBack(start(AnnotatedSystem.of(LogSpec.class, Log::new)));
+    assertRestores(start(AnnotatedSystem.of(LogSpec.class, Log::new)));
   }
 
   @Test
@@ -152,8 +152,8 @@ class GoingBackTest {
       }
     }
 
-    assertGoesBack(start(AnnotatedSystem.of(LogSpec.class, Conforming::new)));
-    assertGoesBack(start(Conforming::new));
+    assertRestores(start(AnnotatedSystem.of(LogSpec.class, Conforming::new)));
+    assertRestores(start(Conforming::new));
   }
 
   /** Has public methods, so that a subclass can implement {@link LogSpec}. */
@@ -196,7 +196,7 @@ class GoingBackTest {
 
   @Test
   void an_annotated_class_is_restored_from_a_snapshot() {
-    assertGoesBack(start(AnnotatedLog::new));
+    assertRestores(start(AnnotatedLog::new));
   }
 
   static class Adapter {
@@ -220,7 +220,7 @@ class GoingBackTest {
 
   @Test
   void a_field_is_restored_with_a_copy_method_of_the_adapter() {
-    assertGoesBack(start(Adapter::new));
+    assertRestores(start(Adapter::new));
   }
 
   static class Functional {
@@ -250,7 +250,7 @@ class GoingBackTest {
   @Test
   void immutable_fields_are_restored_without_copying() {
     ExplorableSystem system = start(Functional::new);
-    assertGoesBack(system);
+    assertRestores(system);
     assertThat(system.hiddenState()).hasToString("Functional(Functional.log = [0], Functional.count = 1)");
   }
 
@@ -265,14 +265,14 @@ class GoingBackTest {
 
     class Unaware extends Log {}
 
-    assertThatThrownBy(() -> goBackAfterOneStep(Forgetful::new)).isInstanceOf(BadAdapterException.class)
+    assertThatThrownBy(() -> restoreAfterOneStep(Forgetful::new)).isInstanceOf(BadAdapterException.class)
         .hasMessage("the copy of Forgetful differs from its original: Forgetful.entries was [0] and is []. It must have"
             + " the same class and contents as the original, and share no mutable state");
-    assertThatThrownBy(() -> goBackAfterOneStep(Unaware::new)).isInstanceOf(BadAdapterException.class)
+    assertThatThrownBy(() -> restoreAfterOneStep(Unaware::new)).isInstanceOf(BadAdapterException.class)
         .hasMessageContaining("Unaware was Unaware(").hasMessageContaining(" and is Log(entries = [0], ");
   }
 
-  private static void goBackAfterOneStep(Supplier<Log> log) {
+  private static void restoreAfterOneStep(Supplier<Log> log) {
     ExplorableSystem system = start(AnnotatedSystem.of(LogSpec.class, log));
     system.perform("Add", Map.of());
     system.restore(system.snapshot());
@@ -359,7 +359,7 @@ class GoingBackTest {
 
   @Test
   void a_copy_may_differ_in_parts_declared_immutable_or_irrelevant() {
-    assertGoesBack(start(Guarded::new));
+    assertRestores(start(Guarded::new));
   }
 
   /** An adapter whose state holds callbacks that refer back to the adapter. */
@@ -386,7 +386,7 @@ class GoingBackTest {
 
   @Test
   void snapshots_do_not_follow_references_back_to_the_adapter() {
-    assertGoesBack(start(Notified::new));
+    assertRestores(start(Notified::new));
   }
 
   static class Final extends Functional {

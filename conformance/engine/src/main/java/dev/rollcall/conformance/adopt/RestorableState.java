@@ -8,53 +8,54 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Holds the object under test, and saves and restores its state. Not thread-safe. */
-final class State {
+final class RestorableState {
   private final List<StateField> fields;
-  private final Map<String, Call> constants;
+  private final Map<String, MemberCall> constants;
   private final Map<String, Object> initialConstants = new HashMap<>();
   private final ObjectInspector inspector;
-  private Object driven;
+  private Object target;
 
-  State(Object driven, List<StateField> fields, Map<String, Call> constants, ObjectInspector inspector) {
-    this.driven = driven;
+  RestorableState(
+      Object target, List<StateField> fields, Map<String, MemberCall> constants, ObjectInspector inspector) {
+    this.target = target;
     this.fields = fields;
     this.constants = constants;
     this.inspector = inspector;
-    constants.forEach((name, field) -> initialConstants.put(name, inspector.constant(name, field.on(driven))));
+    constants.forEach((name, field) -> initialConstants.put(name, inspector.constant(name, field.on(target))));
   }
 
   /**
    * The saved state of the {@link SpecState} fields. Immutable, because the copies are never modified.
    *
-   * @param seen a deep snapshot of each field; only these determine equality
-   * @param kept a copy of each field to restore from; null in a fingerprint
+   * @param inspected a deep snapshot of each field; only these determine equality
+   * @param copies a copy of each field to restore from; null in a fingerprint
    */
-  private record Snapshot(Object[] seen, Object[] kept) {
+  private record Snapshot(Object[] inspected, Object[] copies) {
     @Override
     public boolean equals(Object other) {
-      return other instanceof Snapshot that && Arrays.equals(seen, that.seen);
+      return other instanceof Snapshot that && Arrays.equals(inspected, that.inspected);
     }
 
     @Override
     public int hashCode() {
-      return Arrays.hashCode(seen);
+      return Arrays.hashCode(inspected);
     }
   }
 
   /** Returns the current object under test. Restoring a snapshot may replace it. */
-  Object driven() {
-    return driven;
+  Object target() {
+    return target;
   }
 
   /** Returns a snapshot that can be compared, but not restored. */
   Object fingerprint() {
-    return new Snapshot(fields.stream().map(field -> see(field, field.value(driven), null)).toArray(), null);
+    return new Snapshot(fields.stream().map(field -> inspect(field, field.value(target), null)).toArray(), null);
   }
 
   /** Returns the first difference in each field that has changed since a fingerprint or a snapshot. */
   List<String> changesSince(Object earlier) {
-    Object[] before = ((Snapshot) earlier).seen;
-    Object[] now = ((Snapshot) fingerprint()).seen;
+    Object[] before = ((Snapshot) earlier).inspected;
+    Object[] now = ((Snapshot) fingerprint()).inspected;
     return IntStream.range(0, now.length).filter(i -> !Objects.equals(before[i], now[i]))
         .mapToObj(i -> ObjectSnapshot.difference(fields.get(i).name(), before[i], now[i])).toList();
   }
@@ -65,29 +66,29 @@ final class State {
    * @throws BadAdapterException if a copy differs from its original
    */
   Object snapshot() {
-    Object[] kept = fields.stream().map(field -> copy(field, field.value(driven))).toArray();
-    Object[] seen = new Object[kept.length];
-    Sharing ofOriginals = new Sharing();
-    Sharing ofCopies = new Sharing();
-    for (int i = 0; i < kept.length; i++) {
+    Object[] copies = fields.stream().map(field -> copy(field, field.value(target))).toArray();
+    Object[] inspected = new Object[copies.length];
+    Aliasing ofOriginals = new Aliasing();
+    Aliasing ofCopies = new Aliasing();
+    for (int i = 0; i < copies.length; i++) {
       StateField field = fields.get(i);
-      seen[i] = see(field, field.value(driven), ofOriginals);
+      inspected[i] = inspect(field, field.value(target), ofOriginals);
       if (field.isCopied()) {
-        checkCopy(field, seen[i], see(field, kept[i], ofCopies));
+        checkCopy(field, inspected[i], inspect(field, copies[i], ofCopies));
       }
     }
     ofOriginals.differenceOf(ofCopies).ifPresent(difference -> {
       throw new BadAdapterException("a copy differs from its original: " + difference);
     });
-    return new Snapshot(seen, kept);
+    return new Snapshot(inspected, copies);
   }
 
-  private Object see(StateField field, Object value, Sharing noted) {
-    return field.isCopied() ? inspector.all(field.name(), value, noted) : value;
+  private Object inspect(StateField field, Object value, Aliasing aliasing) {
+    return field.isCopied() ? inspector.snapshot(field.name(), value, aliasing) : value;
   }
 
   private Object copy(StateField field, Object value) {
-    return field.isCopied() && value != null ? field.copy().apply(driven, value) : value;
+    return field.isCopied() && value != null ? field.copy().apply(target, value) : value;
   }
 
   private static void checkCopy(StateField field, Object original, Object copy) {
@@ -102,31 +103,31 @@ final class State {
   void restore(Object earlier) {
     Snapshot snapshot = (Snapshot) earlier;
     constants.forEach((name, field) -> {
-      Object seen = inspector.constant(name, field.on(driven));
-      if (!Objects.equals(seen, initialConstants.get(name))) {
+      Object inspected = inspector.constant(name, field.on(target));
+      if (!Objects.equals(inspected, initialConstants.get(name))) {
         throw new BadAdapterException(name + " is final, but its contents have changed: "
-            + ObjectSnapshot.difference(name, initialConstants.get(name), seen)
+            + ObjectSnapshot.difference(name, initialConstants.get(name), inspected)
             + ". Make it a @SpecState that is not final");
       }
     });
     for (int i = 0; i < fields.size(); i++) {
       StateField field = fields.get(i);
-      Object value = copy(field, snapshot.kept[i]);
+      Object value = copy(field, snapshot.copies[i]);
       if (field.isCopied()) {
         // Detects a saved copy that has changed because it shares mutable state with its original.
-        checkCopy(field, snapshot.seen[i], see(field, value, null));
+        checkCopy(field, snapshot.inspected[i], inspect(field, value, null));
       }
-      driven = field.put(driven, value);
+      target = field.put(target, value);
     }
   }
 
   /** Returns a printable snapshot of the state that must be equal on all paths to a specification state. */
   Object hidden() {
     Object[] hidden = fields.stream().map(field -> field.mayDiffer() ? ObjectSnapshot.LEFT_OUT
-        : field.isCopied() || field.hasPartsThatMayDiffer() ? inspector.hidden(field.name(), field.value(driven))
-            : field.value(driven))
+        : field.isCopied() || field.hasPartsThatMayDiffer() ? inspector.hidden(field.name(), field.value(target))
+            : field.value(target))
         .toArray();
     return hidden.length == 1 && hidden[0] instanceof ObjectSnapshot ? hidden[0]
-        : new ObjectSnapshot(driven.getClass(), fields.stream().map(StateField::name).toList(), hidden);
+        : new ObjectSnapshot(target.getClass(), fields.stream().map(StateField::name).toList(), hidden);
   }
 }
