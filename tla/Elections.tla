@@ -2,27 +2,27 @@
 (***************************************************************************)
 (* Named elections: one leader for each job, among the processes that      *)
 (* campaign for it.  Extends ActorMigration: an election is an actor that  *)
-(* no primary moves.  A candidate takes it itself, with ActivateActor      *)
-(* where nobody leads, and with TakeDueActor where the leader is gone.     *)
-(* So `host` is the node that leads, `epoch` counts the leaders, and       *)
-(* `hosted` is the term that a process has won and not yet given up.       *)
+(* the primary never moves.  A candidate acquires it with ActivateActor if *)
+(* it is vacant, and with TakeDueActor if the leader is gone.  `host` is   *)
+(* the leader's node, `epoch` is the current term, and `hosted` is the     *)
+(* term that a process has won and not yet given up.                       *)
 (*                                                                         *)
 (* Like the primary role, an election fails over when a lease expires.  A  *)
-(* leader that comes back has stopped working (see Ownership), and vacates *)
-(* its old term with DeactivateActor; an earlier release confirms the term *)
-(* with ActivateActor instead.  Both are possible exactly if no other      *)
-(* process has taken the election.  So from then on `hosted` holds only a  *)
-(* term that still counts, as `silent` does with heartbeats.               *)
+(* returning leader has stopped working (see Ownership), and vacates its   *)
+(* old term with DeactivateActor; an earlier release confirms the term     *)
+(* with ActivateActor instead.  Both are enabled only if no other process  *)
+(* has won the election.  After a return, `hosted` therefore holds only a  *)
+(* current term, as `silent` does with heartbeats.                         *)
 (*                                                                         *)
-(* Left out: who campaigns, as any process may at any time; how candidates *)
-(* learn that nobody leads, and take turns.                                *)
+(* Left out: which processes campaign, as any may at any time; how         *)
+(* candidates learn of a vacancy, and take turns.                          *)
 (***************************************************************************)
 EXTENDS ActorProperties
 
-(* p's lease had expired.  Another process may lead by now. *)
+(* p renews an expired lease.  Another process may have become leader meanwhile. *)
 Returns(p) == ~heartbeatReceived[p] /\ heartbeatReceived'[p]
 
-(* A step of the membership, as ActorsFollow. *)
+(* The effect of a membership step on elections; compare ActorsFollow. *)
 ElectionsFollow ==
   /\ due' = due \cup {a \in Actors : host[a] # None /\ registry'[host[a]] # "Active"}
   /\ hosted' = [p \in Processes |-> [a \in Actors |->
@@ -58,27 +58,27 @@ ElectionNext == (Next /\ ElectionsFollow) \/ ElectionActions \/ ElectionRequests
 ElectionSpec == ActorInit /\ [][ElectionNext]_allVars
 
 -----------------------------------------------------------------------------
-(* Of ActorProperties, all hold but those that speak of moves by a primary. *)
+(* All of ActorProperties holds too, except the properties about moves by the primary. *)
 
-(* A process that leads as the store has it owns its record, until that is closed: then *)
-(* the election is due.                                                                *)
+(* The leader of the current term owns its node's record until that record *)
+(* is closed, which makes the election due.                                *)
 LeaderOwnsItsRecord ==
   \A a \in Actors : \A p \in Processes :
     Holds(p, a) => IF a \in due THEN ~Owns(p) \/ State(p) = "Failed" ELSE Owns(p)
 
-(* Nobody is made leader by others: who leads took it, under a live lease. *)
+(* A process becomes leader only by its own step, and with a valid lease. *)
 LeadersStood ==
   [][\A a \in Actors : Moved(a) \/ Activated(a) =>
        \E p \in Processes :
          /\ Owns(p) /\ host'[a] = NodeOf(p) /\ hosted'[p][a] = epoch'[a]
          /\ heartbeatReceived[p] \/ "pause" \in Faults]_allVars
 
-(* Nobody takes an election from a process that may still act. *)
+(* A leader is not replaced while it may still act. *)
 LeadersAreLeftAlone ==
   [][\A a \in Actors : Moved(a) => a \in due \/ LeaseOver(host[a])]_allVars
 
-(* A leader keeps a term that the store has until it vacates it, or ends.  So it can *)
-(* still vacate it after a time without a lease.                                     *)
+(* A leader remembers its current term until it vacates the term or         *)
+(* terminates, so it can still vacate the term after its lease has expired. *)
 LeadersStay ==
   [][\A a \in Actors : \A p \in Processes :
        Holds(p, a) /\ hosted'[p][a] = 0 /\ host[a] # None =>

@@ -1,15 +1,15 @@
 --------------------------- MODULE LeaseInvariant ---------------------------
 (***************************************************************************)
-(* Why the lease of a silent node has expired, whatever the number of      *)
-(* processes, their leases and the timeout: an invariant that each step of *)
-(* HeartbeatLease keeps.  `rollcall prove` shows it.                       *)
+(* An inductive invariant of HeartbeatLease.  It implies that a silent     *)
+(* node's lease has expired, for any number of processes, any lease        *)
+(* durations and any timeout.  `rollcall prove` proves it.                 *)
 (***************************************************************************)
 EXTENDS MCHeartbeatLease
 
-(* How many ticks a clock shows before such a time has elapsed. *)
+(* Converts a duration to ticks, rounding up. *)
 InTicks(time) == (time + Granularity - 1) \div Granularity
 
-(* The oldest that a live lease of t's can be, on t's wall clock. *)
+(* The maximum age of a valid lease of t, on t's wall clock. *)
 OldestLive(t) ==
   (InTicks(LeaseDuration[t]) - 1) * Granularity
 
@@ -30,10 +30,10 @@ Watches(d, t) == watch[d][t] # NoWatch
 
 Polls(d, t) == IsDoing(d, "poll") /\ step[d].target = t
 
-(* A heartbeat that committed while its lease would still be live. *)
+(* p's heartbeat in flight has committed, and the lease that it grants is still valid. *)
 Earned(p) == IsDoing(p, "heartbeat") /\ step[p].committed /\ Holds(p, step[p].began)
 
-(* The watch is no older than this time on t's clock, as far as clocks agree. *)
+(* d's watch of t is no older than `age` on t's clock, allowing for drift. *)
 WatchedNoLonger(d, t, age) ==
   Slow * InTicks(watch[d][t].since) <= Fast * InTicks(age) + lead[d][t]
 
@@ -46,24 +46,24 @@ AgesAreTicks ==
             step[p].began = Over(p) \/ (Holds(p, step[p].began) /\ ShowsWholeTicks(step[p].began))
   /\ \A d \in Watchers : \A t \in Processes \ {d} : Watches(d, t) => watch[d][t].since >= 0
 
-(* The core.  A watch begins after the heartbeat that it sees committed, which   *)
-(* is after the heartbeat began; a commit ends all watches of the one before.    *)
-(* The last line is for a lease that its process does not know of, as it lost    *)
-(* the reply.  It counts until the next tick.                                    *)
+(* The core invariant.  A watch starts after the observed heartbeat has     *)
+(* committed, and so after its lease started; each commit ends all watches  *)
+(* of the previous heartbeat.  The last conjunct covers a lease whose reply *)
+(* was lost, which counts until the next tick.                              *)
 LeaseIsOlderThanWatch ==
   \A d \in Watchers : \A t \in Processes \ {d} : Watches(d, t) =>
     /\ Live(t) => WatchedNoLonger(d, t, lease[t])
     /\ Earned(t) => WatchedNoLonger(d, t, step[t].began)
     /\ leased[t] => WatchedNoLonger(d, t, OldestLive(t))
 
-(* What d found silent, or is about to, it watched for the timeout. *)
+(* If d has found t silent, or is about to, it has watched t for the full timeout. *)
 SilentMeansTimeout ==
   \A d \in Watchers : \A t \in Processes \ {d} :
     /\ IsSilent(d, t) => watch[d][t].since >= Timeout(t)
     /\ Polls(d, t) /\ step[d].long /\ Watches(d, t) => watch[d][t].since >= Timeout(t)
     /\ Polls(d, t) /\ step[d].sees = "again" => Watches(d, t)
 
-(* ClusterMembership's variables allow all that processes do by themselves. *)
+(* The abstract variables `leased` and `silent` enable every step that a process can take. *)
 ProtocolKnows ==
   /\ \A p \in Processes : Live(p) \/ Earned(p) => leased[p]
   /\ \A d \in Watchers : IsDoing(d, "vote") => Live(d) \/ "pause" \in Faults
@@ -71,7 +71,7 @@ ProtocolKnows ==
        /\ IsSilent(d, t) /\ (Live(d) \/ IsDoing(d, "vote")) => t \in silent[d]
        /\ Polls(d, t) /\ step[d].sees = "again" /\ step[d].long /\ Live(d) => t \in silent[d]
 
-(* After an outage each watch begins again, with the watcher's lease. *)
+(* After an outage, each watch restarts when the watcher renews its lease. *)
 WatchBeginsAfterOutage ==
   \A d \in Watchers : \A t \in Processes \ {d} :
     store = "back" /\ Live(d) /\ Watches(d, t) => watch[d][t].since <= calm[d]

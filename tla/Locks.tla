@@ -19,14 +19,14 @@ CONSTANTS Threads, Nobody
 
 VARIABLES
   pc,         \* each thread: "idle", "waiting" or "holding"
-  queue,      \* the waiters, first come first
-  trying,     \* those that wait only for one decision of the store
-  asked,      \* those among them whose call began before the latest transaction
+  queue,      \* the waiting threads, in order of arrival
+  trying,     \* the waiters that called tryAcquire, and wait for only one transaction
+  asked,      \* the trying threads whose call began before the latest transaction
   holder,
   told,       \* whether the holder was notified that the lock is lost
   candidate,  \* whether the member campaigns
   claim,      \* "free", "held", or "ending"
-  fences,     \* the threads that were given a fence of the term that the store has
+  fences,     \* the threads that were given a fence for the current term
   stopped     \* whether the member is leaving, closed, or in a terminal state
 
 vars == <<pc, queue, trying, asked, holder, told, candidate, claim, fences, stopped>>
@@ -70,19 +70,19 @@ Request(t) ==
   /\ Enters(t)
   /\ UNCHANGED trying
 
-(* tryAcquire.  While a thread of this member holds the lock, it returns at once. *)
+(* Models tryAcquire, which returns at once if a thread of this member holds the lock. *)
 Try(t) ==
   /\ holder = Nobody
   /\ Enters(t)
   /\ trying' = trying \cup {t}
 
-(* A transaction begins, on a fresh version. *)
+(* A transaction for the trying threads begins, with a fresh read version. *)
 Ask ==
   /\ trying # {}
   /\ asked' = trying
   /\ UNCHANGED <<pc, queue, trying, holder, told, candidate, claim, fences, stopped>>
 
-(* That transaction found another member holding the lock, or next in line. *)
+(* The transaction of Ask found another member holding the lock, or next in line. *)
 Busy ==
   /\ asked # {}
   /\ Dismisses(asked)
@@ -102,14 +102,14 @@ Grant ==
   /\ fences' = fences \cup {holder'}
   /\ UNCHANGED <<told, claim, stopped>>
 
-(* A timeout, an interrupt or a cancellation. *)
+(* A waiter gives up after a timeout, an interrupt or a cancellation. *)
 Withdraw(t) ==
   /\ t \in Waiters
   /\ Dismisses({t})
   /\ UNCHANGED stopped
 
-(* The holder closes, or gives up before the grant has reached it; it does so before its *)
-(* call returns, so it may ask again at once.  The term ends even if other threads wait. *)
+(* The holder closes the lock, or gives up before it learns of the grant.  This happens before *)
+(* its call returns, so it may ask again at once.  The term ends even if other threads wait.   *)
 Close(t) ==
   /\ holder = t
   /\ pc' = [pc EXCEPT ![t] = "idle"]
@@ -133,7 +133,7 @@ Lose ==
   /\ told' = (holder # Nobody)
   /\ UNCHANGED <<pc, queue, trying, asked, holder, candidate, fences, stopped>>
 
-(* With a holder: after the drain timeout, or because another member took the election. *)
+(* The term ends.  If a thread still holds the lock, the drain timed out or another member won. *)
 Vacate ==
   /\ claim = "ending"
   /\ claim' = "free"
@@ -163,7 +163,7 @@ FairSpec ==
   /\ \A t \in Threads : WF_vars(Close(t))
 
 -----------------------------------------------------------------------------
-(* Also after the lock is lost: the next thread waits until the holder has closed it. *)
+(* Mutual exclusion.  Even after a loss, the next thread waits until the holder closes the lock. *)
 OneThreadHolds == Cardinality({t \in Threads : pc[t] = "holding"}) <= 1
 
 OnlyTheHoldersFencePasses == holder # Nobody => fences \subseteq {holder}
@@ -173,7 +173,7 @@ LossIsTold == holder # Nobody => (told <=> claim # "held")
 NoLockIsLeftBehind ==
   (\A t \in Threads : pc[t] = "idle") => queue = <<>> /\ holder = Nobody /\ ~candidate /\ claim # "held"
 
-(* No thread that came later is granted the lock before one that still waits. *)
+(* Threads that keep waiting are granted the lock in order of arrival. *)
 NoThreadOvertakes ==
   [][holder = Nobody /\ holder' # Nobody =>
        <<holder'>> \o queue' = SelectSeq(queue, LAMBDA t : t = holder' \/ t \notin trying)
@@ -181,7 +181,7 @@ NoThreadOvertakes ==
 
 NoTryWaitsForTheHolder == holder # Nobody => trying = {}
 
-(* A try is not turned away on what the store showed before the call. *)
+(* tryAcquire never fails because of a transaction that began before the call. *)
 NoTryGetsAStaleAnswer == [][Busy => trying \ asked \subseteq trying']_vars
 
 EveryWaiterIsServed == \A t \in Threads : pc[t] = "waiting" ~> pc[t] # "waiting"

@@ -1,8 +1,8 @@
 -------------------------- MODULE MCActorBystanders --------------------------
-(* As MCBystanders, with data of other actors. *)
+(* Extends MCBystanders to actors: an action must not change the data of other actors. *)
 EXTENDS MCActorMigration, MCBystanders
 
-(* One actor is forgotten before anything else happens, so every action meets a floor. *)
+(* One actor is forgotten first, so that every action runs with a non-zero `floor`. *)
 ForgottenFirst ==
   \/ floor = 1
   \/ /\ floor = 0

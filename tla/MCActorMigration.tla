@@ -8,9 +8,9 @@ ASSUME MaxEpoch \in Nat
 
 ActorBounds == Bounds /\ \A a \in Actors : epoch[a] <= MaxEpoch
 
-(* Sound only if all actors are alike.  That is not an ASSUME, which the proofs *)
-(* would take for granted.  Keep the union outermost: TLC ignores a symmetry   *)
-(* that has fewer permutations than its outermost operator has arguments.      *)
+(* Sound only if all actors are interchangeable.  That is not an ASSUME, because  *)
+(* the proofs would rely on it.  Keep the union outermost: TLC ignores a symmetry *)
+(* that has fewer permutations than its outermost operator has arguments.         *)
 ActorSymmetry ==
   Symmetry \cup
     IF Releasable \in {{}, Actors} /\ Forgettable \in {{}, Actors}

@@ -1,6 +1,6 @@
 ---------------------------- MODULE MCActorTwins ----------------------------
-(* Two processes started with the id of one node, as in MCTwins: the old one *)
-(* may still hold actors that its successor is placed or not placed with.    *)
+(* Two processes with the same node id, as in MCTwins.  The old process may  *)
+(* still hold actors, whether or not they are now placed with its successor. *)
 EXTENDS MCActorMigration, MCTwins
 
 =============================================================================

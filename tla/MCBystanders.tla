@@ -1,9 +1,9 @@
 ----------------------------- MODULE MCBystanders -----------------------------
 (***************************************************************************)
-(* A bound for models that take each action next to data of other nodes,   *)
-(* which the action must leave alone.  That takes a third node or a second *)
-(* actor, so these models leave out failovers, which other models have.    *)
-(* A step that crosses the bound, such as a resignation, is still checked. *)
+(* A bound for models that check that an action leaves the data of other   *)
+(* nodes unchanged.  This needs a third node or a second actor, so to stay *)
+(* small these models omit failovers, which other models cover.  A step    *)
+(* that crosses the bound, such as a resignation, is still checked.        *)
 (***************************************************************************)
 EXTENDS MCClusterMembership
 

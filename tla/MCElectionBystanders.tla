@@ -1,5 +1,5 @@
 ------------------------ MODULE MCElectionBystanders ------------------------
-(* As MCActorBystanders, for elections. *)
+(* Applies the bounds of MCActorBystanders to elections. *)
 EXTENDS MCElections, MCActorBystanders
 
 =============================================================================

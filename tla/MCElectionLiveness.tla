@@ -1,7 +1,7 @@
 -------------------------- MODULE MCElectionLiveness --------------------------
 (***************************************************************************)
-(* What Elections promises to do in the end, as MCActorLiveness does for   *)
-(* actors.  Each process is a candidate in each election.                  *)
+(* The liveness property of Elections, modelled as in MCActorLiveness.     *)
+(* Each process is a candidate in each election.                           *)
 (***************************************************************************)
 EXTENDS Elections, MCLiveness
 
@@ -15,7 +15,7 @@ ElectionLiveNext ==
   \/ /\ (Costly /\ ElectionsFollow) \/ ("deactivate" \in Besides /\ ElectionRequests)
      /\ Spend
 
-(* What candidates try again and again. *)
+(* The fair steps, which candidates keep retrying. *)
 ElectionProgress ==
   \/ (Service \/ LinksHeal) /\ ElectionsFollow
   \/ \E p \in Processes : \E a \in Actors :
@@ -24,7 +24,7 @@ ElectionProgress ==
 ElectionLiveSpec ==
   ElectionLiveInit /\ [][ElectionLiveNext]_allLiveVars /\ WF_allVars(ElectionProgress)
 
-(* If a candidate lives, somebody leads in the end. *)
+(* If enough processes survive, every election eventually has a leader. *)
 ElectionsAreLed == []<>(Enough => \A a \in Actors : \E p \in Processes : Runs(p, a))
 
 =============================================================================

@@ -1,5 +1,5 @@
 -------------------------- MODULE MCHeartbeatLease --------------------------
-(* Leases for TLC; nothing here changes what HeartbeatLease does.              *)
+(* Lease durations for TLC; nothing here changes what HeartbeatLease does. *)
 EXTENDS HeartbeatLease
 
 CONSTANTS n1, n2, WatchersLease, OthersLease

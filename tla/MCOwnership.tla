@@ -1,13 +1,13 @@
 ---------------------------- MODULE MCOwnership ----------------------------
 (***************************************************************************)
-(* The member alone, for the comparison with the Java machine: any event   *)
-(* may come at any time, and a transaction may have any result.  So these  *)
-(* states include all that the member has in OwnershipSystem, whose other  *)
-(* variables keep their initial values here.                               *)
+(* The member in isolation, for comparison with the Java state machine.    *)
+(* Any event may occur at any time, and a transaction may have any result, *)
+(* so this model includes every member state of OwnershipSystem.  The      *)
+(* other variables of that module keep their initial values.               *)
 (***************************************************************************)
 EXTENDS OwnershipProperties
 
-CONSTANT MaxEpoch   \* Of the results that the member is given.
+CONSTANT MaxEpoch   \* The highest epoch that a transaction returns.
 
 Events ==
   \/ Requests \/ Arrive \/ Yield

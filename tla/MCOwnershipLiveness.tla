@@ -1,18 +1,18 @@
 ------------------------ MODULE MCOwnershipLiveness ------------------------
 (***************************************************************************)
-(* What OwnershipSystem promises in the end, once requests and faults have *)
-(* stopped.  A bound on epochs could make a promise vacuous.  Instead, the *)
-(* steps that call for a new epoch stop after MaxEpoch; no step on which a *)
-(* promise rests is ever cut off.                                          *)
+(* The liveness properties of OwnershipSystem, which apply once requests   *)
+(* and faults have stopped.  A bound on epochs could make them vacuous.    *)
+(* Instead, the steps that cause new epochs are disabled after MaxEpoch;   *)
+(* steps that the properties depend on are never disabled.                 *)
 (***************************************************************************)
 EXTENDS OwnershipRefinement
 
-CONSTANT MaxEpoch   \* The last one in which anything may happen.
+CONSTANT MaxEpoch   \* The last epoch in which all steps are allowed.
 
-(* A watch reports an actor's arrival, or an election without a leader to its candidates. *)
+(* A watch notifies the member of an arriving actor, or a candidate of a vacant election. *)
 Invited == IF IsActor THEN arrival ELSE wish = "acquire" /\ host \in {"none", "due"}
 
-(* A transaction that acquires begins only under a lease. *)
+(* An acquiring transaction begins only under a valid lease. *)
 Transact == (lease \/ failed \/ claim = "releasing") /\ Commit
 
 Deliver ==
@@ -22,7 +22,7 @@ Deliver ==
 
 Heartbeat == Joined /\ ~failed /\ Renew
 
-(* Timers other than Retry need not fire, and nobody has to join or to hand over a batch. *)
+(* No fairness for timers other than Retry, for joining, or for handing over a batch. *)
 Fairness ==
   /\ WF_member(Acquire) /\ WF_member(Schedule) /\ WF_member(Cancel) /\ WF_member(Mark) /\ WF_member(Stop)
   /\ WF_member(Release) /\ WF_member(Grant) /\ WF_member(Refuse) /\ WF_member(Answer)
@@ -30,7 +30,7 @@ Fairness ==
   /\ WF_reply(Transact) /\ WF_member(Deliver)
   /\ WF_member(Heartbeat) /\ WF_member(MustEnd /\ End)
 
-(* What could call for new epochs forever. *)
+(* The steps that could cause new epochs forever. *)
 Upheaval == Requests \/ Yield \/ Throw \/ Lapse \/ Leave \/ Others \/ (~Invited /\ Arrive) \/ (~MustEnd /\ End)
 
 UpheavalsEnd == epoch > MaxEpoch => ~Upheaval
@@ -38,17 +38,17 @@ UpheavalsEnd == epoch > MaxEpoch => ~Upheaval
 LiveNext == Next /\ UpheavalsEnd
 LiveSpec == Init /\ [][LiveNext]_vars /\ Fairness
 
-(* For mutants, with UpheavalsEnd as a constraint: the steps of their counterexamples keep their names. *)
+(* Mutants use this with UpheavalsEnd as a constraint, so that counterexamples keep their action names. *)
 FairSpec == Spec /\ Fairness
 
-(* For an action that a small model leaves out. *)
+(* Overrides an action that a small model disables. *)
 Never == FALSE
 
 StoreFault == (result = "none" /\ Failed) \/ (Unknown /\ ~Deliver)
 
 Calms == <>[][~Upheaval /\ ~StoreFault]_vars
 
-(* The application works exactly for what is placed here, and that is as it asked. *)
+(* The work runs if and only if the name is placed here, and the placement matches the last request. *)
 Settled ==
   /\ claim \in {"free", "held"} /\ ending = "none"
   /\ work = (IF phase = "active" /\ host = "here" THEN "running" ELSE "idle")

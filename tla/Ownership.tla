@@ -1,17 +1,17 @@
 ----------------------------- MODULE Ownership -----------------------------
 (***************************************************************************)
-(* What one member does about one name, an actor or an election, between   *)
-(* the store and the application.  Two small state machines: `claim`       *)
-(* towards the store, with one transaction at a time, and `work` towards   *)
-(* the application, with one callback at a time.  Three rules connect      *)
-(* them: start only under a held claim and a valid lease (Schedule,        *)
-(* Begin); stop as soon as the claim is to end (Stop); release only after  *)
-(* the work has stopped, or after the drain timeout (Release,              *)
-(* DrainTimeout).                                                          *)
+(* How one member owns one name, which is an actor or an election.  Two    *)
+(* small state machines: `claim` faces the store, with one transaction at  *)
+(* a time, and `work` faces the application, with one callback at a time.  *)
+(* Three rules connect them: start only with a held claim and a valid      *)
+(* lease (Schedule, Begin); stop as soon as the claim is marked as ending  *)
+(* (Stop); release only after the work has stopped, or after the drain     *)
+(* timeout (Release, DrainTimeout).                                        *)
 (*                                                                         *)
-(* This module is the member alone.  Each action is the constant of the    *)
-(* same name in dev.rollcall.runtime.ownership.Transition.                 *)
-(* OwnershipSystem adds the store and the other members.                   *)
+(* This module has only the member.  Each action is the enum               *)
+(* constant of the same name in the package                                *)
+(* dev.rollcall.runtime.ownership.  OwnershipSystem adds the store         *)
+(* and the other members.                                                  *)
 (***************************************************************************)
 EXTENDS Naturals
 
@@ -22,20 +22,20 @@ CONSTANTS IsElection, HasFactory
 ASSUME IsElection \in BOOLEAN /\ HasFactory \in BOOLEAN /\ ~(IsElection /\ HasFactory)
 
 VARIABLES
-  (* Of the member, the same for all names. *)
+  (* The member's status, shared by all names. *)
   phase,    \* "out" without an incarnation, "active", "leaving", "closed".
   lease,    \* Whether the lease is valid.
-  (* Towards the store. *)
+  (* State that faces the store. *)
   claim,    \* "free", "acquiring", "held", "releasing".
   txn,      \* The transaction in flight.  "none" while acquiring or releasing: a retry is due.
-  doubt,    \* An earlier try of this acquisition or release may have been applied.
+  doubt,    \* Whether an earlier attempt to acquire or release may have been applied.
   held,     \* The epoch of the claim, or 0.
-  ending,   \* How the claim is to end, whatever is requested later.
-  (* Towards the application. *)
-  wish,     \* What the latest request asks for.
-  request,  \* Its future: "waiting", "sent" once a transaction serves it, then the answer.
+  ending,   \* How the claim will end; later requests cannot cancel this.
+  (* State that faces the application. *)
+  wish,     \* The intent of the latest request.
+  request,  \* The request's future: "waiting", "sent" once a transaction serves it, then the result.
   work,     \* "idle", "scheduled", "starting", "running", "stopping".
-  told      \* The epoch that the start callback was given, until the work is idle again.
+  told      \* The epoch passed to the start callback, until the work is idle again.
 
 situation == <<phase, lease>>
 claiming  == <<claim, txn, doubt, held, ending>>
@@ -48,22 +48,22 @@ IsOpen   == request \in {"waiting", "sent"}
 IsPaused == claim \in {"acquiring", "releasing"} /\ txn = "none"
 MayWork  == claim = "held" /\ ending = "none"
 
-(* What runs(), isLeader() and fence() show. *)
+(* The condition that runs(), isLeader() and fence() report. *)
 Runs == MayWork /\ lease
 
 (* An actor whose activation was confirmed starts, even if it has to stop right after. *)
 MayBegin == claim = "held" /\ lease /\ (IsActor \/ ending = "none")
 
-(* The answer for a request that the transaction in flight serves. *)
+(* Answers the request only if the transaction in flight serves it. *)
 IfSent(answer) == IF request = "sent" THEN answer ELSE request
 
-(* The claim has ended.  A candidacy outlasts it, and so does a request that still waits. *)
+(* Frees the claim, but keeps a candidacy or a request that is still waiting. *)
 Freed(answer) ==
   /\ claim' = "free" /\ txn' = "none" /\ doubt' = FALSE /\ held' = 0 /\ ending' = "none"
   /\ request' = answer
   /\ wish' = IF IsElection \/ answer = "waiting" THEN wish ELSE "none"
 
-(* The claim is to end in this way, unless it is ending already. *)
+(* Marks the claim to end as `how` says, unless it is already ending. *)
 Ends(how) == ending' = IF claim \in {"acquiring", "held"} /\ ending = "none" THEN how ELSE ending
 
 (* "acquire" takes the name if it can; "adopt" only finds out whether it is placed here. *)
@@ -83,7 +83,7 @@ Releasing ==
        /\ UNCHANGED <<doubt, held, ending, wish>>
 
 -----------------------------------------------------------------------------
-(* Requests of the application.  Those for an actor wait in a queue for their turn. *)
+(* Requests of the application.  Requests for one actor are queued, and served one at a time. *)
 
 Asks(what) ==
   /\ request = "none"
@@ -106,10 +106,10 @@ Resign ==
   /\ UNCHANGED <<situation, claim, txn, doubt, held, working>>
 
 -----------------------------------------------------------------------------
-(* Decisions of the member's other tasks. *)
+(* Events from the member's other tasks. *)
 
-(* The store showed an actor that was moved here, or an election without a leader.  An *)
-(* election for which the member is no candidate is taken only to be vacated.          *)
+(* The store showed an actor that was moved here, or an election without a leader. *)
+(* A member that is not a candidate acquires the election only to vacate it.       *)
 Arrive ==
   /\ claim = "free"
   /\ work = "idle"
@@ -121,7 +121,7 @@ Arrive ==
   /\ ending' = IF IsElection /\ wish # "acquire" THEN "vacate" ELSE "none"
   /\ UNCHANGED <<situation, doubt, held, asking, working>>
 
-(* Rebalancing moves an actor that was not activated here; a leader's job has thrown. *)
+(* Rebalancing moves an actor that was not activated here, or a leader's job has thrown. *)
 Yield ==
   /\ MayWork
   /\ IsElection \/ wish = "none"
@@ -152,7 +152,7 @@ Cancel ==
   /\ work' = "idle"
   /\ UNCHANGED <<situation, claiming, asking, told>>
 
-(* A deactivation overrides any other end. *)
+(* Marks the claim as ending.  A deactivation overrides any other kind of ending. *)
 Mark ==
   /\ claim \in {"held", "releasing"}
   /\ (wish = "release" /\ ending # "vacate") \/ (wish = "move" /\ ending = "none")
@@ -172,7 +172,7 @@ Release ==
   /\ Releasing
   /\ UNCHANGED <<situation, working>>
 
-(* A member without a lease leads nothing, so its resignation need not wait for the store. *)
+(* A member without a lease is not a leader, so its resignation need not wait for the store. *)
 Grant ==
   /\ IsOpen
   /\ IF IsElection THEN claim = "free" \/ (claim # "held" /\ ~lease) ELSE wish = "acquire" /\ Runs
@@ -188,7 +188,7 @@ Refuse ==
   /\ wish' = IF claim = "free" THEN "none" ELSE wish
   /\ UNCHANGED <<situation, claiming, working>>
 
-(* The future completes. *)
+(* The request's future completes. *)
 Answer ==
   /\ request \in {"granted", "refused", "unknown"}
   /\ request' = "none"
@@ -197,14 +197,14 @@ Answer ==
 -----------------------------------------------------------------------------
 (* Callbacks. *)
 
-(* An executor has got to the scheduled start. *)
+(* An executor invokes the scheduled start callback. *)
 Begin ==
   /\ work = "scheduled"
   /\ MayBegin
   /\ work' = "starting" /\ told' = held
   /\ UNCHANGED <<situation, claiming, asking>>
 
-(* A start cannot be cut short.  If the lease has expired meanwhile, a factory's work stops now. *)
+(* A start callback is not interrupted.  If the lease expired during it, a factory's work stops now. *)
 Return ==
   /\ work \in {"starting", "stopping"}
   /\ work' = IF work = "stopping" THEN "idle" ELSE IF HasFactory /\ ~lease THEN "stopping" ELSE "running"
@@ -239,25 +239,25 @@ Abandons(answer) ==
   /\ ending' = IF ending = "move" THEN "abandon" ELSE ending
   /\ UNCHANGED <<claim, held, wish>>
 
-(* An earlier try may have been applied.  An actor that it placed is still here while the lease is valid. *)
+(* An earlier attempt may have been applied.  An actor that it placed stays here while the lease is valid. *)
 MayBeApplied == doubt /\ (claim = "releasing" \/ (wish = "acquire" /\ ~lease))
 
-(* A refusal that no retry would change. *)
+(* The transaction was refused, and a retry would be refused too. *)
 Denied ==
   /\ txn # "none"
   /\ IF txn = "move" THEN Abandons(IfSent("refused")) /\ UNCHANGED doubt
      ELSE Freed(IfSent(IF MayBeApplied THEN "unknown" ELSE "refused"))
   /\ UNCHANGED <<situation, working>>
 
-(* A conflict or an outage: this try changed nothing.  Only a request, or doubt, makes *)
-(* the machine try to acquire again.                                                   *)
+(* The attempt had no effect, because of a conflict or an outage.  An            *)
+(* acquisition is retried only for an open request, or after an unknown outcome. *)
 Failed ==
   /\ txn # "none"
   /\ IF claim = "acquiring" /\ ~doubt /\ request # "sent" THEN Freed(request)
      ELSE txn' = "none" /\ UNCHANGED <<claim, doubt, held, ending, asking>>
   /\ UNCHANGED <<situation, working>>
 
-(* All transactions but a move can be repeated to find out. *)
+(* The commit outcome is unknown.  A retry resolves it, except for a move. *)
 Unknown ==
   /\ txn # "none"
   /\ doubt' = TRUE
@@ -273,7 +273,7 @@ Retry ==
   /\ IF claim = "acquiring" THEN Acquiring ELSE Releasing
   /\ UNCHANGED <<situation, working>>
 
-(* The request has waited for enough tries.  The machine continues if it has to. *)
+(* The request has used up its attempts.  The machine keeps retrying if the claim requires it. *)
 GiveUp ==
   /\ IsActor
   /\ IsOpen
@@ -320,7 +320,7 @@ Leave ==
 
 MayPlace == wish = "acquire" /\ (txn = "acquire" \/ doubt)
 
-(* The result of a transaction in flight will be dropped. *)
+(* Frees the claim, and ignores the result of any transaction in flight. *)
 Drops ==
   Freed(IF IsElection \/ ~IsOpen THEN request
         ELSE IF request = "sent" /\ (claim = "releasing" \/ MayPlace) THEN "unknown" ELSE "refused")
@@ -332,8 +332,8 @@ End ==
   /\ Drops
   /\ UNCHANGED <<lease, working>>
 
-(* An election is still vacated when its work has stopped, so that others need not wait *)
-(* for the lease.                                                                       *)
+(* A closed member still vacates an election once its work has stopped, so *)
+(* that other candidates need not wait for the lease to expire.            *)
 Close ==
   /\ phase # "closed"
   /\ phase' = "closed"

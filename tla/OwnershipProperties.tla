@@ -1,15 +1,15 @@
 ------------------------ MODULE OwnershipProperties ------------------------
 (***************************************************************************)
-(* What a member promises the application about each name, in every state  *)
-(* and every step, and the invariants that make this inductive.            *)
-(* MCOwnershipLiveness has what holds in the end.                          *)
+(* The safety properties that a member guarantees to the application for   *)
+(* each name, and the auxiliary invariants that make them inductive.  The  *)
+(* liveness properties are in MCOwnershipLiveness.                         *)
 (***************************************************************************)
 EXTENDS OwnershipSystem
 
-(* From the beginning of the start callback to the return of the stop callback. *)
+(* Unless `excused`, the name is placed here from the start callback until the stop callback returns. *)
 WorksOnlyWhilePlaced == Works /\ ~excused => Placed(told)
 
-(* What runs(), isLeader() and fence() show is true, with no exception. *)
+(* Whenever runs(), isLeader() or fence() report ownership, the name is placed here. *)
 RunsOnlyWhilePlaced == Runs => Placed(held)
 
 (* The member knows of each name that is placed here, or will read it from the store.  Actors of a *)
@@ -30,13 +30,13 @@ CallbacksAlternate ==
      /\ ~Works /\ Works' => Starts
      /\ Works /\ Works' => told' = told]_vars
 
-(* Only a factory's work starts again in its epoch, and StopsOnlyForCause says when. *)
+(* Only a factory's work restarts in the same epoch; StopsOnlyForCause limits when. *)
 EpochsRise == [][Starts => told' > started \/ (HasFactory /\ told' = started)]_vars
 
 (* Once the expiry is noticed, a factory's work is stopping or idle, unless its start has yet to return. *)
 StopsWithLease == HasFactory /\ work = "running" => lease
 
-(* While its claim lasts, a factory's work ends for no other reason than an expiry. *)
+(* While its claim lasts, a factory's work stops only because the lease has expired. *)
 StopsOnlyForCause ==
   [][HasFactory /\ MayWork' /\ work \in {"starting", "running"} /\ work' \in {"stopping", "idle"}
        => work' = "stopping" /\ ~lease']_vars
@@ -46,7 +46,7 @@ Decides(answer) == IsOpen /\ request' = answer
 (* An earlier request has given up on a vacate whose outcome was unknown. *)
 WasVacated == wish = "release" /\ doubt /\ (host = "none" \/ epoch > held)
 
-(* Without a lease the placement may be gone at any moment, so an answer says nothing about it. *)
+(* A future's result matches the store.  Without a lease, the placement may already be gone. *)
 FuturesTellTheTruth ==
   [][/\ Decides("granted") =>
           IF IsElection THEN ~MayWork' /\ (lease => host # "here")
@@ -55,12 +55,12 @@ FuturesTellTheTruth ==
      /\ Decides("refused") => IsActor /\ ~applied
      /\ IsOpen => request' # "none"]_vars
 
-(* Only the stop callback of work that has begun follows Close, and only what gives the name up. *)
+(* After Close, the member only stops work that has begun, and releases the name. *)
 NothingStartsAfterClose ==
   [][phase = "closed" => phase' = "closed" /\ ~Starts /\ ~MayWork' /\ (txn' = "acquire" => txn = "acquire")]_vars
 
 -----------------------------------------------------------------------------
-(* What the proof needs besides. *)
+(* Auxiliary invariants for the proof. *)
 
 TypeOK ==
   /\ phase \in {"out", "active", "leaving", "closed"}

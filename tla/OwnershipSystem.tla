@@ -1,14 +1,14 @@
 -------------------------- MODULE OwnershipSystem --------------------------
 (***************************************************************************)
-(* Ownership with all that surrounds it: the name's placement in the       *)
-(* store, the member's transactions, and the other members.  A transaction *)
-(* commits in one step, and its result is delivered in a later one or is   *)
-(* lost.  OwnershipRefinement shows that these transactions are steps of   *)
+(* Ownership with its environment: the name's placement in the store, the  *)
+(* member's transactions, and the other members.  A transaction commits in *)
+(* one step, and its result is delivered in a later one or is lost.        *)
+(* OwnershipRefinement shows that these transactions are steps of          *)
 (* ActorMigration and Elections.                                           *)
 (*                                                                         *)
-(* Assumed of the code around the machine: it takes Lapse no later than    *)
-(* the lease expires, and it reports a refusal for want of a lease as      *)
-(* Failed, not as Denied.                                                  *)
+(* Assumptions about the code that drives the machine: it takes Lapse no   *)
+(* later than the lease expires, and it reports a refusal caused by a      *)
+(* missing lease as Failed, not as Denied.                                 *)
 (*                                                                         *)
 (* Left out: a transaction that commits after End or Close has dropped it. *)
 (* The member cannot distinguish that from a commit just before.           *)
@@ -18,17 +18,17 @@ EXTENDS Ownership
 VARIABLES
   (* In the store. *)
   host,     \* "none", "here" (this incarnation), "other", or "due": its host is gone or gave it up.
-  epoch,    \* Of the latest placement.
-  arrival,  \* Another member has placed it here, and this one has not adopted it yet.
+  epoch,    \* The epoch of the latest placement.
+  arrival,  \* Another member has placed the name here, and this one has not adopted it yet.
   failed,   \* The node was failed, and the member has not noticed.
-  (* On its way to the member. *)
-  result,   \* Of the transaction in flight: "none" before its commit, "acquired", "released", "denied".
+  (* The reply in transit to the member. *)
+  result,   \* The transaction's result: "none" before its commit, "acquired", "released", "denied".
   read,     \* The epoch of the result "acquired", or 0.
-  (* History, which only properties read. *)
+  (* History variables, which only the properties read. *)
   excused,  \* Since the work began, the lease has expired or the drain has timed out or was cut short.
   started,  \* The epoch of the latest start callback.
   applied,  \* A transaction has done what the open request asks for.
-  asked     \* What the latest request asked for, unless it was overruled.
+  asked     \* The intent of the latest request, unless it was overruled.
 
 store   == <<host, epoch, arrival, failed>>
 reply   == <<result, read>>
@@ -39,14 +39,14 @@ Works     == work \in {"starting", "running", "stopping"}
 Placed(e) == host = "here" /\ epoch = e
 Joined    == phase \in {"active", "leaving"}
 
-(* The name has come back while the member still gives it up, so a request may meet either placement. *)
+(* The name was placed here again during its release, so a request may apply to either placement. *)
 IsBack == arrival /\ (claim = "releasing" \/ work # "idle")
 
 Fulfills ==
   /\ request = "sent" /\ result' # result /\ host' # host
   /\ txn = (CASE wish = "release" -> "vacate" [] wish = "move" -> "move" [] OTHER -> "acquire")
 
-(* The history after a step. *)
+(* Updates the history variables. *)
 Records(excuse, latest) ==
   /\ excused' = (excuse /\ Works')
   /\ started' = IF work' = "starting" THEN told' ELSE started
@@ -62,7 +62,7 @@ Places(where) == host' = where /\ epoch' = epoch + 1 /\ arrival' = FALSE
 
 MayAcquire == host = "here" \/ (txn = "acquire" /\ (host = "none" \/ (IsElection /\ host = "due")))
 
-(* It needs no lease: a process may pause between checking the lease and the commit. *)
+(* The commit needs no lease: a process may pause between the lease check and the commit. *)
 CommitAcquire ==
   /\ txn \in {"acquire", "adopt"}
   /\ ~failed
@@ -70,7 +70,7 @@ CommitAcquire ==
   /\ IF host = "here" THEN arrival' = FALSE /\ UNCHANGED <<host, epoch>> ELSE Places("here")
   /\ Commits("acquired", epoch')
 
-(* Where a vacate or an abandon leaves the name.  If it is there already, an earlier try was applied. *)
+(* The host after a vacate or an abandon.  If it is already set, an earlier attempt was applied. *)
 Destination == IF txn = "vacate" THEN "none" ELSE "due"
 MayRelease  == epoch = held /\ host \in {"here", Destination}
 
@@ -97,7 +97,7 @@ CommitNothing ==
 
 Commit == CommitAcquire \/ CommitRelease \/ CommitMove \/ CommitNothing
 
-(* A batch of a member that leaves. *)
+(* A leaving member hands the actor over as part of a batch. *)
 HandOver ==
   /\ IsActor
   /\ phase = "leaving"
@@ -109,7 +109,7 @@ HandOver ==
 -----------------------------------------------------------------------------
 (* The other members. *)
 
-(* An election passes with its leader's lease. *)
+(* An election can fail over as soon as its leader's lease has expired. *)
 PlaceElsewhere ==
   /\ host # "here" \/ (IsElection /\ ~lease)
   /\ Places("other")
@@ -126,7 +126,7 @@ AbandonElsewhere == host = "other" /\ host' = "due" /\ UNCHANGED <<member, epoch
 
 Others == PlaceElsewhere \/ PlaceHere \/ VacateElsewhere \/ AbandonElsewhere
 
-(* The incarnation's record is no longer Active. *)
+(* The host after this incarnation's record has left Active. *)
 HostAfterEnd == IF host = "here" THEN "due" ELSE host
 
 FailNode ==
@@ -145,14 +145,14 @@ MustEnd == failed \/ (phase = "leaving" /\ claim = "free")
 Requests  == Activate \/ Deactivate \/ Move \/ Campaign \/ Resign
 Automatic == Acquire \/ Schedule \/ Cancel \/ Mark \/ Stop \/ Release \/ Grant \/ Refuse \/ Answer
 
-(* The member has taken a step.  Once it waits for no transaction, the result is gone. *)
+(* Completes a step of the member.  The reply is discarded once no transaction is in flight. *)
 Follows(excuse, latest) ==
   /\ UNCHANGED store
   /\ result' = (IF txn' = "none" THEN "none" ELSE result)
   /\ read' = (IF txn' = "none" THEN 0 ELSE read)
   /\ Records(excuse, latest)
 
-(* A request for an actor is served once; a candidacy lasts. *)
+(* A request for an actor is served only once, whereas a candidacy persists. *)
 Overruled == IF IsActor THEN "none" ELSE asked
 
 Init ==

@@ -1,13 +1,13 @@
 ---------------------------- MODULE TraceElections ----------------------------
 (***************************************************************************)
-(* What a journal can be, with elections.  They have one action that       *)
-(* actors do not have; the others are the same, and so are all steps       *)
-(* without an event.                                                       *)
+(* The specification for validating journals with elections.  It adds one  *)
+(* action, TakeDueActor.  The other actions, and all steps that leave no   *)
+(* event, are the same as for actors.                                      *)
 (*                                                                         *)
-(* The one actor of TraceActorMigration may be an election: before each    *)
-(* event about it, its variables are set, `floor` too.  So nothing depends *)
-(* on how ElectionsFollow differs from ActorsFollow: in both, a process    *)
-(* holds the term in which the store names it.                             *)
+(* The single actor of TraceActorMigration may represent an election: its  *)
+(* variables, including `floor`, are set before each event about it.  The  *)
+(* difference between ElectionsFollow and ActorsFollow is thus irrelevant: *)
+(* in both, a process holds the term that the store records for it.        *)
 (***************************************************************************)
 EXTENDS TraceActorMigration, Elections
 

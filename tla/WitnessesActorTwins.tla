@@ -1,5 +1,5 @@
 ------------------------- MODULE WitnessesActorTwins -------------------------
-(* Situations (as in Witnesses) of actors and two processes of one node's id. *)
+(* Witnesses for actors, with two processes that have the same node id. *)
 EXTENDS MCActorTwins
 
 \* The first process is cut off; the second takes its place and, as primary, gives
@@ -8,21 +8,21 @@ SuccessorTakesItsActors ==
   \E a \in Actors :
     First \in cut /\ hosted[First][a] = 1 /\ Runs(Second, a) /\ hosted[Second][a] = 2
 
-\* The first process wakes from a pause and would vacate the actor, which is due since.
+\* A superseded process wakes from a pause, and may not vacate its actor, which is now due.
 WokenHostMayNotVacate ==
   \E a \in Actors :
     /\ running[First] /\ ~Owns(First) /\ Owns(Second)
     /\ Connected(First) /\ a \in due /\ Holds(First, a)
     /\ State(First) = "Active"
 
-\* The first process was primary, and wakes from a pause in which its successor became
-\* that: the store names its node, but not its term.
+\* A primary wakes from a pause during which its successor became primary.
+\* It may not move actors: the store names its node, but not its term.
 WokenPrimaryMayNotMove ==
   /\ running[First] /\ ~Owns(First) /\ Connected(First)
   /\ primary = NodeOf(First) /\ primaryTerm[First] = 1 /\ term = 2
   /\ due # {}
 
-\* The first process is back, finds itself superseded, and joins nothing and runs nothing.
+\* A superseded process reconnects and drops its actor, which its successor now runs.
 SupersededHostForgetsItsActors ==
   \E a \in Actors : hosted[First][a] = 1 /\ hosted'[First][a] = 0 /\ Runs(Second, a)
 

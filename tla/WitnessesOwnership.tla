@@ -1,8 +1,8 @@
 ------------------------- MODULE WitnessesOwnership -------------------------
-(* Situations (as in Witnesses) of one name at one member.  Together their traces take every action of Ownership. *)
+(* Witnesses for one name at one member.  Together, their traces take every action of Ownership. *)
 EXTENDS OwnershipProperties
 
-(* What a model may rule out, so that the shortest trace is the story wanted. *)
+(* A constraint that makes the shortest trace match the intended story. *)
 Calm == ~(Throw \/ DrainTimeout \/ Yield \/ Close \/ End \/ Others \/ doubt' \/ failed')
 
 -----------------------------------------------------------------------------
