@@ -78,7 +78,6 @@ final class AdapterMembers {
     return found;
   }
 
-  /** Returns the methods and fields with an annotation. */
   <A extends Annotation> Map<Member, A> members(Class<A> annotation) {
     Map<Member, A> found = new LinkedHashMap<>(methods(annotation));
     found.putAll(fields(annotation));

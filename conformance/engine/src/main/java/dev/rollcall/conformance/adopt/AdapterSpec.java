@@ -63,7 +63,6 @@ record AdapterSpec(
         .anyMatch(element -> element.isAnnotationPresent(SpecState.class));
   }
 
-  /** Returns the variables that an adapter declares as {@link Unobserved}. */
   static Set<String> unobserved(Class<?> spec) {
     return AdapterMembers.hierarchy(spec).stream().map(type -> type.getAnnotation(Unobserved.class))
         .filter(Objects::nonNull)

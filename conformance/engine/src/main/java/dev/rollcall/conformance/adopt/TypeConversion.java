@@ -260,7 +260,6 @@ final class TypeConversion {
     return kind.isAssignableFrom(raw) && raw.getName().startsWith("java.util.");
   }
 
-  /** Returns the components of a record by name, in order. */
   private static Map<String, RecordComponent> components(Class<?> record) {
     Map<String, RecordComponent> components = new LinkedHashMap<>();
     Pattern self = Pattern.compile(Pattern.quote(record.getName()) + "(?![\\w$])");
