@@ -12,8 +12,7 @@ import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
- * A process starts to run an actor that has no host, or that is already placed at this process. Repeatable: a second
- * activation has the same result.
+ * A process starts to run an actor that has no host or is already placed on this process. Idempotent.
  *
  * <p>TLA+: {@code ActivateActor}.
  */
@@ -27,7 +26,7 @@ public final class ActivateActor extends ActorAction {
             a -> a.placement().isVacant() || a.placement().isAt(a.host())));
   }
 
-  /** Tries the action once. The process may run the actor only when it is known to be performed. */
+  /** Attempts the activation once. The process may run the actor only after {@link ActorOutcome.Performed}. */
   public ActorOutcome perform(NodeContext context, ProcessState process, ActorId actor) {
     return attempt(context, process, Map.of(actor, context.self()), 0);
   }

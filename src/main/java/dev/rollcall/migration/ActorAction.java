@@ -11,22 +11,22 @@ import dev.rollcall.store.ReadSet;
 import java.util.List;
 import java.util.Map;
 
-/** An action on actors. */
+/** Base class of the actions that change the placements of actors or elections. */
 public abstract class ActorAction extends GuardedAction<ActorAttempt> {
   @SafeVarargs
-  @SuppressWarnings("varargs") // The list only reads them.
+  @SuppressWarnings("varargs") // List.of only reads the array.
   ActorAction(String name, Guard<? super ActorAttempt>... guards) {
     super(name, List.of(guards));
   }
 
-  /** Tries the action in one transaction, with the parameters of {@link ActorAttempt}. */
+  /** Attempts the action in its own transaction. {@link ActorAttempt} describes the parameters. */
   final ActorOutcome attempt(
       NodeContext context, ProcessState process, Map<ActorId, NodeId> targets, long epoch) {
     StepGroup alone = new StepGroup(context, process, List.of(new StepGroup.Step(this, targets, epoch)));
     return alone.outcomes(alone.commit()).get(0);
   }
 
-  /** Declares the node's own record, the placements of the actors, and the floor under their epochs. */
+  /** Declares reads of the node's own record, the actors' placements and the epoch floor. */
   @Override
   public void declareReads(ActorAttempt attempt, ReadSet reads) {
     super.declareReads(attempt, reads);

@@ -9,11 +9,11 @@ public record ActorActions(List<ActorAction> all) {
       new ActivateActor(), new PlaceActor(), new DeactivateActor(), new ReleaseActor(), new HandOverActors(),
       new MigrateActors(), new ForgetActors()));
 
-  /** The actions on elections: the leader is whoever takes them, and no primary moves them. */
+  /** The actions on elections. Candidates take leadership themselves, so the primary never migrates an election. */
   public static final ActorActions OF_ELECTIONS = new ActorActions(List.of(
       new ActivateActor(), new TakeDueActor(), new DeactivateActor(), new ForgetActors()));
 
-  /** Returns these actions with this one in place of the one with the same name. */
+  /** Returns a copy in which {@code replacement} replaces the action of the same name. */
   public ActorActions with(ActorAction replacement) {
     return new ActorActions(GuardedAction.replace(all, replacement));
   }

@@ -20,17 +20,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One try of one action on actors: the data that its guards may read and its effect may change. Not thread-safe; lives
- * as long as its transaction.
- */
+/** An {@link Attempt} of an actor action, which also has access to placements. Not thread-safe. */
 public final class ActorAttempt extends Attempt {
   private final SortedMap<ActorId, NodeId> targets;
   private final long epoch;
   private @Nullable WritablePlacements placements;
 
   /**
-   * @param targets the actors of the action, each with the node that shall host it
+   * @param targets maps each actor of the action to its target node
    * @param epoch the epoch in which the acting process runs, or ran, its one actor; 0 if it does not matter
    * @throws IllegalArgumentException if there are no actors, or more than one transaction can take
    */
@@ -44,7 +41,7 @@ public final class ActorAttempt extends Attempt {
     this.epoch = epoch;
   }
 
-  /** Uses this registry and these placements for all reads and writes. */
+  /** Binds this attempt to a transaction's registry and placements, which then serve all reads and writes. */
   void read(WritableRegistry registry, WritablePlacements ofStep) {
     read(registry);
     placements = ofStep;
@@ -68,7 +65,7 @@ public final class ActorAttempt extends Attempt {
     return targets.keySet();
   }
 
-  /** Returns the actor of an action that is about one actor. */
+  /** Returns the actor of a single-actor action. */
   public ActorId actor() {
     return targets.firstKey();
   }
@@ -85,7 +82,7 @@ public final class ActorAttempt extends Attempt {
     return targets;
   }
 
-  /** Declares the records of the targets, and the loads that {@link Limits} checks. */
+  /** Declares reads of the target nodes' records and of the load counters that {@link Limits} checks. */
   void declareTargets(ReadSet reads) {
     for (NodeId node : targets.values()) {
       reads.key(context().keys().node(node));
@@ -97,13 +94,13 @@ public final class ActorAttempt extends Attempt {
     return targets.values().stream().allMatch(node -> registry().state(node) == NodeState.ACTIVE);
   }
 
-  /** Places each actor at its target, which finds it among its {@link Arrivals}. */
+  /** Places each actor on its target node, which is notified through {@link Arrivals}. */
   void move() {
     targets.forEach((actor, node) -> placements().move(actor,
         new ActorHost(node, registry().existingRecord(node).incarnation())));
   }
 
-  /** Returns the acting process. */
+  /** Returns the process that performs the action. */
   public ActorHost host() {
     return new ActorHost(self(), process().incarnation());
   }

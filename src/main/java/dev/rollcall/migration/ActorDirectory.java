@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Finds actors, for any process that can reach the store. Each answer is a transaction that causes no conflicts. An
- * answer may be out of date as soon as it is returned. As thread-safe as its store.
+ * Looks up actor placements for any process that can reach the store. Each lookup is a conflict-free transaction, and
+ * its result may be stale as soon as it is returned. As thread-safe as its store.
  */
 public final class ActorDirectory {
   private final Store store;
@@ -38,24 +38,21 @@ public final class ActorDirectory {
     this.timeout = timeout;
   }
 
-  /**
-   * Returns the process where the actor is placed; empty if it has no host. That process may be gone, and the actor may
-   * have to move.
-   */
+  /** Returns the actor's placement, or empty if it has no host. The host may have failed or left. */
   public Optional<Placement> locate(ActorId actor) {
     return read(placements -> placements.placement(actor).placement());
   }
 
   /**
-   * Returns the placements of those of these actors that have one.
+   * Returns the placements of the given actors, omitting actors without a host.
    *
-   * @param damage called for each placement that is left out because it cannot be read
+   * @param damage called for each damaged placement, which is skipped
    */
   public Map<ActorId, Placement> locate(Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
     return read(placements -> locate(placements, actors, damage));
   }
 
-  /** As {@link #locate(Collection, Consumer)}, without actors that were released, or moved and not yet activated. */
+  /** Like {@link #locate(Collection, Consumer)}, but omits released actors and those that await activation. */
   public Map<ActorId, Placement> activated(Collection<ActorId> actors, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
       Placements placements = new Placements(transaction.snapshot(), keys);
@@ -98,9 +95,9 @@ public final class ActorDirectory {
   }
 
   /**
-   * Returns all nodes to which a running actor may be moved for balance.
+   * Returns the loads of all nodes that are eligible as rebalancing targets.
    *
-   * @param damage called for each key that is left out because it cannot be read
+   * @param damage called for each damaged key, which is skipped
    */
   public SortedMap<NodeId, NodeLoad> loads(Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
@@ -113,9 +110,9 @@ public final class ActorDirectory {
   }
 
   /**
-   * Returns those of these nodes to which a running actor may be moved for balance.
+   * Returns the loads of the given nodes, omitting those that are not eligible as rebalancing targets.
    *
-   * @param damage called for each key that is left out because it cannot be read
+   * @param damage called for each damaged key, which is skipped
    */
   public SortedMap<NodeId, NodeLoad> loads(Collection<NodeId> nodes, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {

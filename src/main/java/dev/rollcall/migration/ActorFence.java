@@ -10,9 +10,9 @@ import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.store.ReadView;
 
 /**
- * The fence of an actor in one epoch. Immutable.
+ * Rejects an actor's writes once its epoch has ended. Immutable.
  *
- * <p>TLA+: {@code FencePassesOne}, here for the writes of applications.
+ * <p>TLA+: {@code FencePassesOne}, applied to application writes.
  */
 public record ActorFence(Keys keys, ActorId actor, ActorHost host, long epoch) implements Fence {
 

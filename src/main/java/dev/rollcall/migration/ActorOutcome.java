@@ -25,7 +25,7 @@ public sealed interface ActorOutcome {
       return record(actor).epoch();
     }
 
-    /** Returns where the actor is placed now; it has a host. */
+    /** Returns the actor's new placement. Throws if the actor has no host. */
     public Placement placement(ActorId actor) {
       return record(actor).placement().orElseThrow();
     }
@@ -39,8 +39,8 @@ public sealed interface ActorOutcome {
   record Refused(Refusal reason) implements ActorOutcome {}
 
   /**
-   * The store does not know whether the transaction took effect. After an action that places actors at other processes,
-   * read the placements to find out. All other actions are repeatable: try the same action again.
+   * The transaction may or may not have committed. If the action places actors on other processes, read the placements
+   * to find out. All other actions are idempotent and can be retried.
    *
    * @param ifApplied the placements of its actors, if the action took effect
    */

@@ -16,9 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a process which actors were moved to it, soon after the move and without constant polling. It watches one key
- * of the node, for any number of actors. A watch may be lost, so the process should also poll from time to time. Not
- * thread-safe; its results are.
+ * Notifies a process of actors that were moved to it, by watching one key per node. A watch may be lost, so the process
+ * should also poll periodically. Not thread-safe; its results are.
  *
  * <p>TLA+: none. Safety does not depend on watches; {@code ActivateActor} may happen at any time.
  */
@@ -44,7 +43,7 @@ public final class Arrivals implements AutoCloseable {
     this(context, Damage::raise);
   }
 
-  /** @param damage called for keys among the arrivals that name no actor */
+  /** @param damage called for each malformed arrival key */
   public Arrivals(NodeContext context, Consumer<DamagedValueException> damage) {
     this.context = context;
     this.damage = damage;
@@ -56,9 +55,9 @@ public final class Arrivals implements AutoCloseable {
    *
    * @param incarnation the incarnation of the process that polls
    * @param after return only actors after this one; null for all
-   * @param limit the most actors to read, at least 1
+   * @param limit the maximum number of actors to read, at least 1
    * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached; nothing is watched then
-   * @throws DamagedValueException if a value cannot be read, and there is no receiver for damage
+   * @throws DamagedValueException if a value cannot be read, and no damage handler was given
    */
   public Seen poll(long incarnation, @Nullable ActorId after, int limit) {
     if (limit < 1) {
@@ -81,7 +80,7 @@ public final class Arrivals implements AutoCloseable {
   }
 
   /**
-   * Checks an arrival that could not be activated: it must be placed at this process. Thread-safe.
+   * Checks that an arrival which could not be activated is consistent with the actor's placement. Thread-safe.
    *
    * @throws DamagedValueException if the actor is not placed here, or if its placement cannot be read
    */
@@ -97,7 +96,7 @@ public final class Arrivals implements AutoCloseable {
     }
   }
 
-  /** Stops watching, until the next poll. */
+  /** Cancels the watch. The next poll sets a new one. */
   @Override
   public void close() {
     watch.cancel(true);

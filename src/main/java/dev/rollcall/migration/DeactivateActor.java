@@ -12,9 +12,9 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * A process that has stopped an actor removes its host. The process must stop the actor before the transaction begins,
- * because another process may run the actor as soon as the transaction commits. Repeatable: the action is done if the
- * actor was vacated in the epoch in which this process ran it, even if the actor was forgotten since.
+ * A process clears the host of an actor that it has stopped. It must stop the actor first, because another process may
+ * run the actor as soon as the transaction commits. Idempotent: the action succeeds if the placement was already
+ * vacated in the same epoch, even if it has since been deleted.
  *
  * <p>TLA+: {@code DeactivateActor}.
  */
@@ -25,7 +25,7 @@ public final class DeactivateActor extends ActorAction {
     this(Duration.ZERO);
   }
 
-  /** @param step the time of a vacancy is rounded up to a multiple of this, so that those of a busy name share a key */
+  /** @param step vacancy times are rounded up to a multiple of this, so that a busy lock or election reuses one key */
   public DeactivateActor(Duration step) {
     super("DeactivateActor",
         Guards.HAS_INCARNATION,
@@ -35,7 +35,7 @@ public final class DeactivateActor extends ActorAction {
   }
 
   /**
-   * Tries the action once. It is refused after the NodeLeave of the process, but needs no lease.
+   * Attempts the deactivation once. It needs no lease, but is refused after the process's NodeLeave.
    *
    * @param epoch the epoch in which the process ran the actor; 0 if it did not run it, which is refused
    */
@@ -51,7 +51,7 @@ public final class DeactivateActor extends ActorAction {
     }
   }
 
-  /** TLA+: {@code Holds}. NodeLeave ends every claim: what is still placed here then is due, and must not be lost. */
+  /** A Leaving node no longer holds its actors: they must stay placed to be migrated. TLA+: {@code Holds}. */
   private static boolean isOrWasPlacedHere(ActorAttempt attempt) {
     PlacementRecord placement = attempt.placement();
     boolean isHeld = placement.isAt(attempt.host()) && attempt.registry().state(attempt.self()) != NodeState.LEAVING;

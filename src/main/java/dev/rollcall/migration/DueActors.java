@@ -30,15 +30,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch of due actors, which have to move, and the data for choosing their new nodes. One transaction reads all of it
- * and causes no conflicts. Damaged entries are left out. Immutable.
+ * A batch of actors that are due for migration, and the data for choosing their new nodes. Read in one conflict-free
+ * transaction that skips damaged entries. Immutable.
  *
  * @param candidates the actors by host, then by id; actors that could not be started come last
  * @param damaged other actors of the batch, which cannot be moved until their keys are repaired
  * @param isLast whether this is the last batch in that order
  * @param count how many actors are due in total
- * @param loads the nodes that take actors, as far as it is known how many they have; empty if no actor is due
- * @param emptied processes that are gone and have no actors left
+ * @param loads the eligible hosts whose load is known; empty if no actor is due
+ * @param emptied departed processes that have no actors left
  */
 public record DueActors(
     List<MigrationCandidate> candidates, List<MigrationCandidate> damaged, boolean isLast, long count,
@@ -50,7 +50,7 @@ public record DueActors(
   static final Comparator<MigrationCandidate> ORDER =
       Comparator.comparing(MigrationCandidate::from, HOSTS).thenComparing(MigrationCandidate::actor);
 
-  /** If no actor is placed anywhere, no node record matters. */
+  /** The result if no actor is placed anywhere, in which case node records need not be read. */
   private static final DueActors NOTHING = new DueActors(List.of(), List.of(), true, 0, new TreeMap<>(), List.of());
 
   public DueActors {
@@ -60,13 +60,13 @@ public record DueActors(
     emptied = List.copyOf(emptied);
   }
 
-  /** Declares the loads of all hosts, and what decides which of them take actors. */
+  /** Declares reads of the load, record and availability of every host. */
   public static void declareLoads(Keys keys, ReadSet reads) {
     reads.range(keys.actors().hosts());
     Takers.declareReads(keys, reads);
   }
 
-  /** Returns the nodes that take actors that run nowhere, with the actors of the process that owns the record. */
+  /** Returns the load of each eligible host, counting only the actors of its current incarnation. */
   static SortedMap<NodeId, NodeLoad> loads(Registry registry, SortedMap<ActorHost, Long> perHost) {
     Takers takers = Takers.of(registry);
     return loads(registry, perHost, takers, takers.all());
@@ -87,7 +87,7 @@ public record DueActors(
 
   /**
    * @param after read only actors after this one; null for all
-   * @param batch the most actors to read
+   * @param batch the maximum number of actors to read
    * @param known the actors whose placements were damaged before
    * @param expectsActors as for {@link MigrationQueue#read(boolean)}
    */
@@ -100,7 +100,6 @@ public record DueActors(
     }
   }
 
-  /** As the other method, in a transaction that has other work, too. */
   private static DueActors read(ReadView reads, @Nullable MigrationCandidate after, int batch, Damaged known) {
     Keys keys = known.context.keys();
     Registry registry = new Registry(reads, keys, known.damage);
@@ -118,7 +117,7 @@ public record DueActors(
     });
     gone.values().removeIf(count -> count == 0);
     reads.prefetch(wanted -> declareCandidates(placements, gone, after, batch + 1, wanted));
-    // One more than the batch, to find out whether there are more.
+    // Read one extra actor to find out whether this is the last batch.
     List<MigrationCandidate> found = candidates(placements, gone, after, batch + 1, emptied);
     List<MigrationCandidate> read = found.subList(0, Math.min(batch, found.size()));
     known.check(read, placements);
@@ -131,7 +130,7 @@ public record DueActors(
         read.isEmpty() ? new TreeMap<>() : loads(registry, perHost), emptied);
   }
 
-  /** Returns the loads of the processes that are gone. */
+  /** Returns the actor counts of the processes that are no longer Active. */
   static SortedMap<ActorHost, Long> gone(Registry registry, SortedMap<ActorHost, Long> perHost) {
     SortedMap<ActorHost, Long> gone = new TreeMap<>(HOSTS);
     if (!perHost.isEmpty()) {
@@ -142,7 +141,7 @@ public record DueActors(
     return gone;
   }
 
-  /** Returns the moves that are possible, of those that a strategy has chosen: only nodes with a load take actors. */
+  /** Filters a strategy's choices to the moves whose target is an eligible host, that is, a key of {@code loads}. */
   public static SortedMap<ActorId, NodeId> moves(
       List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads, Map<ActorId, NodeId> chosen) {
     SortedMap<ActorId, NodeId> moves = new TreeMap<>();
@@ -160,7 +159,7 @@ public record DueActors(
     return candidates.size() + damaged.size();
   }
 
-  /** Returns whether there is nothing to do, now or later. */
+  /** Returns whether there are no actors to migrate and no counters to remove. */
   public boolean isNone() {
     return read() == 0 && emptied.isEmpty();
   }
@@ -170,7 +169,7 @@ public record DueActors(
         .max(ORDER).orElseThrow();
   }
 
-  /** Declares what {@link #candidates} reads if the counters are right. */
+  /** Declares the ranges that {@link #candidates} will read, assuming that the load counters are accurate. */
   private static void declareCandidates(Placements placements, SortedMap<ActorHost, Long> gone,
       @Nullable MigrationCandidate after, int batch, ReadSet reads) {
     long found = 0;
@@ -222,7 +221,7 @@ public record DueActors(
       return Optional.ofNullable(problems.get(candidate));
     }
 
-    /** Reads the placements again of those candidates that were damaged last time. */
+    /** Rechecks the placements of the candidates that were previously found damaged. */
     void check(Collection<MigrationCandidate> candidates, Placements placements) {
       if (!problems.isEmpty()) {
         candidates.stream().filter(problems::containsKey).forEach(candidate -> examine(candidate, placements));

@@ -13,10 +13,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Removes the placements of actors without a host: all of them, or none. An actor that is activated again later gets an
- * epoch above all its earlier ones, because the floor under all epochs rises. {@link VacantActors} decides when actors
- * have been vacant for long enough; the protocol is safe at any time. Repeatable: an actor that is already forgotten
- * counts as done.
+ * Atomically deletes the placements of actors without a host. The epoch floor is raised, so an actor that is activated
+ * again gets an epoch above all its earlier ones. {@link VacantActors} decides when to do this; the protocol is safe at
+ * any time. Idempotent.
  *
  * <p>TLA+: {@code ForgetActors}.
  */

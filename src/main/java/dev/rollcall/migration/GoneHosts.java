@@ -13,19 +13,18 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Removes the counters of processes that are gone and have no actors, so that the store does not keep one for each
- * process that ever was. Stateless.
+ * Removes the load counters of departed processes that have no actors, so that counters do not accumulate. Stateless.
  *
- * <p>TLA+: none; no variable shows the counters.
+ * <p>TLA+: none; the counters are not modelled.
  */
 public final class GoneHosts {
   private GoneHosts() {}
 
   /**
-   * Removes such counters, some at once.
+   * Removes one batch of counters of departed processes without actors.
    *
-   * @param damage called for each key that is left out because it cannot be read
-   * @return the other processes that are gone, whose actors are still placed there
+   * @param damage called for each damaged key, which is skipped
+   * @return the departed processes that still have actors
    */
   public static List<ActorHost> forget(NodeContext context, Consumer<DamagedValueException> damage) {
     List<ActorHost> empty = new ArrayList<>();
@@ -45,8 +44,8 @@ public final class GoneHosts {
   }
 
   /**
-   * Removes the counters of these processes, whatever the counters say. The transaction reads the evidence, so it fails
-   * if an actor is placed there meanwhile. The next call then finds the same counters.
+   * Removes the given processes' counters regardless of their values. The transaction rechecks that each process is
+   * gone and empty, so it conflicts with a concurrent placement. The next call then finds the same counters.
    */
   static void forget(NodeContext context, List<ActorHost> empty) {
     if (empty.isEmpty()) {

@@ -10,8 +10,8 @@ import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
- * A process gives actors that are placed at it to other members: all of them, or none. The process must stop them
- * before the transaction begins. So the actors of a node that leaves wait for no primary.
+ * A process atomically moves some of its own actors to other members, so that a leaving node need not wait for the
+ * primary. The process must stop the actors before the transaction begins.
  *
  * <p>TLA+: {@code HandOverActors}.
  */
@@ -23,10 +23,9 @@ public final class HandOverActors extends ActorAction {
   }
 
   /**
-   * Tries the action once. It names no epochs, so the process must not activate these actors again until it has
-   * returned.
+   * Attempts the handover once. Epochs are not checked, so the process must not reactivate the actors during the call.
    *
-   * @param moves at least 1 and at most {@value MigrateActors#MOST} actors, each with the node that shall host it
+   * @param moves at least 1 and at most {@value MigrateActors#MOST} actors, each with its target node
    * @throws IllegalArgumentException if there are none or too many
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, Map<ActorId, NodeId> moves) {
@@ -44,7 +43,7 @@ public final class HandOverActors extends ActorAction {
     attempt.move();
   }
 
-  /** TLA+: {@code PlacedAt} and {@code Owns}, as a placement names the incarnation. */
+  /** Checks both {@code PlacedAt} and {@code Owns} of the specification, since a placement names the incarnation. */
   private static boolean allArePlacedHere(ActorAttempt attempt) {
     attempt.placements().read(attempt.actors());
     return attempt.registry().isActive(attempt.host())

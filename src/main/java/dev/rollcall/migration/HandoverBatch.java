@@ -21,11 +21,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Some of the actors that a process has to hand over, and the data for choosing their new nodes. One transaction reads
- * all of it and causes no conflicts. Immutable.
+ * A batch of actors that a process must hand over, and the data for choosing their new nodes. Read in one conflict-free
+ * transaction. Immutable.
  *
  * @param candidates the actors, in order
- * @param loads the other nodes that take actors, as far as it is known how many they have
+ * @param loads the other eligible hosts whose load is known
  */
 public record HandoverBatch(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
   public HandoverBatch {
@@ -35,8 +35,8 @@ public record HandoverBatch(List<MigrationCandidate> candidates, SortedMap<NodeI
 
   /**
    * @param after read only actors after this one; null for all
-   * @param silent nodes that shall take none, because they may be dead
-   * @param damage called for each key that is left out because it cannot be read
+   * @param silent nodes to exclude because they may be dead
+   * @param damage called for each damaged key, which is skipped
    */
   public static HandoverBatch read(
       NodeContext context, ActorHost host, @Nullable ActorId after, Set<NodeId> silent,
@@ -44,7 +44,7 @@ public record HandoverBatch(List<MigrationCandidate> candidates, SortedMap<NodeI
     return read(context, host, placements -> placements.placedAt(host, after, MigrationQueue.BATCH), silent, damage);
   }
 
-  /** As {@link #read}, for these actors, which are in order. */
+  /** Like {@link #read}, but for the given actors, which must be sorted. */
   public static HandoverBatch of(
       NodeContext context, ActorHost host, List<ActorId> actors, Set<NodeId> silent,
       Consumer<DamagedValueException> damage) {
@@ -70,12 +70,12 @@ public record HandoverBatch(List<MigrationCandidate> candidates, SortedMap<NodeI
     }
   }
 
-  /** Returns the last actor; there is at least one. */
+  /** Returns the last actor of the batch, which must not be empty. */
   public ActorId last() {
     return candidates.get(candidates.size() - 1).actor();
   }
 
-  /** Returns the moves that are possible, of those that a strategy has chosen. */
+  /** Filters a strategy's choices to the moves whose target is an eligible host. */
   public Map<ActorId, NodeId> moves(Map<ActorId, NodeId> chosen) {
     return DueActors.moves(candidates, loads, chosen);
   }

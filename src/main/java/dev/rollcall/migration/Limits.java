@@ -18,8 +18,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * The most actors that some nodes may have, as a {@link PlacementStrategy} states it. A strategy chooses from numbers
- * that may be out of date, so the transaction that writes its choice checks them again. Immutable.
+ * The maximum number of actors per node, as set by a {@link PlacementStrategy}. A strategy decides on loads that may be
+ * stale, so the transaction that writes its choice checks the limits again. Immutable.
  *
  * <p>TLA+: none; a limit only refuses steps that the specification allows.
  *
@@ -47,10 +47,7 @@ public record Limits(Map<NodeId, Long> most) {
     return most.containsKey(node);
   }
 
-  /**
-   * Returns a choice without the last actors of each node that has no room for them. Otherwise they would have their
-   * whole batch refused, again and again.
-   */
+  /** Drops the last choices that exceed a node's limit, which would get the whole batch refused on every retry. */
   public Map<ActorId, NodeId> fit(
       List<MigrationCandidate> candidates, Collection<NodeLoad> nodes, Map<ActorId, NodeId> chosen) {
     Map<NodeId, Long> room = new HashMap<>(most);
@@ -68,13 +65,13 @@ public record Limits(Map<NodeId, Long> most) {
   /**
    * Returns an action that also refuses, with {@link Refusal#TARGET_NOT_ACTIVE}, if a target has no room.
    *
-   * @param action one that places actors at its targets
+   * @param action an action that places actors on target nodes
    */
   public <T extends ActorAction> T on(T action) {
     if (most.isEmpty()) {
       return action;
     }
-    // A batch takes longer than the placement of one actor, and would lose each race against a stream of those.
+    // Batches get priority: they are slower than single placements, and a stream of those would starve them.
     boolean goesFirst = !(action instanceof PlaceActor);
     List<Guard<? super ActorAttempt>> guards = new ArrayList<>(action.guards());
     guards.add(new Guard<>("room", Refusal.TARGET_NOT_ACTIVE, attempt -> reserve(attempt, goesFirst)));

@@ -12,14 +12,14 @@ import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
- * The primary moves actors whose hosts are gone to members: all of them, or none. Each target finds its actors among
- * its {@link Arrivals} and takes {@link ActivateActor}. The acting process claims nothing, so an unknown outcome needs
- * no settlement: it is safe to read the placements again and plan again.
+ * The primary atomically moves actors from departed hosts to members. Each target finds its actors among its
+ * {@link Arrivals} and performs {@link ActivateActor}. The primary acquires nothing, so after an unknown outcome it can
+ * safely reread the placements and plan again.
  *
  * <p>TLA+: {@code MigrateActors}.
  */
 public final class MigrateActors extends ActorAction {
-  /** The most actors that one transaction moves or forgets. One event of the journal has no room for more. */
+  /** The maximum number of actors per transaction, limited by the size of a journal event. */
   public static final int MOST = 250;
 
   public MigrateActors() {
@@ -32,7 +32,7 @@ public final class MigrateActors extends ActorAction {
   }
 
   /**
-   * @param moves at least 1 and at most {@value #MOST} actors, each with the node that shall host it
+   * @param moves at least 1 and at most {@value #MOST} actors, each with its target node
    * @throws IllegalArgumentException if there are none or too many
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, Map<ActorId, NodeId> moves) {
@@ -52,7 +52,7 @@ public final class MigrateActors extends ActorAction {
     attempt.move();
   }
 
-  /** The holder also owns its record, because a process that supersedes another removes it as primary. */
+  /** No ownership check is needed: superseding a process also removes it from the primary record. */
   private static boolean isHolderInOwnTerm(ActorAttempt attempt) {
     ProcessState process = attempt.process();
     return process.believesPrimary()

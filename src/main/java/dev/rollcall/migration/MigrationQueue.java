@@ -26,16 +26,16 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Moves actors away from processes that are gone, in batches. {@link #read} finds a batch, the caller asks a {@link
- * PlacementStrategy} for new nodes, and {@link #move} moves the actors. All state is in the store: a primary may stop
- * at any point, and its successor continues. So a step may be repeated or left out. Two processes that both believe to
- * be primary may take the same step; the store lets only one of them move an actor. Not thread-safe, and starts nothing
- * by itself.
+ * Moves actors away from departed processes, in batches. {@link #read} finds a batch, the caller asks a
+ * {@link PlacementStrategy} for new nodes, and {@link #move} moves the actors. All state is in the store: a primary may
+ * stop at any point, and its successor continues. So a step may be repeated or skipped. Two processes that both believe
+ * they are primary may take the same step; the store lets only one of them move an actor. Not thread-safe, and starts
+ * nothing by itself.
  *
  * <p>TLA+: none; each batch is a {@code MigrateActors}.
  */
 public final class MigrationQueue {
-  /** The number of actors in a batch of a member. */
+  /** The batch size that members use. */
   public static final int BATCH = 100;
 
   private final NodeContext context;
@@ -44,17 +44,14 @@ public final class MigrationQueue {
   private final Consumer<DamagedValueException> damage;
   private final DueActors.Damaged damaged;
 
-  /**
-   * The last actor of a batch that no node took, so that the next batch starts after it. Null to start with the first
-   * actor.
-   */
+  /** The cursor that skips a batch with unplaceable actors, or null to read from the first actor. */
   private @Nullable MigrationCandidate after;
 
   /**
    * @param context the context of the process that migrates while it is primary
-   * @param batch the most actors to move at once, from 1 to {@link MigrateActors#MOST}
-   * @param damage called each time for damaged keys that are left out. The queue continues without them, and the
-   *     results name their actors
+   * @param batch the maximum number of actors to move at once, from 1 to {@link MigrateActors#MOST}
+   * @param damage called each time for damaged keys that are skipped. The queue continues without them, and the results
+   *     name their actors
    * @throws IllegalArgumentException if the batch size is out of this range
    */
   public MigrationQueue(
@@ -73,7 +70,7 @@ public final class MigrationQueue {
     return read(true);
   }
 
-  /** @param expectsActors false to read all records only if some process has actors, which takes a round trip more */
+  /** @param expectsActors whether to prefetch all node records; otherwise they cost an extra round trip if needed */
   public DueActors read(boolean expectsActors) {
     DueActors due = DueActors.read(after, batch, damaged, expectsActors);
     if (due.read() == 0 && after != null) {
@@ -84,7 +81,7 @@ public final class MigrationQueue {
     return due;
   }
 
-  /** Returns whether nothing is to do, as seen by this transaction. */
+  /** Returns whether no departed process has actors to migrate or a counter to remove. */
   public boolean isIdle(ReadView reads) {
     return DueActors
         .gone(new Registry(reads, context.keys(), damage), new Placements(reads, context.keys(), damage).loads())
@@ -92,18 +89,18 @@ public final class MigrationQueue {
   }
 
   /**
-   * Moves a batch in one transaction. If another transaction came first, nothing is moved; read again then.
+   * Moves a batch in one transaction. On a conflict nothing is moved, and the caller should read again.
    *
    * @param process the process that is primary
    * @param due the result of the last {@link #read}
-   * @param chosen the new nodes of the actors that shall move; only nodes with a load take any
+   * @param chosen the target node of each actor to move; ineligible targets are ignored
    * @throws DamagedValueException if a value cannot be read that is not the placement of a single actor
    */
   public MigrationProgress move(ProcessState process, DueActors due, Map<ActorId, NodeId> chosen) {
     return move(process, due, chosen, Limits.NONE);
   }
 
-  /** As the other method, but moves nothing if a node would have more actors than its limit. */
+  /** Moves a batch in one transaction, unless a node would exceed its actor limit. */
   public MigrationProgress move(ProcessState process, DueActors due, Map<ActorId, NodeId> chosen, Limits limits) {
     SortedMap<ActorId, NodeId> moves = DueActors.moves(due.candidates(), due.loads(), chosen);
     BatchOutcome outcome = moves.isEmpty() ? BatchOutcome.NOTHING : moved(process, due, moves, limits);
@@ -117,9 +114,7 @@ public final class MigrationQueue {
     return new MigrationProgress(results, OptionalLong.of(due.count() - outcome.moved().size()), outcome.refusal());
   }
 
-  /**
-   * Moves all these actors. Removes actors with damaged placements from {@code moves} and leaves them where they are.
-   */
+  /** Performs the moves. Actors with damaged placements are removed from {@code moves} and stay where they are. */
   private BatchOutcome moved(ProcessState process, DueActors due, SortedMap<ActorId, NodeId> moves, Limits limits) {
     try {
       BatchOutcome outcome = BatchOutcome.of(context, process, limits.on(action), moves);
@@ -135,7 +130,7 @@ public final class MigrationQueue {
     return moves.isEmpty() ? BatchOutcome.NOTHING : BatchOutcome.of(context, process, limits.on(action), moves);
   }
 
-  /** Actors that no node took must not delay the actors after them. */
+  /** Advances the cursor past actors that no node accepted, so that they do not block later actors. */
   private void passOver(DueActors due, Map<ActorId, NodeId> moves) {
     if (due.isLast()) {
       after = null;
@@ -165,7 +160,7 @@ public final class MigrationQueue {
    *
    * @param moved the new placements of the moved actors
    * @param refusal why no actor was moved; empty if one was
-   * @param reason why the other actors were not moved, for people
+   * @param reason a human-readable explanation of why the other actors were not moved
    */
   private record BatchOutcome(Map<ActorId, Placement> moved, Optional<Refusal> refusal, String reason) {
     static final BatchOutcome NOTHING = new BatchOutcome(Map.of(), Optional.empty(), "there was nothing to move");

@@ -11,9 +11,9 @@ public sealed interface MigrationResult {
   /** The actor was moved; its new host finds it among its arrivals. */
   record Moved(MigrationCandidate candidate, Placement to) implements MigrationResult {}
 
-  /** No node can take the actor now. It stays due. */
+  /** No node has capacity for the actor, which remains due for migration. */
   record NoCapacity(MigrationCandidate candidate) implements MigrationResult {}
 
-  /** The actor was not moved, or it is not known whether it was. An actor that was not moved stays due. */
+  /** The move failed or its outcome is unknown. An actor that was not moved remains due for migration. */
   record Failed(MigrationCandidate candidate, String reason) implements MigrationResult {}
 }

@@ -11,9 +11,9 @@ import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
- * A process places an actor without a host at a member, itself or another. The target finds the actor among its {@link
- * Arrivals} and takes {@link ActivateActor}. The acting process claims nothing, so it needs no lease. After an unknown
- * outcome, read the placement again.
+ * A process assigns an actor without a host to a member, possibly itself. The target finds the actor among its
+ * {@link Arrivals} and performs {@link ActivateActor}. The assigning process acquires nothing, so it needs no lease.
+ * After an unknown outcome, read the placement again.
  *
  * <p>TLA+: {@code PlaceActor}.
  */
@@ -25,7 +25,6 @@ public final class PlaceActor extends ActorAction {
         new Guard<>("target", Refusal.TARGET_NOT_ACTIVE, ActorAttempt::areTargetsActive));
   }
 
-  /** @param target the node that shall host the actor */
   public ActorOutcome perform(NodeContext context, ProcessState process, ActorId actor, NodeId target) {
     return attempt(context, process, Map.of(actor, target), 0);
   }

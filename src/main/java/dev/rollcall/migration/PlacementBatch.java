@@ -23,12 +23,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Some actors that shall have a host, and the data for choosing nodes for those without one. One transaction reads all
- * of it and causes no conflicts. Immutable.
+ * A batch of actors that should be running, and the data for choosing nodes for those without a host. Read in one
+ * conflict-free transaction. Immutable.
  *
  * @param placements the placements of all these actors, without damaged ones
  * @param candidates the actors without a host, in order
- * @param loads the nodes that take actors, as far as it is known how many they have; empty if no actor needs a node
+ * @param loads the eligible hosts whose load is known; empty if no actor needs a node
  */
 public record PlacementBatch(
     SortedMap<ActorId, PlacementRecord> placements, List<MigrationCandidate> candidates,
@@ -39,7 +39,7 @@ public record PlacementBatch(
     loads = Collections.unmodifiableSortedMap(new TreeMap<>(loads));
   }
 
-  /** @param damage called for each key that is left out because it cannot be read */
+  /** @param damage called for each damaged key, which is skipped */
   public static PlacementBatch read(
       NodeContext context, ProcessState process, SortedSet<ActorId> actors, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = context.begin()) {
@@ -69,14 +69,14 @@ public record PlacementBatch(
       if (!candidates.isEmpty()) {
         transaction.prefetch(forChoice);
         loads.putAll(DueActors.loads(registry, placements.loads()));
-        // A node that another suspects may be dead.
+        // Exclude suspected nodes, which may be dead.
         loads.keySet().removeIf(node -> !registry.voters(node).isEmpty());
       }
       return new PlacementBatch(found, candidates, loads);
     }
   }
 
-  /** Returns the nodes that are possible, of those that a strategy has chosen. */
+  /** Filters a strategy's choices to those whose target is an eligible host. */
   public Map<ActorId, NodeId> targets(Map<ActorId, NodeId> chosen) {
     return DueActors.moves(candidates, loads, chosen);
   }

@@ -9,9 +9,9 @@ import dev.rollcall.protocol.schema.PlacementRecord;
 import java.util.Map;
 
 /**
- * A process that cannot run an actor, and has stopped it, releases it so that it can be moved. The actor is then placed
- * at an incarnation that no process has, and is due like the actors of a process that is gone. Repeatable: the action
- * is done if the actor was released in the epoch in which this process ran it.
+ * A process that cannot run an actor, and has stopped it, releases it for migration. The actor is placed on a reserved
+ * incarnation that no process has, so it is migrated like the actors of a departed process. Idempotent: the action
+ * succeeds if the actor was already released in the same epoch.
  *
  * <p>TLA+: {@code ReleaseActor}.
  */
@@ -23,7 +23,7 @@ public final class ReleaseActor extends ActorAction {
   }
 
   /**
-   * Tries the action once.
+   * Attempts the release once.
    *
    * @param epoch the epoch in which the process ran the actor; 0 if it did not run it, which is refused
    */

@@ -26,9 +26,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes steps on actors or elections in one transaction. Each step has its own guards and outcome, and sees the effects
- * of those before it. So the transaction is a sequence of the specification's actions. Not thread-safe; used for one
- * try.
+ * Batches actor or election steps into one transaction. Each step has its own guards and outcome and sees the effects
+ * of earlier steps, so the transaction is a sequence of specification actions. Not thread-safe; used for one attempt.
  */
 public final class StepGroup {
   private static final int MAX_STEPS = 500;
@@ -38,10 +37,10 @@ public final class StepGroup {
   private final List<QueueVisit> visits = new ArrayList<>(0);
 
   /**
-   * An action with the parameters of {@link ActorAttempt}.
+   * An action and its arguments, which {@link ActorAttempt} describes.
    *
-   * @param otherwise the action to take in its place if the name is placed elsewhere; null if there is none
-   * @param visit the visit to the queue of an election, which may turn the step away; null for actors
+   * @param otherwise the fallback action after {@link Refusal#PLACED_ELSEWHERE}, or null
+   * @param visit the access to an election's wait queue, which may reject the step; null for actors
    */
   public record Step(ActorAction action, Map<ActorId, NodeId> targets, long epoch, @Nullable ActorAction otherwise,
       @Nullable QueueVisit visit) {
@@ -55,9 +54,10 @@ public final class StepGroup {
   }
 
   /**
-   * How a step ended.
+   * The result of one step.
    *
-   * @param thrown null unless it threw. The outcome is then a refusal after damaged data, and otherwise unknown
+   * @param thrown the step's exception, or null. If set, the outcome is a refusal for damaged data and otherwise
+   *     unknown
    */
   public record Result(ActorOutcome outcome, @Nullable Throwable thrown) {}
 
@@ -71,7 +71,7 @@ public final class StepGroup {
     }
   }
 
-  /** Returns how many steps may share a transaction. The journal's format has one event for each transaction. */
+  /** Returns the maximum steps per transaction. This is 1 with a journal, which has one event per transaction. */
   public static int capacity(NodeContext context) {
     return context.journal() == Journal.OFF ? MAX_STEPS : 1;
   }
@@ -80,8 +80,8 @@ public final class StepGroup {
    * Tries each step once, and never throws.
    *
    * @param steps at most {@link #capacity}
-   * @return the results, in the order of the steps. Empty if several steps met a conflict or damaged data: nothing was
-   *     written, and the caller tries their {@link #halves}, so that the cause delays ever fewer steps
+   * @return the results in step order, or empty if a group of several steps hit a conflict or damaged data. Nothing was
+   *     written then, and the caller retries the {@link #halves} to isolate the cause
    */
   public static Optional<List<Result>> perform(NodeContext context, ProcessState process, List<Step> steps) {
     if (steps.isEmpty()) {
@@ -93,7 +93,7 @@ public final class StepGroup {
       return steps.size() > 1 && commit.filter(CommitOutcome.Conflict.class::isInstance).isPresent() ? Optional.empty()
           : Optional.of(group.outcomes(commit).stream().map(outcome -> new Result(outcome, null)).toList());
     } catch (DamagedValueException e) {
-      // Thrown by a read, so nothing was written.
+      // Only reads detect damage, so nothing was committed.
       return steps.size() > 1 ? Optional.empty()
           : Optional.of(List.of(new Result(new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE), e)));
     } catch (Throwable e) {
@@ -121,7 +121,7 @@ public final class StepGroup {
 
   private Work take(Transaction transaction) {
     transaction.prefetch(reads -> tries.forEach(each -> each.declareReads(reads)));
-    // These actions do not change the registry, so they can share what it has decoded.
+    // Actor actions do not change the registry, so all steps can share its cache.
     WritableRegistry registry = Registry.writable(transaction, context.keys());
     WritablePlacements placements = Placements.writable(transaction, context.keys());
     WaitQueues queues =
@@ -143,7 +143,7 @@ public final class StepGroup {
     boolean isUnknown = commit.filter(CommitOutcome.Unknown.class::isInstance).isPresent();
     List<ActorOutcome> outcomes = new ArrayList<>(tries.size());
     for (Try each : tries) {
-      // Without a commit, a refusal may rest on a stale version, or on a step that never took effect.
+      // Without a commit, a refusal is unreliable: it may stem from stale reads or from an uncommitted step.
       Refusal refusal = isCommitted || (isUnknown && each.refusal == null) ? each.refusal
           : commit.isPresent() ? Refusal.CONFLICT : Refusal.STORE_UNAVAILABLE;
       if (each.isAdmitted) {
@@ -157,7 +157,7 @@ public final class StepGroup {
     return outcomes;
   }
 
-  /** One step, and how it fared in the latest transaction. */
+  /** A step and its result in the latest transaction. */
   private static final class Try {
     private final Step step;
     private final ActorAttempt attempt;

@@ -14,9 +14,8 @@ import dev.rollcall.store.ReadSet;
 import java.util.Map;
 
 /**
- * A candidate becomes the leader of an election whose leader is gone, or has lost its lease: enough nodes suspect it.
- * Only for elections. After an unknown outcome, try {@link ActivateActor} first: it finds out whether the process
- * leads.
+ * A candidate takes over an election whose leader has departed, or has enough failure votes and thus an expired lease.
+ * Only for elections. After an unknown outcome, try {@link ActivateActor} first to learn whether the process leads.
  *
  * <p>TLA+: {@code TakeDueActor}.
  */
@@ -29,7 +28,7 @@ public final class TakeDueActor extends ActorAction {
         new Guard<>("free", Refusal.PLACED_ELSEWHERE, TakeDueActor::isFree));
   }
 
-  /** Tries the action once. The process leads only when it is known to be performed. */
+  /** Attempts the takeover once. The process is leader only after {@link ActorOutcome.Performed}. */
   public ActorOutcome perform(NodeContext context, ProcessState process, ActorId election) {
     return attempt(context, process, Map.of(election, context.self()), 0);
   }
@@ -50,7 +49,7 @@ public final class TakeDueActor extends ActorAction {
         .isPresent();
   }
 
-  /** Returns whether this process may take what that one leads. TLA+: {@code IsFree}. */
+  /** Returns whether this process may take over the given leader's elections. TLA+: {@code IsFree}. */
   public static boolean isFree(NodeContext context, Registry registry, ActorHost leader) {
     return !registry.isActive(leader) || !leader.node().equals(context.self()) && registry.hasSuspicions()
         && registry.accusers(context.config().votes()).isDoomed(leader.node());

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Forgets actors that have been vacant for a long time, in batches, so that the store does not keep every actor
- * forever. The store has the time at which an actor was vacated, by the wall clock of its last host. A wrong clock only
- * makes the actor be forgotten earlier or later. As thread-safe as its store.
+ * Deletes, in batches, the placements of actors that have had no host for a long time, so that they do not accumulate.
+ * The vacancy time comes from the last host's wall clock; a wrong clock only makes the deletion earlier or later. As
+ * thread-safe as its store.
  *
  * <p>TLA+: none; each batch is a {@code ForgetActors}.
  */
@@ -28,7 +28,7 @@ public final class VacantActors {
   private final ForgetActors action;
   private final Consumer<DamagedValueException> damage;
 
-  /** @param damage called for each key that is left out because it cannot be read */
+  /** @param damage called for each damaged key, which is skipped */
   public VacantActors(NodeContext context, ForgetActors action, Consumer<DamagedValueException> damage) {
     this.context = context;
     this.action = action;
@@ -36,7 +36,7 @@ public final class VacantActors {
   }
 
   /**
-   * Forgets the next batch. A later call finds again what did not succeed.
+   * Deletes the next batch of vacant placements. A later call retries any that fail.
    *
    * @param after how long an actor must be vacant. An actor that was activated and vacated again meanwhile may be
    *     forgotten as if it had been vacant all the time
@@ -61,7 +61,7 @@ public final class VacantActors {
         return false;
       }
       if (outcome instanceof ActorOutcome.Refused) {
-        // An actor that had a host meanwhile has a later key, or will have one.
+        // Keep the index keys of unchanged actors for a retry. A reactivated actor gets a new key when vacated.
         vacated.values().removeAll(unchanged(placements, vacant));
       }
     }

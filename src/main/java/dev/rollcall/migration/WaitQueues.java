@@ -27,12 +27,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The queues of locks and elections, as one transaction sees them. Its reads add no conflicts, because a queue is only
- * advice. Not thread-safe.
- */
+/** One transaction's view of the wait queues. Queues are advisory, so reads add no conflicts. Not thread-safe. */
 public final class WaitQueues {
-  /** How many entries at the front of a queue are read, so that a visit costs the same in a queue of any length. */
+  /** The number of entries read from the front of a queue, which makes the cost independent of the queue's length. */
   static final int FRONT = 16;
   private static final int CLEANED_AT_ONCE = 1_000;
 
@@ -53,14 +50,16 @@ public final class WaitQueues {
 
   private record Front(List<Waiter> waiters, boolean isFull) {}
 
-  /** The caller has prefetched what the visits declare. This fetches what depends on it, in one more round trip. */
+  /**
+   * Prefetches, in one round trip, the keys that depend on the visits' declared reads, which the caller has fetched.
+   */
   WaitQueues(NodeContext context, ProcessState process, Transaction transaction, List<QueueVisit> visits) {
     this.context = context;
     this.keys = context.keys().actors();
     this.self = new ActorHost(context.self(), process.incarnation());
     this.view = process.view();
     this.transaction = transaction;
-    // The failure detector and the clean-up report damaged records.
+    // Ignore damaged records here: the failure detector and the cleanup task report them.
     this.registry = new Registry(transaction.snapshot(), context.keys(), damaged -> {});
     this.placements = new Placements(transaction.snapshot(), context.keys());
     List<Consumer<ReadSet>> more = visits.stream().map(visit -> visit.dependentReads(this)).toList();
@@ -68,7 +67,7 @@ public final class WaitQueues {
   }
 
   /**
-   * Makes visits that go with no step, in one transaction.
+   * Performs queue visits that have no accompanying step, in one transaction.
    *
    * @throws StoreUnavailableException if the store cannot be reached
    */
@@ -86,7 +85,7 @@ public final class WaitQueues {
   }
 
   /**
-   * Removes the entries or wake-ups of ended processes at the beginning of a range. Visits remove most entries sooner.
+   * Removes one batch of queue entries or wake-ups of departed processes. Visits remove most such entries sooner.
    *
    * @return the rest of the range; empty if there is none
    */
@@ -104,7 +103,7 @@ public final class WaitQueues {
     }
   }
 
-  /** Leaves out malformed keys, which the doctor reports. */
+  /** Decodes queue entries. Skips malformed keys, which {@code rollcall doctor} reports. */
   private static List<Waiter> decode(Keys keys, List<KeyValue> entries) {
     return entries.stream()
         .flatMap(entry -> StoredKey.of(keys, entry.key()).map(key -> new Waiter(key.host(), entry.key())).stream())
@@ -123,7 +122,7 @@ public final class WaitQueues {
     return read(name).waiters;
   }
 
-  /** Returns whether there may be waiters behind the front. */
+  /** Returns whether the queue may have more than {@link #FRONT} entries. */
   boolean isLong(ActorId name) {
     return read(name).isFull;
   }
@@ -136,7 +135,7 @@ public final class WaitQueues {
     return view.incarnation(process.node()) == process.incarnation();
   }
 
-  /** Returns whether a waiter has ended or lost its lease. The view saves reading most records. */
+  /** Returns whether a waiter has departed or lost its lease. Checking the view first avoids most record reads. */
   boolean isGone(ActorHost waiter) {
     return isDoomed(waiter) || (!isInView(waiter) && !registry.readable(() -> registry.isActive(waiter), true));
   }

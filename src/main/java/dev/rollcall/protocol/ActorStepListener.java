@@ -3,15 +3,15 @@ package dev.rollcall.protocol;
 import dev.rollcall.Refusal;
 import org.jspecify.annotations.Nullable;
 
-/** Receives each try of an action on actors or elections, on the thread that made it. It must not block or throw. */
+/** Is notified of each attempted actor or election action, on the attempting thread. Must not block or throw. */
 @FunctionalInterface
 public interface ActorStepListener {
   ActorStepListener NONE = (action, refusal, isKnown, actors, beganNanos) -> {};
 
   /**
-   * @param refusal why nothing was written; null if the effect was written
+   * @param refusal why the action was refused, or null if it was not
    * @param isKnown whether the outcome of the commit is known
-   * @param actors how many actors the action was about
+   * @param actors the number of actors in the action
    * @param beganNanos the monotonic clock before the transaction
    */
   void tried(GuardedAction<?> action, @Nullable Refusal refusal, boolean isKnown, int actors, long beganNanos);

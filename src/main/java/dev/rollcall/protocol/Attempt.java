@@ -13,8 +13,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One try of one action: the data that its guards may read and its effect may change. Not thread-safe; lives as long as
- * its transaction, or as a speculative one and its repetition.
+ * One attempt of an action: the data that its guards may read and its effect may change. Not thread-safe. An instance
+ * is used for one transaction, or for a speculative transaction and its retry.
  */
 public class Attempt {
   private final NodeContext context;
@@ -27,14 +27,14 @@ public class Attempt {
   Refusal refusal;
   /** The state of the process if the transaction is committed. */
   ProcessState after;
-  /** The receipt that the store then has; null if the action needs none. */
+  /** The receipt that the commit leaves in the store, or null if the action needs no receipt. */
   @Nullable
   Receipt receipt;
 
   /**
-   * Reads the clocks before the transaction begins, because a lease must never last longer than others assume.
+   * Reads the clocks before the transaction begins, so that a lease never outlasts what other nodes assume.
    *
-   * @param target the node that the action is about; null if it has none
+   * @param target the action's target node, or null if the action takes no target
    */
   protected Attempt(NodeContext context, ProcessState process, @Nullable NodeId target) {
     this.context = context;
@@ -44,7 +44,7 @@ public class Attempt {
     this.now = context.reading();
   }
 
-  /** Uses the registry of this transaction for all reads and writes. */
+  /** Binds this attempt to a transaction's registry, which then serves all reads and writes. */
   protected final void read(WritableRegistry ofTransaction) {
     registry = ofTransaction;
   }
@@ -61,7 +61,7 @@ public class Attempt {
     return process;
   }
 
-  /** Returns the target of the action. Only for actions that have one. */
+  /** Returns the action's target node. Throws if the action takes no target. */
   public final NodeId target() {
     return Objects.requireNonNull(target, "this action has no target");
   }
@@ -100,12 +100,12 @@ public class Attempt {
     return registry().electorate(context.config().votes());
   }
 
-  /** TLA+: {@code HasQuorum}. */
+  /** Returns whether this node reaches more than half of its quorum set. TLA+: {@code HasQuorum}. */
   final boolean hasQuorum() {
     return electorate().isQuorum(self(), context.reachability()::reaches);
   }
 
-  /** TLA+: {@code MayStay}. */
+  /** Returns whether this node reaches enough nodes to remain primary. TLA+: {@code MayStay}. */
   final boolean mayStay() {
     return electorate().mayStay(self(), context.reachability()::reaches);
   }
@@ -116,14 +116,14 @@ public class Attempt {
     return process.outOfOffice();
   }
 
-  /** Returns a lease that counts from before this transaction. */
+  /** Returns a lease that starts at the clock reading taken before this transaction. */
   final Lease newLease() {
     return Lease.from(now, context.config().leaseDuration());
   }
 
   /**
-   * Raises the node's heartbeat counter, which voids suspicions of the old heartbeat. Also removes these suspicions,
-   * unless the lease is live: then there are none. TLA+: {@code Renew}.
+   * Increments the node's heartbeat counter, which invalidates suspicions of the old heartbeat. Also deletes them if
+   * the lease has expired; a node with a valid lease cannot have been suspected. TLA+: {@code Renew}.
    *
    * @return the process with its new lease
    */

@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Notices a new view or primary soon after its commit, without constant polling. It watches both keys in the store. The
- * caller also polls from time to time, because a watch may be lost, and may fire without a change. A change cannot be
- * undone unnoticed, because view numbers and terms only rise.
+ * Detects a new view or primary soon after its commit, by watching both keys in the store. The caller must also poll
+ * periodically, because a watch may be lost or fire spuriously. No change can be reverted unnoticed, because view
+ * numbers and terms only increase.
  *
  * <p>There are at most two watches at a time; each poll replaces those of the previous poll. Not thread-safe; its
  * results are.
@@ -32,10 +32,10 @@ public final class ChangeWatch implements AutoCloseable {
   private List<CompletableFuture<Void>> watches = List.of();
 
   /**
-   * The contents of the store. For a damaged key, the contents at the last poll that could read it.
+   * The values read by a poll. A damaged key keeps the value from the last poll that could read it.
    *
-   * @param changes the changes since the view that the caller asked about, up to the first that is missing
-   * @param evicted the incarnation of this node that was asked to leave; 0 if none was. There is no watch for it
+   * @param changes the membership changes since the caller's view, up to the first gap in the change log
+   * @param evicted the evicted incarnation of this node, or 0 if there is none. This key is not watched
    * @param mayHaveChanged completes when the contents may have changed, and with the next poll. Completes exceptionally
    *     if a watch failed, because a change would then go unnoticed
    * @param primaryMayHaveChanged completes normally only when the primary may have changed
@@ -48,22 +48,22 @@ public final class ChangeWatch implements AutoCloseable {
     this(context, Damage::raise);
   }
 
-  /** @param damage called for a key that cannot be read; the other key is still watched */
+  /** @param damage called if the view number or the primary record is damaged; the other key is still watched */
   public ChangeWatch(NodeContext context, Consumer<DamagedValueException> damage) {
     this.context = context;
     this.damage = damage;
   }
 
-  /** Reads both keys now, and watches them from then on. */
+  /** Reads the view number and the primary record, and sets a watch on each. */
   public Seen poll() {
     return poll(Long.MAX_VALUE);
   }
 
   /**
-   * Reads both keys and the changes since the view with this number now, and watches both keys from then on.
+   * Reads and watches the view number and the primary record. Also reads the changes after {@code sinceView}.
    *
    * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached; nothing is watched then
-   * @throws DamagedValueException if a value cannot be read, and there is no receiver for damage
+   * @throws DamagedValueException if a value cannot be read, and no damage handler was given
    */
   public Seen poll(long sinceView) {
     close();
@@ -103,7 +103,7 @@ public final class ChangeWatch implements AutoCloseable {
     return first;
   }
 
-  /** Stops watching, until the next poll. */
+  /** Cancels the watches. The next poll sets new ones. */
   @Override
   public void close() {
     watches.forEach(watch -> watch.cancel(true));

@@ -11,19 +11,18 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes a node whose process is gone forever. It takes the steps that a new process of the node would take, without
- * joining: {@link TakeOver} after the old heartbeat was silent for long enough, and {@link NodeRecover} when the record
- * is Failed. So it is safe at any time. It closes no record while the process shows signs of life, and a process that
- * wakes up later is fenced.
+ * Removes a permanently dead node by taking the steps of a restarted process, without joining: {@link TakeOver} once
+ * the old heartbeat has timed out, and {@link NodeRecover} once the record is Failed. Removal is therefore always safe:
+ * a node that still sends heartbeats is not removed, and a process that resumes later is fenced.
  *
- * <p>Call {@link #advance} repeatedly until the record is gone, with pauses shorter than {@code
- * MembershipConfig.pollGap}. Not thread-safe.
+ * <p>Call {@link #advance} repeatedly until the record is gone, with pauses shorter than
+ * {@code MembershipConfig.pollGap}. Not thread-safe.
  */
 public final class DeadNodeRemoval {
   private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
 
   private final NodeContext context;
-  /** Waits as long as members do before they fail a node. */
+  /** Waits for at least the failure timeout, as members do before they mark a node as failed. */
   private final Observer observer = new Observer() {
     @Override
     protected Duration timeout(@Nullable NodeRecord record, MembershipConfig config) {
@@ -43,30 +42,30 @@ public final class DeadNodeRemoval {
   }
 
   /**
-   * The result of a poll.
+   * The state of the node to remove, as of one poll.
    *
    * @param record empty if the node is Left, so there is nothing to remove
-   * @param heartbeat the heartbeat that is watched; a Failed node has none
+   * @param heartbeat the monitored heartbeat; empty for a Failed node
    * @param watched how long the heartbeat has been unchanged
    * @param timeout how long it must stay unchanged, given the lease in the record
    */
   public record Observation(Optional<NodeRecord> record, Optional<Heartbeat> heartbeat, Duration watched,
       Duration timeout) {
 
-    /** Returns whether the node's lease is certainly over. */
+    /** Returns whether the node's lease has certainly expired. */
     public boolean isDead() {
       boolean silent = heartbeat.isPresent() && watched.compareTo(timeout) >= 0;
       return record.isPresent() && (silent || record.get().state() == NodeState.FAILED);
     }
   }
 
-  /** Returns a pause between polls that is too short to break a watch. */
+  /** Returns a polling interval well below {@code pollGap}, the gap after which monitoring restarts. */
   public static Duration pause(MembershipConfig config) {
     Duration quarter = config.pollGap().dividedBy(4);
     return quarter.compareTo(LONGEST_PAUSE) < 0 ? quarter : LONGEST_PAUSE;
   }
 
-  /** Polls the node, which continues the watch, and changes nothing. */
+  /** Polls the node's heartbeat and record, without writing to the store. */
   public Observation poll() {
     process = observer.poll(context, process);
     try (Transaction transaction = context.begin()) {
@@ -80,12 +79,11 @@ public final class DeadNodeRemoval {
   }
 
   /**
-   * Polls the node, and closes its record if that is allowed. If this fails or has an unknown outcome, the next call
-   * finds out.
+   * Polls the node, and removes its record if it is dead. The next call resolves a failure or an unknown outcome.
    *
    * @return the state of the node afterwards
    * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached; the record may have been
-   *     closed already
+   *     removed already
    * @throws dev.rollcall.UnsupportedFormatException if this release does not know the format of the cluster's data
    */
   public Observation advance() {

@@ -6,9 +6,8 @@ import dev.rollcall.protocol.schema.Heartbeat;
 import dev.rollcall.protocol.schema.Suspicion;
 
 /**
- * A node suspects a target that it has found silent. The suspicion names the heartbeat that was watched, so it no
- * longer counts after the next heartbeat. Joining nodes also suspect others, because after a power cycle there may be
- * no other nodes.
+ * A node casts a failure vote (a suspicion) against a silent target. The vote names the unchanged heartbeat, so the
+ * target's next heartbeat invalidates it. Joining nodes vote too, because after a power cycle there may be no others.
  *
  * <p>TLA+: {@code DetectFailure}.
  */
@@ -26,7 +25,7 @@ public final class DetectFailure extends ProtocolAction {
     return true;
   }
 
-  /** The suspicion names the heartbeat, so a repeated suspicion has the same effect. */
+  /** Voting is idempotent, because the vote names the target's heartbeat. */
   @Override
   public boolean isRepeatable() {
     return true;

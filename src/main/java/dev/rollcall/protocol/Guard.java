@@ -4,8 +4,7 @@ import dev.rollcall.Refusal;
 import java.util.function.Predicate;
 
 /**
- * One condition of an action. Guards are values, so that an action's list of guards can be read, reported and varied.
- * Immutable.
+ * A precondition of an action. Guards are values so that tools can list, report and mutate them. Immutable.
  *
  * @param name the name in the spec's mutants: the mutant {@code MarkNodeFailed.quorum} drops the guard {@code quorum}
  *     of that action

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class GuardedAction<A extends Attempt> implements Cloneable {
   private final String name;
-  /** Never changes once the action is in use: only {@link #withGuards} sets it again, in a new copy. */
+  /** Effectively final: only {@link #withGuards} reassigns this field, on a new copy. */
   private List<Guard<? super A>> guards;
 
   /**
@@ -30,7 +30,7 @@ public abstract class GuardedAction<A extends Attempt> implements Cloneable {
     this.guards = List.copyOf(guards);
   }
 
-  /** Returns a copy of the action with other guards, to see what a missing one leads to. */
+  /** Returns a copy of the action with the given guards, for example to create a mutant that lacks one. */
   @SuppressWarnings("unchecked") // A copy has the type of its original.
   public static <A extends Attempt, T extends GuardedAction<A>> T withGuards(
       T action, List<? extends Guard<? super A>> guards) {
@@ -48,9 +48,9 @@ public abstract class GuardedAction<A extends Attempt> implements Cloneable {
   }
 
   /**
-   * Returns these actions with this one in place of the one with the same name.
+   * Returns a copy of the list in which {@code replacement} replaces the action of the same name.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if no action has that name
    */
   public static <T extends GuardedAction<?>> List<T> replace(List<T> actions, T replacement) {
     if (actions.stream().noneMatch(action -> action.name().equals(replacement.name()))) {
@@ -70,12 +70,12 @@ public abstract class GuardedAction<A extends Attempt> implements Cloneable {
     return name;
   }
 
-  /** Returns the conditions of the action, in the order in which they are checked. */
+  /** Returns the guards in the order in which they are checked. */
   public final List<Guard<? super A>> guards() {
     return guards;
   }
 
-  /** Returns every refusal that a single process can receive, whatever other processes do at the same time. */
+  /** Returns the refusals that this action can produce, apart from conflicts with concurrent transactions. */
   public final Set<Refusal> refusals() {
     Set<Refusal> refusals = EnumSet.of(refusalWithoutStore());
     guards.forEach(guard -> refusals.add(guard.refusal()));
@@ -87,8 +87,8 @@ public abstract class GuardedAction<A extends Attempt> implements Cloneable {
   }
 
   /**
-   * Declares what the guards and the effect will read, so that it takes one round trip. A read that is not declared
-   * still works, but takes a round trip of its own.
+   * Declares the keys that the guards and the effect will read, so that they are prefetched in one round trip. An
+   * undeclared read still works, but costs an extra round trip.
    */
   public void declareReads(A attempt, ReadSet reads) {
     reads.key(attempt.context().keys().node(attempt.self()));

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The right of a process to act, measured on its own clocks. A lease begins before the heartbeat that earned it. So it
- * ends here no later than other processes assume. Immutable.
+ * A process's time-limited right to act, measured on its own clocks. A lease starts before the heartbeat that renewed
+ * it, so it expires no later than other processes assume. Immutable.
  *
  * <p>The monotonic clock may stop while a machine is suspended, but the wall clock continues. So the lease ends as soon
  * as one of them shows that it has expired. A wall clock that is set back or runs slowly changes nothing, and one that
@@ -26,7 +26,7 @@ public record Lease(boolean granted, ClockReading since, Duration duration) {
     return leftNanos(now) > 0;
   }
 
-  /** Returns how many nanoseconds the lease still lasts; 0 if it has expired. */
+  /** Returns the remaining lease time in nanoseconds, or 0 if the lease has expired. */
   public long leftNanos(ClockReading now) {
     long onWallClock = TimeUnit.MILLISECONDS.toNanos(now.wallMillis() - since.wallMillis());
     long age = Math.max(now.nanos() - since.nanos(), onWallClock);

@@ -15,24 +15,24 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The surroundings of a process that its actions use. Immutable; as thread-safe as its parts.
+ * The identity, configuration and dependencies that a process's actions use. Immutable; as thread-safe as its parts.
  *
  * @param self the configured node id of the process. TLA+: {@code NodeOf}
  * @param address where peers find the node; the protocol does not read it
- * @param tags what the application says about its node
- * @param hosting which actors the node takes
+ * @param tags the application's labels for the node
+ * @param hosting which actors the node accepts
  * @param clock monotonic nanoseconds, never compared with another process's clock
- * @param wallClock for times that people read, and to notice a suspension of the machine
- * @param tokens returns a new token for each call, different from every token of any process
+ * @param wallClock used for human-readable times, and to detect that the machine was suspended
+ * @param tokens supplies globally unique receipt tokens
  * @param journal where the process records its actions; {@link Journal#OFF} for no journal
- * @param actorSteps receives each try of an action on actors or elections
+ * @param actorSteps notified of each attempted actor or election action
  */
 public record NodeContext(
     NodeId self, String address, Tags tags, Hosting hosting, Keys keys, Store store, LongSupplier clock,
     InstantSource wallClock, Reachability reachability, MembershipConfig config, Supplier<UUID> tokens,
     Journal journal, ActorStepListener actorSteps) {
 
-  /** For a process that does not measure its steps. */
+  /** Creates a context without an {@link ActorStepListener}. */
   public NodeContext(
       NodeId self, String address, Tags tags, Hosting hosting, Keys keys, Store store, LongSupplier clock,
       InstantSource wallClock, Reachability reachability, MembershipConfig config, Supplier<UUID> tokens,
@@ -41,7 +41,7 @@ public record NodeContext(
         ActorStepListener.NONE);
   }
 
-  /** For a node that takes any actors. */
+  /** Creates the context of a node that accepts all actors. */
   public NodeContext(
       NodeId self, String address, Tags tags, Keys keys, Store store, LongSupplier clock, InstantSource wallClock,
       Reachability reachability, MembershipConfig config, Supplier<UUID> tokens, Journal journal) {
@@ -59,12 +59,12 @@ public record NodeContext(
     return new ClockReading(nanos, wallClock.millis());
   }
 
-  /** Begins a transaction that may take as long as a step. */
+  /** Begins a transaction with the configured step timeout. */
   public Transaction begin() {
     return store.begin(config.stepTimeout());
   }
 
-  /** Returns the same surroundings for actions on elections, which have keys of their own. */
+  /** Returns a copy in which actor actions operate on the keys of elections. */
   public NodeContext forElections() {
     return new NodeContext(
         self, address, tags, hosting, keys.elections(), store, clock, wallClock, reachability, config, tokens, journal,

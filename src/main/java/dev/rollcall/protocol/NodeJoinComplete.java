@@ -5,7 +5,7 @@ import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.store.ReadSet;
 
 /**
- * A Joining node that has a quorum becomes a member. If no other node is living, it is its own quorum.
+ * A Joining node that has a quorum becomes a member. If no other node is alive, it forms a quorum alone.
  *
  * <p>TLA+: {@code NodeJoinComplete}.
  */

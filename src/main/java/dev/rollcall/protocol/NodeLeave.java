@@ -29,7 +29,7 @@ public final class NodeLeave extends ProtocolAction {
     return attempt.process().outOfOffice().withHistory(HeartbeatHistory.NONE);
   }
 
-  /** After a resignation another node may become primary. A node that was Joining may have lost its record. */
+  /** Drops the primary role and the lease: the commit allows a new election, and deletes a Joining node's record. */
   @Override
   public ProcessState underWay(ProcessState before) {
     return before.outOfOffice().withLease(Lease.NONE);

@@ -4,8 +4,8 @@ import dev.rollcall.NodeState;
 import dev.rollcall.Refusal;
 
 /**
- * A process learns that its node was failed, closes the record, and forgets its state. If the record now belongs to
- * another incarnation, the process only forgets its state. In both cases it may join again.
+ * A process whose node was marked as failed deletes the record and resets its local state. If the record now belongs to
+ * another incarnation, the process only resets its state. In both cases it may rejoin.
  *
  * <p>TLA+: {@code NodeRecover}.
  */
@@ -15,7 +15,7 @@ public class NodeRecover extends ProtocolAction {
         new Guard<>("superseded", Refusal.NOT_IN_THIS_STATE, a -> isFailed(a) || !a.ownsRecord()));
   }
 
-  /** Returns whether the record is closed. If it is not Failed, it belongs to another process by now. */
+  /** Returns whether to delete the node's record. A record that is not Failed now belongs to another process. */
   protected boolean closesRecord(Attempt attempt) {
     return isFailed(attempt);
   }

@@ -9,9 +9,9 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.ReadView;
 
 /**
- * The fence of one term. Immutable.
+ * Rejects a primary's writes once its term has ended. Immutable.
  *
- * <p>TLA+: {@code PrimaryClaimIsCurrent}, here for the writes of applications.
+ * <p>TLA+: {@code PrimaryClaimIsCurrent}, applied to application writes.
  */
 public record PrimaryFence(Keys keys, NodeId node, long incarnation, long term) implements Fence {
 
@@ -22,7 +22,7 @@ public record PrimaryFence(Keys keys, NodeId node, long incarnation, long term) 
    */
   public static PrimaryFence of(NodeContext context, ProcessState process) {
     if (!process.believesPrimary()) {
-      throw new IllegalStateException(context.self() + " is not primary, so there is no term to write in");
+      throw new IllegalStateException(context.self() + " is not primary, so it has no fence");
     }
     return new PrimaryFence(context.keys(), context.self(), process.incarnation(), process.primaryTerm());
   }

@@ -3,7 +3,7 @@ package dev.rollcall.protocol;
 import dev.rollcall.Refusal;
 
 /**
- * A primary that reaches less than half of its council resigns in the store. A primary that cannot reach the store
+ * A primary that reaches less than half of its quorum set resigns in the store. A primary that cannot reach the store
  * stops acting as primary when its lease has expired, and its next heartbeat updates the store.
  *
  * <p>TLA+: {@code PrimaryStepDown}.
@@ -16,7 +16,7 @@ public class PrimaryStepDown extends ProtocolAction {
         new Guard<>("quorum", Refusal.HAS_QUORUM, a -> !a.mayStay()));
   }
 
-  /** Returns whether a primary that cannot reach the store stops: only when its lease has expired. */
+  /** Returns whether a primary that cannot reach the store steps down, which it does once its lease has expired. */
   protected boolean stopsAlone(ProcessState process, ClockReading now) {
     return !process.lease().isLive(now);
   }
@@ -26,7 +26,7 @@ public class PrimaryStepDown extends ProtocolAction {
     return attempt.resign();
   }
 
-  /** After a resignation another node may become primary. */
+  /** Drops the primary role before the commit, after which another node may be elected at once. */
   @Override
   public ProcessState underWay(ProcessState before) {
     return before.outOfOffice();
@@ -39,7 +39,7 @@ public class PrimaryStepDown extends ProtocolAction {
         : new StepOutcome.Refused(refusalWithoutStore(), process);
   }
 
-  /** A primary can give up its claim without the store. */
+  /** A primary can step down locally while the store is unavailable. */
   @Override
   public boolean actsWithoutStore() {
     return true;

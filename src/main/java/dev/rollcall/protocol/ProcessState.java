@@ -8,18 +8,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state that one process of a node keeps by itself. All of it except the watch belongs to one incarnation.
- * Immutable.
+ * The local state of one process. Everything except the heartbeat history belongs to one incarnation. Immutable.
  *
  * @param incarnation assigned at join; 0 for a process that has not joined
  * @param view the view that it last adopted. TLA+: {@code membershipView}, {@code viewNum}
  * @param believesPrimary whether it was elected and has not stepped down; it may act as primary only under a valid
  *     lease
  * @param primaryTerm the term of that election; 0 if it is not primary
- * @param heartbeat the counter of its latest heartbeat; the greatest number while it takes any heartbeat for its own
+ * @param heartbeat the counter of its latest heartbeat, or {@code Long.MAX_VALUE} if any counter counts as its own
  * @param history the heartbeats that its failure detector has seen
- * @param lapses how often its lease was over before it was renewed. What others may take over from a process without a
- *     lease, the process has lost then, until the store says otherwise
+ * @param lapses how often the lease expired before it was renewed. After a lapse, the process must treat every role
+ *     that others could have taken over as lost, until the store confirms it
  */
 public record ProcessState(
     long incarnation, MembershipView view, boolean believesPrimary, long primaryTerm, Lease lease, long heartbeat,
@@ -41,8 +40,8 @@ public record ProcessState(
   }
 
   /**
-   * Returns whether this process may have sent the node's heartbeat that the store has. If not, the machine was cloned
-   * while the process ran, and the other one of the two sent it. TLA+: {@code Owns}.
+   * Returns whether this process may have sent the stored heartbeat. If not, the machine was cloned while the process
+   * was running, and the other copy sent it. TLA+: {@code Owns}.
    */
   public boolean mayHaveSent(Optional<Heartbeat> stored) {
     return stored.filter(sent -> sent.incarnation() == incarnation && sent.counter() > heartbeat).isEmpty();
@@ -54,15 +53,15 @@ public record ProcessState(
   }
 
   /**
-   * Returns the nodes that the process calls silent at this instant. Returns none if its own lease has expired, because
-   * other heartbeats may be missing for the same reason. This does not apply to a process that has not joined, because
-   * it has no lease. TLA+: {@code silent}.
+   * Returns the nodes that the process considers silent at this instant. Returns none if its own lease has expired,
+   * because other heartbeats may be missing for the same reason. This does not apply to a process that has not joined,
+   * because it has no lease. TLA+: {@code silent}.
    */
   public Set<NodeId> silent(ClockReading now) {
     return isRunning() && !lease.isLive(now) ? Set.of() : history.silent();
   }
 
-  /** Returns the process without its incarnation. TLA+: {@code Forget}. */
+  /** Returns the state after the process has given up its incarnation. TLA+: {@code Forget}. */
   ProcessState forgotten() {
     return isRunning() ? NEW : this;
   }
@@ -72,9 +71,9 @@ public record ProcessState(
   }
 
   /**
-   * Returns this state, which follows {@code before} after the store has confirmed the step. If the earlier lease was
-   * over by then, the watch starts again: the process may have been cut off from the store, or asleep, while it seemed
-   * to watch. TLA+: {@code LeaseEnds}.
+   * Returns this state as the successor of {@code before}, once the store has confirmed the step. If the previous lease
+   * expired before its renewal, resets the heartbeat history: the process may have been disconnected or suspended while
+   * it appeared to be monitoring. TLA+: {@code LeaseEnds}.
    *
    * @param now the clocks, read after the store's answer
    */
@@ -90,7 +89,7 @@ public record ProcessState(
     return new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, sent.counter(), history, lapses);
   }
 
-  /** Returns the process when the counter in the store may be any, until the process sends its next heartbeat. */
+  /** Returns a copy that accepts any stored heartbeat counter as its own, until it sends the next heartbeat. */
   public ProcessState withAnyHeartbeat() {
     return isRunning()
         ? new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, ANY, history, lapses) : this;
@@ -100,12 +99,12 @@ public record ProcessState(
     return new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, heartbeat, history, lapses);
   }
 
-  /** Returns the process as primary of this term. TLA+: {@code TakeOffice}. */
+  /** Returns a copy that is primary in the given term. TLA+: {@code TakeOffice}. */
   ProcessState inOffice(long term) {
     return new ProcessState(incarnation, view, true, term, lease, heartbeat, history, lapses);
   }
 
-  /** TLA+: {@code ForgetClaims}. */
+  /** Returns a copy without the primary role. TLA+: {@code ForgetClaims}. */
   ProcessState outOfOffice() {
     return new ProcessState(incarnation, view, false, 0, lease, heartbeat, history, lapses);
   }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** An action of the membership protocol. */
 public abstract class ProtocolAction extends GuardedAction<Attempt> {
   @SafeVarargs
-  @SuppressWarnings("varargs") // The list only reads them.
+  @SuppressWarnings("varargs") // List.of only reads the array.
   protected ProtocolAction(String name, Guard<Attempt>... guards) {
     super(name, List.of(guards));
   }
@@ -32,7 +32,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
   }
 
   /**
-   * @param target the node that the action is about; null if it has none
+   * @param target the action's target node, or null if the action takes no target
    * @return the outcome; normal refusals are outcomes, not exceptions
    * @throws IllegalArgumentException if a target is missing, not expected, or the node itself
    */
@@ -41,9 +41,9 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
   }
 
   /**
-   * As the other method, in a transaction that the caller has begun.
+   * Performs the action, optionally in the caller's transaction.
    *
-   * @param open on a fresh version and without writes; this method closes it. Null to begin one
+   * @param open a transaction with a fresh read version and no writes, which this method closes; null to begin one
    */
   public final StepOutcome perform(
       NodeContext context, ProcessState process, @Nullable NodeId target, @Nullable Transaction open) {
@@ -57,10 +57,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     }
   }
 
-  /**
-   * Settles an earlier try in one transaction: tries the action again, unless the store shows that the earlier try was
-   * applied.
-   */
+  /** Resolves an unknown outcome in one transaction: retries the action unless the earlier attempt was applied. */
   final StepOutcome settle(
       NodeContext context, @Nullable NodeId target, StepOutcome.OutcomeUnknown earlier, Settlement settlement) {
     Attempt attempt = begin(context, earlier.before(), target);
@@ -73,7 +70,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     }
   }
 
-  /** @param wasApplied whether the store shows that an earlier try was committed; null if there was none */
+  /** @param wasApplied tests whether an earlier attempt was committed; null on the first attempt */
   private Work take(Attempt attempt, Transaction transaction, @Nullable Predicate<Attempt> wasApplied) {
     Keys keys = attempt.context().keys();
     transaction.prefetch(reads -> {
@@ -90,7 +87,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     return attempt.refusal != null ? Work.NONE : attempt.hasWrites() ? Work.WRITES : Work.READS;
   }
 
-  /** Declares the node's own keys, those of the target, the primary, and for a quorum the electorate. */
+  /** Declares the keys of this node, the target and the primary, and the electorate if a guard checks a quorum. */
   @Override
   public void declareReads(Attempt attempt, ReadSet reads) {
     super.declareReads(attempt, reads);
@@ -106,7 +103,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     }
   }
 
-  /** Returns whether the effect usually writes, so that a speculative transaction is worth a try. */
+  /** Returns whether the effect usually writes. Only such actions benefit from a speculative transaction. */
   protected boolean writes() {
     return true;
   }
@@ -116,7 +113,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
       throw new IllegalArgumentException(name() + (hasTarget() ? " needs a target" : " has no target"));
     }
     if (context.self().equals(target)) {
-      throw new IllegalArgumentException(name() + " is about another node, not about " + target + " itself");
+      throw new IllegalArgumentException(name() + " cannot target its own node " + target);
     }
     return new Attempt(context, process, target);
   }
@@ -140,17 +137,14 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     }
   }
 
-  /** Makes sure that the store shows whether this try was applied, and returns what it then has. */
+  /** Writes and returns a receipt, which later shows whether this attempt was committed. */
   protected Receipt leaveReceipt(Attempt attempt) {
     Receipt receipt = new Receipt(attempt.context().tokens().get());
     attempt.registry().putReceipt(attempt.self(), receipt);
     return receipt;
   }
 
-  /**
-   * Returns whether the action has the same effect when it is applied twice. It then needs no receipt: after an unknown
-   * outcome it is simply tried again.
-   */
+  /** Returns whether the action is idempotent. If so, it needs no receipt and is retried after an unknown outcome. */
   public boolean isRepeatable() {
     return false;
   }
@@ -164,8 +158,8 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
   }
 
   /**
-   * Returns the state that the process must show from before the action until its outcome is known. It claims only what
-   * holds in both cases. This matters because a resignation takes effect in the store before the reply arrives.
+   * Returns the state that the process must expose while the action is in flight. That state must be safe whether or
+   * not the action commits, because a resignation takes effect in the store before the reply arrives.
    */
   public ProcessState underWay(ProcessState before) {
     return before;

@@ -5,19 +5,19 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.ReadSet;
 
-/** Declares the reads behind votes and quorums, so that they take one round trip. Stateless. */
+/** Declares the keys needed to count votes and quorums, so that they are prefetched in one round trip. Stateless. */
 public final class Reads {
-  /** Up to this many members, reading all records and heartbeats costs less than a round trip to find out which. */
+  /** Up to this cluster size, reading all records and heartbeats is cheaper than an extra round trip. */
   private static final int SMALL_CLUSTER = 8;
 
   private Reads() {}
 
-  /** Returns whether the process is a member of a cluster so small that it may as well read all nodes. */
+  /** Returns whether the process is a member of a cluster that is small enough to prefetch all nodes. */
   public static boolean isSmallCluster(ProcessState process) {
     return process.view().size() > 0 && process.view().size() <= SMALL_CLUSTER;
   }
 
-  /** Declares what {@link Registry#accusers} reads, as far as the process can foresee it. */
+  /** Declares the keys that {@link Registry#accusers} is expected to read. */
   public static void accusers(ReadSet reads, Keys keys, ProcessState process) {
     reads.range(keys.suspicions());
     if (isSmallCluster(process)) {
@@ -31,7 +31,7 @@ public final class Reads {
     }
   }
 
-  /** The same for {@link Registry#electorate}. */
+  /** Declares the keys that {@link Registry#electorate} is expected to read. */
   public static void electorate(ReadSet reads, Keys keys, ProcessState process) {
     accusers(reads, keys, process);
     reads.range(keys.nodes());

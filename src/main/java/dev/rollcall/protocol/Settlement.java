@@ -6,20 +6,20 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether an action with an unknown outcome was applied, and tries it again if it was not. In the end the
- * action was applied once, or the store has refused it in its current state. Stateless and thread-safe.
+ * Resolves an unknown commit outcome: checks whether the action was applied, and retries it if not. The action ends up
+ * applied exactly once, or refused. Stateless and thread-safe.
  *
- * <p>Late settlement is as safe as a pause of the process after the action. The process did nothing in between, its
- * lease counts from before the first attempt, and its view is one that the store had. If the process was superseded
- * meanwhile, its lease has expired and its next transaction is fenced.
+ * <p>Resolving an outcome late is as safe as a pause of the process after the action. The process did nothing in
+ * between, its lease counts from before the first attempt, and its view is one that the store had. If the process was
+ * superseded meanwhile, its lease has expired and its next transaction is fenced.
  *
  * <p>TLA+: none; in the spec an action and its outcome are one step.
  */
 public final class Settlement {
   /**
-   * The node's receipt, or its heartbeat, is the receipt of the attempt. Another process of the node may have replaced
-   * the receipt, but only after it superseded this process. Then it no longer matters whether the attempt was applied:
-   * a new attempt is refused or starts from the beginning.
+   * An attempt was applied if its receipt matches the node's stored receipt or heartbeat. Another process of the node
+   * can overwrite the receipt only after superseding this one. The outcome then no longer matters, because a retry is
+   * refused or starts from scratch.
    */
   public static final BiPredicate<Attempt, Receipt> APPLIED =
       (attempt, receipt) -> attempt.registry().receipt(attempt.self()).filter(receipt::equals).isPresent()
@@ -37,9 +37,9 @@ public final class Settlement {
   }
 
   /**
-   * Settles an outcome in one transaction.
+   * Tries to resolve an unknown outcome in one transaction.
    *
-   * @param action the action that was tried, on the same target
+   * @param action the action whose outcome is unknown
    * @return the outcome now; still unknown if the store cannot be reached, or if the outcome of this transaction is
    *     also unknown
    */

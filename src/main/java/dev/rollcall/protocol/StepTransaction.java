@@ -10,14 +10,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Runs steps in a transaction, and commits it. Steps that will probably write first try the store's latest known
- * version, which saves a round trip. Only a commit shows that their reads were current. So any other end of that try,
- * such as a refusal, is discarded, and the steps are repeated on a fresh version. Stateless.
+ * Runs steps in a transaction and commits it. Steps that are likely to write first run speculatively on a cached read
+ * version, which saves a round trip. Only a commit proves that their reads were current, so any other result, such as a
+ * refusal, is discarded and the steps are retried on a fresh read version. Stateless.
  *
  * <p>TLA+: none; a step takes effect at its commit, whichever version it read.
  */
 public final class StepTransaction {
-  /** What steps have done in a transaction. */
+  /** The kind of access that steps made in a transaction, which determines whether to commit it. */
   public enum Work {
     /** There is nothing to commit. */
     NONE,
@@ -28,7 +28,7 @@ public final class StepTransaction {
   private StepTransaction() {}
 
   /**
-   * Runs the steps in a transaction on a fresh version, and closes it.
+   * Runs the steps in a transaction that has a fresh read version, and closes the transaction.
    *
    * @throws StoreUnavailableException if the store cannot be reached; nothing was applied
    */
@@ -39,7 +39,7 @@ public final class StepTransaction {
   }
 
   /**
-   * Runs the steps on the latest known version, and if they do not commit there, on a fresh one.
+   * Runs the steps on the cached read version, and retries them on a fresh one if they do not commit.
    *
    * @param beganNanos the process's monotonic clock before this call
    * @throws StoreUnavailableException if the store cannot be reached; nothing was applied
@@ -56,9 +56,10 @@ public final class StepTransaction {
           }
         }
       } catch (DamagedValueException | UnsupportedFormatException e) {
-        // The data may have been repaired since.
+        // Retry on a fresh read version: the data may have been repaired since the cached one.
       } catch (StoreUnavailableException e) {
-        // A version that is too old fails quickly. After a timeout, a second one would delay the next heartbeat.
+        // Retry after a quick failure (version too old), but not after a timeout: a second timeout would delay the next
+        // heartbeat.
         if (context.clock().getAsLong() - beganNanos > timeout.toNanos() / 2) {
           throw e;
         }

@@ -5,7 +5,7 @@ import dev.rollcall.protocol.schema.ChangeLog;
 import dev.rollcall.store.ReadSet;
 
 /**
- * A member adopts the current view. It reads only what changed since the view that it has, unless a change is missing.
+ * A member adopts the current view. It reads only the changes since its own view, unless the change log has a gap.
  *
  * <p>TLA+: {@code SyncViews}.
  */

@@ -14,16 +14,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Chooses the heartbeats that a member watches. Stateless and thread-safe.
+ * Selects the nodes whose heartbeats a member monitors. Stateless and thread-safe.
  *
- * <p>TLA+: {@code Watched}. A member may watch only some of these nodes; it then suspects fewer.
+ * <p>TLA+: {@code Watched}. Monitoring a subset of those nodes is safe, and only leads to fewer suspicions.
  */
 @FunctionalInterface
 public interface Targets {
-  /**
-   * The next living nodes on the ring of ids, and the primary. {@link Ring} explains why enough members watch each dead
-   * node.
-   */
+  /** The primary and the next live nodes on the id ring. {@link Ring} explains why this covers every dead node. */
   Targets RING = Targets::onRing;
 
   /**

@@ -23,12 +23,12 @@ class ActivateActorTest {
   private final Host n3 = cluster.member("n3");
 
   @AfterEach
-  void theStoreAgreesWithItself() {
+  void assertStoreIsConsistent() {
     cluster.isConsistent();
   }
 
   @Test
-  void anActorWithoutAHostBeginsToRunInTheNextEpoch() {
+  void an_actor_without_a_host_is_activated_in_the_next_epoch() {
     n1.activates(A);
     assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(1, Optional.of(n1.place())));
     assertThat(n1.epoch(A)).isEqualTo(1);
@@ -37,7 +37,7 @@ class ActivateActorTest {
   }
 
   @Test
-  void theLeaseIsAskedForAsOfBeforeTheStoreWasAskedForATransaction() {
+  void the_lease_is_checked_at_the_time_before_the_transaction_begins() {
     HookedStore slow = new HookedStore(cluster.cluster.store);
     slow.beforeNextBegin(() -> cluster.cluster.passes(cluster.cluster.config.leaseDuration()));
     ActorOutcome outcome = n1.triesToActivate(A, n1.process.through(slow));
@@ -46,7 +46,7 @@ class ActivateActorTest {
   }
 
   @Test
-  void doneTwiceItComesToTheSame() {
+  void activation_is_idempotent() {
     n1.activates(A);
     MemorySnapshot once = cluster.contents();
     n1.activates(A);
@@ -55,7 +55,7 @@ class ActivateActorTest {
   }
 
   @Test
-  void anActorThatRunsElsewhereDoesNotRunHere() {
+  void an_actor_placed_on_another_host_cannot_be_activated() {
     n1.activates(A);
     n2.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
     n2.activates(B);
@@ -63,7 +63,7 @@ class ActivateActorTest {
   }
 
   @Test
-  void anActorThatIsDueWaitsForThePrimary() {
+  void an_actor_of_a_failed_host_cannot_be_activated_until_it_is_migrated() {
     n3.activates(A);
     cluster.fails(n3, n2);
     n2.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
@@ -72,7 +72,7 @@ class ActivateActorTest {
   }
 
   @Test
-  void anActorThatWasMovedHereRunsInTheEpochOfTheMove() {
+  void activating_a_migrated_actor_keeps_the_epoch_of_the_migration() {
     n3.activates(A);
     cluster.fails(n3, n2);
     n1.migrates(A, n2);
@@ -84,13 +84,13 @@ class ActivateActorTest {
   }
 
   @Test
-  void aProcessWithoutALiveLeaseActivatesNothing() {
+  void activation_requires_a_valid_lease() {
     cluster.cluster.passes(cluster.cluster.config.leaseDuration());
     n1.mayNotActivate(A, Refusal.NO_LIVE_LEASE);
   }
 
   @Test
-  void aProcessThatIsNotActiveActivatesNothing() {
+  void activation_requires_an_active_node() {
     n2.process.does(new NodeLeave());
     n2.mayNotActivate(A, Refusal.NOT_IN_THIS_STATE);
     Host joining = new Host(cluster, cluster.cluster.joining("n4"));
@@ -98,30 +98,30 @@ class ActivateActorTest {
   }
 
   @Test
-  void aProcessThatHasNotJoinedOrWasSupersededIsFenced() {
+  void a_process_that_has_not_joined_or_was_superseded_is_fenced() {
     new Host(cluster, cluster.cluster.process("n2")).mayNotActivate(A, Refusal.FENCED);
   }
 
   @Test
-  void aFailureBetweenReadAndCommitHasTheCommitFail() {
+  void activation_conflicts_if_the_node_is_concurrently_marked_as_failed() {
     n3.during(() -> cluster.fails(n3, n2)).losesActivating(A);
     assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE);
   }
 
   @Test
-  void when_the_process_leaves_between_read_and_commit_then_the_commit_fails() {
+  void activation_conflicts_if_the_node_leaves_concurrently() {
     n3.during(n3::leaves).losesActivating(A);
   }
 
   @Test
-  void ofTwoWhoActivateAtOnceOneDoes() {
+  void only_one_of_two_concurrent_activations_succeeds() {
     n1.during(() -> n2.activates(A)).losesActivating(A);
     assertThat(n2.holds(A)).isTrue();
     n1.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
   }
 
   @Test
-  void when_it_is_tried_again_after_an_unknown_outcome_then_the_epoch_rises_once() {
+  void retrying_an_activation_after_an_unknown_outcome_increments_the_epoch_once() {
     for (Fault fault : new Fault[] {Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED}) {
       assertThat(n1.meeting(fault).triesToActivate(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
       n1.activates(A);
@@ -132,7 +132,7 @@ class ActivateActorTest {
   }
 
   @Test
-  void aStoreLostAtAnyCallChangesNothing() {
+  void a_store_outage_at_any_call_changes_nothing() {
     for (int call = 0; call < 6; call++) {
       n1.meeting(Fault.unavailableAt(call)).mayNotActivate(A, Refusal.STORE_UNAVAILABLE);
     }
@@ -140,7 +140,7 @@ class ActivateActorTest {
   }
 
   @Test
-  void aDamagedPlacementIsSurfacedWithItsKey() {
+  void a_damaged_placement_is_reported_with_its_key() {
     cluster.cluster.damages(cluster.keys().actors().placement(A));
     assertThatThrownBy(() -> n1.triesToActivate(A)).isInstanceOf(DamagedValueException.class)
         .hasMessageContaining("'cluster/test/actors/a'");

@@ -18,7 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Production processes that host actors, on one embedded store, with a clock and a network moved by hand. */
+/** A {@link SteppedCluster} whose processes host actors. */
 final class ActorCluster {
   static final ActorId A = ActorId.of("a");
   static final ActorId B = ActorId.of("b");
@@ -36,7 +36,7 @@ final class ActorCluster {
     cluster = new SteppedCluster(journal);
   }
 
-  /** A process of a node that is Active; the first is primary. */
+  /** Creates an Active member. The first member becomes primary. */
   Host member(String id) {
     TestProcess process = cluster.process(id);
     joins(process);
@@ -51,7 +51,7 @@ final class ActorCluster {
     }
   }
 
-  /** A process falls silent, and another fails its node. */
+  /** Stops the heartbeats of {@code silent} until {@code by} has marked it as failed. */
   void fails(Host silent, Host by) {
     gone.add(silent.process);
     cluster.fallsSilent(gone.toArray(TestProcess[]::new));
@@ -83,7 +83,7 @@ final class ActorCluster {
     return placements().arrivals(host.place(), null, 0);
   }
 
-  /** Index, counters and arrivals are what follows from the placements. */
+  /** Asserts that the index, the counters and the arrivals match the placements. */
   void isConsistent() {
     Consistency.check(cluster.contents(), cluster.keys);
   }

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/** Steps on actors read and write no more than they need, and leave others alone. */
+/** Checks that actor steps access only the keys they need, and do not conflict with unrelated steps. */
 class ActorConflictsTest {
   private final ActorCluster cluster = new ActorCluster();
   private final Host n1 = cluster.member("n1");
@@ -55,7 +55,7 @@ class ActorConflictsTest {
   }
 
   @Test
-  void when_steps_are_taken_then_they_read_and_write_no_more_than_before() throws IOException {
+  void actor_steps_access_exactly_the_keys_in_the_golden_file() throws IOException {
     activates(n2);
     recorded("HandOverActors", n2, null, n3.place(),
         context -> new HandOverActors().perform(context, n2.process.state, Map.of(A, n3.id)));
@@ -94,7 +94,7 @@ class ActorConflictsTest {
   }
 
   @Test
-  void activationsNeverConflictWithThoseOfOtherActorsHoweverTheyOverlap() {
+  void overlapping_activations_of_different_actors_never_conflict() {
     List<Host> hosts = List.of(n1, n2, n3);
     for (Host outer : hosts) {
       outer.during(() -> hosts.forEach(inner -> {
@@ -106,7 +106,7 @@ class ActorConflictsTest {
   }
 
   @Test
-  void membersActWhileThePrimaryMigratesAndItWhileTheyDo() {
+  void migration_does_not_conflict_with_activations_of_other_actors() {
     n3.activates(A);
     cluster.fails(n3, n2);
     n3.comesBack();
@@ -126,7 +126,7 @@ class ActorConflictsTest {
   }
 
   @Test
-  void noHeartbeatFailsBecauseOfActors() {
+  void heartbeats_do_not_conflict_with_actor_steps() {
     n3.activates(A);
     cluster.fails(n3, n2);
     n2.during(() -> n1.migrates(A, n2)).process.does(new SendHeartbeat());

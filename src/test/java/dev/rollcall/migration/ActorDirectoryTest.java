@@ -15,7 +15,7 @@ class ActorDirectoryTest {
       new ActorDirectory(cluster.cluster.store, cluster.keys(), Duration.ofSeconds(1));
 
   @Test
-  void anActorIsFoundWhereItIsPlaced() {
+  void lookups_return_the_current_placement_and_load() {
     assertThat(directory.locate(A)).isEmpty();
     n1.activates(A, B);
     assertThat(directory.locate(A)).contains(new Placement(n1.place(), 1));
@@ -26,7 +26,7 @@ class ActorDirectoryTest {
   }
 
   @Test
-  void aQuestionMakesNobodyFail() {
+  void lookups_do_not_conflict_with_activations() {
     n1.during(() -> directory.locate(A)).activates(A);
     n1.during(() -> directory.load(n1.place())).activates(B);
   }

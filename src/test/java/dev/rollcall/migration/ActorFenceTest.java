@@ -15,7 +15,7 @@ import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Transaction;
 import org.junit.jupiter.api.Test;
 
-/** An actor that paused with its process writes nothing once it runs elsewhere. */
+/** Checks that an actor on a paused process cannot write after it was moved. */
 class ActorFenceTest {
   private static final Bytes ACCOUNT = Bytes.utf8("account");
 
@@ -38,13 +38,13 @@ class ActorFenceTest {
   }
 
   @Test
-  void anActorWritesWhereItRuns() {
+  void the_current_host_passes_the_actor_fence() {
     n3.activates(A);
     assertThat(writes(fence(n3), () -> {})).isInstanceOf(CommitOutcome.Committed.class);
   }
 
   @Test
-  void anActorThatWasMovedWritesNothingWhereItWas() {
+  void the_old_host_is_fenced_after_a_migration() {
     n3.activates(A);
     ActorFence stale = fence(n3);
     cluster.fails(n3, n2);
@@ -58,7 +58,7 @@ class ActorFenceTest {
   }
 
   @Test
-  void aMoveBetweenCheckAndCommitHasTheCommitFail() {
+  void a_migration_between_fence_check_and_commit_causes_a_conflict() {
     n3.activates(A);
     ActorFence stale = fence(n3);
     cluster.fails(n3, n2);
@@ -67,7 +67,7 @@ class ActorFenceTest {
   }
 
   @Test
-  void anotherEpochAtTheSameProcessIsAnotherEpoch() {
+  void a_fence_is_stale_after_reactivation_on_the_same_host() {
     n1.activates(A);
     ActorFence first = fence(n1);
     n1.deactivates(A);
@@ -79,7 +79,7 @@ class ActorFenceTest {
   }
 
   @Test
-  void membershipAndOtherActorsDoNotDisturbTheWrites() {
+  void membership_changes_and_other_actors_do_not_conflict_with_fenced_writes() {
     n1.activates(A);
     assertThat(writes(fence(n1), () -> {
       n1.process.does(new SendHeartbeat());
@@ -89,7 +89,7 @@ class ActorFenceTest {
   }
 
   @Test
-  void itReadsOneKey() {
+  void a_fence_check_reads_one_key() {
     n1.activates(A);
     RecordingStore recording = new RecordingStore(cluster.cluster.store);
     try (Transaction transaction = recording.begin()) {
@@ -100,7 +100,7 @@ class ActorFenceTest {
   }
 
   @Test
-  void the_fence_of_a_former_leader_names_the_current_one() {
+  void a_stale_election_fence_reports_the_current_leader() {
     ActorFence former = new ActorFence(cluster.keys().elections(), A, n1.place(), 1);
     assertThatThrownBy(() -> writes(former, () -> {}))
         .hasMessage("n1 (incarnation 2) led the election a in term 1, which has ended: no member leads");

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The journal tells of each transaction that changed anything about actors. */
+/** Checks that the journal records every transaction that changes a placement. */
 class ActorJournalTest {
   private final ActorCluster cluster = new ActorCluster(Journal.keeping(Duration.ofDays(1)));
   private final Host n1 = cluster.member("n1");
@@ -50,7 +50,7 @@ class ActorJournalTest {
   }
 
   @Test
-  void anEventSaysWhichActorsWereAtWhichPlaceAfterIt() {
+  void an_event_records_the_new_placements_of_its_actors() {
     n3.activates(A, B);
     cluster.fails(n3, n2);
     n1.triesToMigrate(Map.of(A, n2.id, B, n1.id));
@@ -68,7 +68,7 @@ class ActorJournalTest {
   }
 
   @Test
-  void whatChangesNothingLeavesNoEvent() {
+  void an_action_that_changes_nothing_leaves_no_event() {
     n3.activates(A);
     n3.activates(A);
     n2.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
@@ -80,7 +80,7 @@ class ActorJournalTest {
   }
 
   @Test
-  void placementsAndArrivalsAreRebuiltFromTheJournalAlone() {
+  void placements_and_arrivals_are_rebuilt_from_the_journal_alone() {
     ActorId[] actors = {A, B, ActorId.of("c"), ActorId.of("d")};
     n3.activates(actors);
     n2.activates(ActorId.of("e"));
@@ -99,7 +99,7 @@ class ActorJournalTest {
   }
 
   @Test
-  void anEventHasRoomForTheLargestBatch() {
+  void the_event_of_the_largest_batch_fits_the_value_size_limit() {
     String longest = "x".repeat(120);
     PlacementRecord placement = new PlacementRecord(Long.MAX_VALUE,
         Optional.of(new ActorHost(NodeId.of("n".repeat(128)), Long.MAX_VALUE)));

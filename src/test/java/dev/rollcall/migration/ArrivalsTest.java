@@ -31,7 +31,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void aMoveIsToldOfAndFoundUntilItIsActivated() {
+  void a_migrated_actor_fires_the_watch_and_is_listed_until_it_is_activated() {
     Arrivals.Seen before = poll(null, 10);
     assertThat(before.actors()).isEmpty();
     assertThat(before.mayBeMore()).isNotDone();
@@ -47,7 +47,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void theyAreReadInBatches() {
+  void arrivals_are_read_in_batches() {
     n1.triesToMigrate(Host.moves(n2, A, B, C));
     assertThat(poll(null, 2).actors()).containsExactly(A, B);
     assertThat(poll(B, 2).actors()).containsExactly(C);
@@ -55,7 +55,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void whatMovesElsewhereIsNotToldOf() {
+  void a_migration_to_another_node_does_not_fire_the_watch() {
     Arrivals.Seen seen = poll(null, 10);
     n1.migrates(A, n1);
     n2.activates(ActorId.of("own"));
@@ -64,7 +64,7 @@ class ArrivalsTest {
   }
 
   @Test
-  void thereIsOneWatchAtMost() {
+  void each_poll_cancels_the_previous_watch() {
     Arrivals.Seen first = poll(null, 10);
     Arrivals.Seen second = poll(null, 10);
     assertThat(first.mayBeMore()).isCompleted();

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Whether what the store keeps of actors agrees with itself; read from bare keys, not through production's ranges. */
+/** Checks that the stored actor data is consistent. Parses raw keys, to be independent of the code under test. */
 final class Consistency {
   private final Map<String, PlacementRecord> placements = new TreeMap<>();
   private final Set<String> placed = new TreeSet<>();

@@ -19,17 +19,17 @@ class DeactivateActorTest {
   private final Host n3 = cluster.member("n3");
 
   @BeforeEach
-  void n3RunsIt() {
+  void activateOnN3() {
     n3.activates(A);
   }
 
   @AfterEach
-  void theStoreAgreesWithItself() {
+  void assertStoreIsConsistent() {
     cluster.isConsistent();
   }
 
   @Test
-  void theActorLosesItsHostAndKeepsItsEpoch() {
+  void deactivation_clears_the_host_and_keeps_the_epoch() {
     n3.deactivates(A);
     assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(1, Optional.empty()));
     n1.activates(A);
@@ -37,27 +37,27 @@ class DeactivateActorTest {
   }
 
   @Test
-  void when_the_process_has_begun_to_leave_then_the_actor_stays_due() {
+  void a_leaving_node_cannot_deactivate_an_actor_that_awaits_migration() {
     n3.leaves();
     n3.mayNotDeactivate(A, Refusal.NOT_PLACED_HERE);
     n1.migrates(A, n2);
   }
 
   @Test
-  void when_the_process_leaves_between_read_and_commit_then_the_commit_fails() {
+  void deactivation_conflicts_if_the_node_leaves_concurrently() {
     assertThat(n3.during(n3::leaves).triesToDeactivate(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
     n1.migrates(A, n2);
   }
 
   @Test
-  void when_it_was_vacated_before_the_process_began_to_leave_then_it_counts_as_done() {
+  void retrying_a_committed_deactivation_succeeds_after_the_node_starts_leaving() {
     n3.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
     n3.leaves();
     n3.deactivates(A);
   }
 
   @Test
-  void when_it_names_an_earlier_epoch_then_a_later_activation_stays() {
+  void deactivation_with_a_stale_epoch_is_refused() {
     n3.deactivates(A);
     n3.activates(A);
     assertThat(new DeactivateActor().perform(n3.process.context, n3.process.state, A, 1))
@@ -66,7 +66,7 @@ class DeactivateActorTest {
   }
 
   @Test
-  void whatDoesNotRunHereIsNotDeactivatedHere() {
+  void only_the_host_can_deactivate_an_actor() {
     n1.mayNotDeactivate(A, Refusal.NOT_PLACED_HERE);
     n1.mayNotDeactivate(ActorCluster.B, Refusal.NOT_PLACED_HERE);
     n3.deactivates(A);
@@ -74,7 +74,7 @@ class DeactivateActorTest {
   }
 
   @Test
-  void anEpochThatIsOverIsNotDeactivated() {
+  void a_failed_host_cannot_deactivate_a_migrated_actor() {
     cluster.fails(n3, n2);
     n1.migrates(A, n2);
     n3.mayNotDeactivate(A, Refusal.NOT_IN_THIS_STATE);
@@ -83,7 +83,7 @@ class DeactivateActorTest {
   }
 
   @Test
-  void aMoveBetweenReadAndCommitHasTheCommitFail() {
+  void deactivation_conflicts_with_a_concurrent_migration() {
     n3.during(() -> {
       cluster.fails(n3, n2);
       n1.migrates(A, n2);
@@ -93,7 +93,7 @@ class DeactivateActorTest {
   }
 
   @Test
-  void vacatedInTheEpochInWhichItRanCountsAsDone() {
+  void retrying_a_committed_deactivation_succeeds_without_changes() {
     MemorySnapshot before = cluster.contents();
     assertThat(n3.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A))
         .isInstanceOf(ActorOutcome.OutcomeUnknown.class);
@@ -104,7 +104,7 @@ class DeactivateActorTest {
   }
 
   @Test
-  void whatWasNotVacatedIsWhenItIsTriedAgain() {
+  void retrying_an_uncommitted_deactivation_clears_the_host() {
     n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToDeactivate(A);
     assertThat(n3.holds(A)).isTrue();
     n3.deactivates(A);
@@ -112,7 +112,7 @@ class DeactivateActorTest {
   }
 
   @Test
-  void afterAnUnknownOutcomeItMayBeActivatedInstead() {
+  void an_actor_can_be_reactivated_after_a_deactivation_with_an_unknown_outcome() {
     n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToDeactivate(A);
     n3.activates(A);
     assertThat(n3.epoch(A)).isEqualTo(1);
@@ -122,7 +122,7 @@ class DeactivateActorTest {
   }
 
   @Test
-  void when_another_process_has_activated_it_since_an_unknown_outcome_then_it_stays_there() {
+  void a_retried_deactivation_does_not_affect_the_new_host() {
     n3.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
     n1.activates(A);
     n3.mayNotDeactivate(A, Refusal.NOT_PLACED_HERE);
@@ -130,14 +130,14 @@ class DeactivateActorTest {
   }
 
   @Test
-  void when_its_process_was_failed_since_an_unknown_outcome_then_it_is_refused() {
+  void a_retried_deactivation_is_refused_after_the_node_is_marked_as_failed() {
     n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToDeactivate(A);
     cluster.fails(n3, n2);
     n3.mayNotDeactivate(A, Refusal.NOT_IN_THIS_STATE);
   }
 
   @Test
-  void whatIsRefusedStaysPlaced() {
+  void a_refused_deactivation_keeps_the_placement() {
     n3.meeting(Fault.CONFLICT).mayNotDeactivate(A, Refusal.CONFLICT);
     for (int call = 0; call < 5; call++) {
       n3.meeting(Fault.unavailableAt(call)).mayNotDeactivate(A, Refusal.STORE_UNAVAILABLE);

@@ -22,7 +22,7 @@ class ForgetActorsTest {
   private final Host n2 = cluster.member("n2");
 
   @AfterEach
-  void theStoreAgreesWithItself() {
+  void assertStoreIsConsistent() {
     cluster.isConsistent();
   }
 
@@ -34,7 +34,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void nothingIsLeftOfAForgottenActorButTheFloor() {
+  void forgetting_actors_deletes_their_placements_and_raises_the_epoch_floor() {
     runsAndStops(n1, A, 3);
     runsAndStops(n1, B, 2);
     n1.forgets(A, B);
@@ -44,7 +44,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void anActorWithoutAPlacementBeginsAboveAllEpochsThatWereForgotten() {
+  void a_new_placement_starts_above_the_epochs_of_all_deleted_placements() {
     runsAndStops(n1, A, 3);
     runsAndStops(n1, B, 1);
     n1.forgets(A);
@@ -56,7 +56,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void onlyActorsWithoutAHostAreForgottenAndElseNone() {
+  void forgetting_a_batch_is_refused_if_any_actor_has_a_host() {
     n1.activates(A);
     runsAndStops(n1, B, 1);
     n2.mayNotForget(Refusal.NOT_VACANT, A, B);
@@ -67,7 +67,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void anActivationBetweenReadAndCommitHasTheCommitFail() {
+  void forgetting_an_actor_conflicts_with_its_concurrent_activation() {
     runsAndStops(n1, A, 1);
     assertThat(n1.during(() -> n2.activates(A)).triesToForget(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
     assertThat(n2.holds(A)).isTrue();
@@ -76,7 +76,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void forgottenCountsAsDone() {
+  void forgetting_an_actor_is_idempotent() {
     runsAndStops(n1, A, 1);
     assertThat(n1.meeting(Fault.UNKNOWN_COMMITTED).triesToForget(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     n1.forgets(A);
@@ -84,7 +84,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void aDeactivationIsDoneAlsoWhereTheActorWasForgottenSince() {
+  void a_retried_deactivation_succeeds_after_the_placement_was_deleted() {
     n1.activates(A);
     n1.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
     n2.forgets(A);
@@ -93,7 +93,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void aTransactionTakesOneBatch() {
+  void empty_and_oversized_batches_are_rejected() {
     assertThatThrownBy(() -> n1.triesToForget()).isInstanceOf(IllegalArgumentException.class);
     ActorId[] many =
         IntStream.rangeClosed(0, MigrateActors.MOST).mapToObj(i -> ActorId.of("a" + i)).toArray(ActorId[]::new);
@@ -101,7 +101,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void forgetting_that_does_not_raise_the_floor_makes_no_first_activation_fail() {
+  void forgetting_an_actor_without_raising_the_epoch_floor_does_not_conflict_with_activations() {
     runsAndStops(n1, A, 1);
     runsAndStops(n1, B, 1);
     n1.forgets(A);
@@ -109,7 +109,7 @@ class ForgetActorsTest {
   }
 
   @Test
-  void forgetting_what_is_forgotten_writes_nothing() {
+  void forgetting_an_actor_without_a_placement_writes_nothing() {
     RecordingStore recording = new RecordingStore(cluster.cluster.store);
     assertThat(new ForgetActors().perform(n1.process.through(recording), n1.process.state, List.of(A)))
         .isInstanceOf(ActorOutcome.Performed.class);

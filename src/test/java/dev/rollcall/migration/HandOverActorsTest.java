@@ -12,7 +12,6 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A process gives its actors to other members. */
 class HandOverActorsTest {
   private final ActorCluster cluster = new ActorCluster();
   private final Host n1 = cluster.member("n1");
@@ -20,12 +19,12 @@ class HandOverActorsTest {
   private final Host n3 = cluster.member("n3");
 
   @BeforeEach
-  void one_runs_actors() {
+  void activateOnN3() {
     n3.activates(A, B);
   }
 
   @Test
-  void when_actors_are_handed_over_then_each_has_its_new_place() {
+  void a_handover_places_each_actor_on_its_target() {
     assertThat(n3.triesToHandOver(Map.of(A, n1.id, B, n2.id))).isInstanceOf(ActorOutcome.Performed.class);
     assertThat(cluster.placement(A).isAt(n1.place())).isTrue();
     assertThat(cluster.placement(A).epoch()).isEqualTo(2);
@@ -37,7 +36,7 @@ class HandOverActorsTest {
   }
 
   @Test
-  void when_an_actor_is_placed_elsewhere_then_none_is_handed_over() {
+  void a_handover_is_refused_if_any_actor_is_placed_elsewhere() {
     n2.activates(C);
     n3.mayNotHandOver(Map.of(A, n1.id, C, n1.id), Refusal.NOT_PLACED_HERE);
     n1.mayNotHandOver(Map.of(A, n2.id), Refusal.NOT_PLACED_HERE);
@@ -45,21 +44,21 @@ class HandOverActorsTest {
   }
 
   @Test
-  void when_actors_are_due_then_only_a_primary_moves_them() {
+  void a_failed_node_cannot_hand_over_its_actors() {
     cluster.fails(n3, n2);
     n3.mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
     new Host(cluster, cluster.cluster.process("n3")).mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
   }
 
   @Test
-  void when_the_process_leaves_before_the_commit_then_nothing_is_handed_over() {
+  void a_handover_conflicts_if_the_node_leaves_concurrently() {
     assertThat(n3.during(n3::leaves).triesToHandOver(Map.of(A, n1.id)))
         .isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
     n3.mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
   }
 
   @Test
-  void when_a_target_is_no_other_member_then_all_actors_stay() {
+  void a_handover_is_refused_unless_every_target_is_another_active_node() {
     n3.mayNotHandOver(Map.of(A, n1.id, B, n3.id), Refusal.TARGET_NOT_ACTIVE);
     n2.process.does(new NodeLeave());
     n3.mayNotHandOver(Map.of(A, n2.id), Refusal.TARGET_NOT_ACTIVE);
@@ -67,7 +66,7 @@ class HandOverActorsTest {
   }
 
   @Test
-  void when_the_outcome_is_unknown_then_the_next_try_tells_whether_the_actor_has_moved() {
+  void a_retry_resolves_a_handover_with_an_unknown_outcome() {
     assertThat(n3.meeting(Fault.UNKNOWN_COMMITTED).triesToHandOver(Map.of(A, n1.id)))
         .isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     assertThat(n3.holds(A)).isFalse();
@@ -81,7 +80,7 @@ class HandOverActorsTest {
   }
 
   @Test
-  void when_the_store_refuses_then_the_actors_stay() {
+  void a_conflict_or_outage_during_a_handover_keeps_the_placements() {
     n3.meeting(Fault.CONFLICT).mayNotHandOver(Map.of(A, n1.id), Refusal.CONFLICT);
     n3.meeting(Fault.UNAVAILABLE).mayNotHandOver(Map.of(A, n1.id), Refusal.STORE_UNAVAILABLE);
     assertThat(n3.holds(A)).isTrue();

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A process of an {@link ActorCluster} and the epochs that it was given. A refusal must change nothing at all. */
+/** A process of an {@link ActorCluster} that tracks its actors' epochs, and asserts that refusals write nothing. */
 final class Host {
   final TestProcess process;
   final NodeId id;
@@ -35,13 +35,13 @@ final class Host {
     return new ActorHost(id, process.state.incarnation());
   }
 
-  /** Its next transaction ends like this. */
+  /** Injects a fault into this host's next transaction. */
   Host meeting(Fault fault) {
     process.meeting(fault);
     return this;
   }
 
-  /** This happens in the middle of its next transaction, after its reads and before its commit. */
+  /** Runs the event between the reads and the commit of this host's next transaction. */
   Host during(Runnable event) {
     process.during(event);
     return this;
@@ -117,7 +117,7 @@ final class Host {
     refused(cluster.contents(), triesToActivate(actor), reason);
   }
 
-  /** What happened meanwhile conflicts with what it read. */
+  /** Attempts an activation and asserts that it conflicts. */
   void losesActivating(ActorId actor) {
     assertThat(triesToActivate(actor)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
   }
@@ -151,12 +151,12 @@ final class Host {
     assertThat(cluster.contents()).isEqualTo(before);
   }
 
-  /** The epoch of its latest activation of the actor, even if that is over; 0 if there was none. */
+  /** Returns the epoch in which this host last activated the actor, or 0 if it never did. */
   long epoch(ActorId actor) {
     return epochs.getOrDefault(actor, 0L);
   }
 
-  /** Whether the store has the actor here, in the epoch of its latest activation. */
+  /** Returns whether the actor is still placed on this host, in the epoch in which the host last activated it. */
   boolean holds(ActorId actor) {
     return cluster.placement(actor).isAt(place()) && cluster.placement(actor).epoch() == epoch(actor);
   }
@@ -165,7 +165,7 @@ final class Host {
     process.does(new NodeLeave());
   }
 
-  /** Learns that it was failed, and joins anew as another incarnation. */
+  /** Recovers from being marked as failed, and rejoins with a new incarnation. */
   void comesBack() {
     process.does(new NodeRecover());
     joinsAnew();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class LargeMigrationTest {
   private static final int ACTORS = 100_000;
 
-  /** What FoundationDB allows for a transaction. */
+  /** FoundationDB's transaction size limit. */
   private static final long MOST_BYTES = 10_000_000;
 
   private final ActorCluster cluster = new ActorCluster();
@@ -47,10 +47,10 @@ class LargeMigrationTest {
     }
   }
 
-  /** Bytes that the steps committed, and read, while all actors moved. */
+  /** The bytes committed and read per migration batch. */
   private record Cost(LongSummaryStatistics committed, LongSummaryStatistics read) {}
 
-  /** Moves this many batches, or all. */
+  /** Migrates up to {@code batches} batches and returns their cost. */
   private Cost migrates(int batches, int batch) {
     Cost cost = new Cost(new LongSummaryStatistics(), new LongSummaryStatistics());
     MigrationProgress progress;
@@ -74,7 +74,7 @@ class LargeMigrationTest {
   }
 
   @Test
-  void when_many_actors_are_due_then_a_batch_costs_the_same_as_when_few_are() {
+  void the_cost_of_a_batch_is_independent_of_the_migration_backlog() {
     Cost few = new LargeMigrationTest().costWith(MigrationQueue.BATCH);
     Cost many = costWith(ACTORS);
     assertThat(few.committed().getCount()).isEqualTo(1);
@@ -86,7 +86,7 @@ class LargeMigrationTest {
   }
 
   @Test
-  void theLargestBatchOfTheLongestNamesIsFarFromTheLimit() {
+  void the_largest_batch_with_the_longest_names_is_far_below_the_transaction_size_limit() {
     String longest = "x".repeat(120);
     Host host = cluster.member("h" + longest);
     cluster.member("t" + longest);
@@ -100,11 +100,11 @@ class LargeMigrationTest {
   }
 
   @Test
-  void failingANodeCostsTheSameHoweverManyActorsItHas() {
+  void the_cost_of_marking_a_node_as_failed_is_independent_of_its_actor_count() {
     assertThat(costOfFailing(10_000)).isEqualTo(new LargeMigrationTest().costOfFailing(0));
   }
 
-  /** Bytes read and bytes committed. */
+  /** Returns the bytes read and committed to mark a node with the given number of actors as failed. */
   private List<Long> costOfFailing(int actors) {
     n4Hosts(actors);
     cluster.cluster.fallsSilent(n4.process);

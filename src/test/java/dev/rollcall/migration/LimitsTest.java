@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The transaction that places actors keeps the limits of their targets. */
+/** Checks that placement transactions enforce per-node actor limits. */
 class LimitsTest {
   private static final ActorOutcome CONFLICT = new ActorOutcome.Refused(Refusal.CONFLICT);
   private static final ActorOutcome FULL = new ActorOutcome.Refused(Refusal.TARGET_NOT_ACTIVE);
@@ -41,7 +41,7 @@ class LimitsTest {
   private final Host target = cluster.member("target");
 
   @AfterEach
-  void theStoreAgreesWithItself() {
+  void assertStoreIsConsistent() {
     cluster.isConsistent();
   }
 
@@ -59,7 +59,7 @@ class LimitsTest {
   }
 
   @Test
-  void when_a_target_has_no_room_for_all_of_a_batch_then_none_moves() {
+  void a_batch_that_would_exceed_the_limit_of_its_target_is_refused() {
     n1.activates(A, B);
     assertThat(place(n2, C, 2)).isInstanceOf(ActorOutcome.Performed.class);
 
@@ -70,7 +70,7 @@ class LimitsTest {
   }
 
   @Test
-  void when_two_take_the_last_room_at_once_then_the_later_commit_conflicts() {
+  void the_later_of_two_concurrent_placements_into_the_last_slot_conflicts() {
     assertThat(place(n1.during(() -> place(n2, B, 1)), A, 1)).isEqualTo(CONFLICT);
 
     n1.activates(A, C);
@@ -80,7 +80,7 @@ class LimitsTest {
   }
 
   @Test
-  void when_there_is_room_for_all_then_a_batch_commits_whatever_happens_at_its_target() {
+  void a_batch_that_fits_commits_despite_concurrent_activity_on_its_target() {
     n1.activates(A, B);
 
     ActorOutcome outcome = handOver(n1.during(() -> {
@@ -93,7 +93,7 @@ class LimitsTest {
   }
 
   @Test
-  void when_a_target_has_no_limit_then_placements_there_do_not_conflict() {
+  void placements_on_a_node_without_a_limit_do_not_conflict() {
     PlaceActor plain = new PlaceActor();
     assertThat(Limits.of(new LeastLoaded(), List.of(new NodeLoad(target.id, 0, Tags.NONE))).on(plain)).isSameAs(plain);
 
@@ -105,7 +105,7 @@ class LimitsTest {
   }
 
   @Test
-  void when_a_strategy_chooses_beyond_its_limit_then_the_last_actors_are_left_out() {
+  void strategy_choices_beyond_the_limit_are_dropped() {
     List<MigrationCandidate> candidates =
         Stream.of(A, B, C).map(actor -> new MigrationCandidate(actor, n1.place())).toList();
     List<NodeLoad> nodes = List.of(new NodeLoad(target.id, 4, Tags.NONE), new NodeLoad(n2.id, 9, Tags.NONE));
@@ -116,7 +116,7 @@ class LimitsTest {
 
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1, 2, 3})
-  void when_reservations_overlap_in_any_order_then_the_load_reaches_the_limit_and_never_exceeds_it(long seed) {
+  void concurrent_reservations_reach_the_limit_but_never_exceed_it(long seed) {
     Random random = new Random(seed);
     Store store = new MemoryStore();
     Keys keys = cluster.keys();

@@ -35,12 +35,12 @@ class MigrateActorsTest {
   }
 
   @AfterEach
-  void theStoreAgreesWithItself() {
+  void assertStoreIsConsistent() {
     cluster.isConsistent();
   }
 
   @Test
-  void theActorsOfAFailedNodeMove() {
+  void the_actors_of_a_failed_node_can_be_migrated() {
     cluster.fails(n4, n2);
     Map<ActorId, NodeId> moves = Map.of(A, n1.id, B, n2.id, C, n2.id);
     assertThat(n1.triesToMigrate(moves)).isEqualTo(new ActorOutcome.Performed(new TreeMap<>(Map.of(
@@ -52,7 +52,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void theActorsOfANodeThatLeavesMove() {
+  void the_actors_of_a_leaving_node_can_be_migrated() {
     n4.leaves();
     n1.migrates(A, n3);
     n3.activates(A);
@@ -60,7 +60,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void theActorsOfAnEarlierIncarnationMoveEvenToTheSameNode() {
+  void actors_can_be_migrated_to_a_new_incarnation_of_the_same_node() {
     cluster.fails(n4, n2);
     n4.comesBack();
     n1.migrates(A, n4);
@@ -69,7 +69,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void anActorWhoseNewHostFailsBeforeItWasActivatedMovesOn() {
+  void an_actor_is_migrated_again_if_its_new_host_fails_before_activating_it() {
     cluster.fails(n4, n2);
     n1.migrates(A, n3);
     n4.comesBack();
@@ -81,7 +81,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void whatIsNotDueStaysAndWithItAllOthersOfTheBatch() {
+  void a_batch_is_refused_if_any_actor_is_not_due_for_migration() {
     n1.mayNotMigrate(A, n2.id, Refusal.NOT_DUE);
     n1.mayNotMigrate(ActorId.of("unknown"), n2.id, Refusal.NOT_DUE);
     n2.activates(ActorId.of("live"));
@@ -93,14 +93,14 @@ class MigrateActorsTest {
   }
 
   @Test
-  void anActorIsMovedOnce() {
+  void a_repeated_migration_is_refused() {
     cluster.fails(n4, n2);
     n1.migrates(A, n2);
     n1.mayNotMigrate(A, n3.id, Refusal.NOT_DUE);
   }
 
   @Test
-  void onlyActiveNodesGetActors() {
+  void only_active_nodes_get_actors() {
     cluster.fails(n4, n2);
     n1.mayNotMigrate(A, n4.id, Refusal.TARGET_NOT_ACTIVE);
     n1.mayNotMigrate(A, NodeId.of("unknown"), Refusal.TARGET_NOT_ACTIVE);
@@ -109,13 +109,13 @@ class MigrateActorsTest {
   }
 
   @Test
-  void whoIsNotPrimaryMovesNothing() {
+  void only_the_primary_can_migrate_actors() {
     cluster.fails(n4, n2);
     n2.mayNotMigrate(A, n2.id, Refusal.NOT_PRIMARY);
   }
 
   @Test
-  void aPrimaryWithoutLeaseOrQuorumMovesNothing() {
+  void migration_requires_a_lease_and_a_quorum() {
     cluster.fails(n4, n2);
     cluster.cluster.isolates(n1.process);
     n1.mayNotMigrate(A, n2.id, Refusal.NO_QUORUM);
@@ -124,7 +124,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void aPrimaryOfATermThatIsOverMovesNothing() {
+  void a_former_primary_cannot_migrate_actors() {
     cluster.fails(n4, n2);
     n4.comesBack();
     cluster.fails(n1, n2);
@@ -135,7 +135,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void anElectionBetweenReadAndCommitHasTheCommitFail() {
+  void migration_conflicts_with_a_concurrent_election() {
     cluster.fails(n4, n2);
     n1.during(() -> {
       n1.process.does(new NodeLeave());
@@ -148,7 +148,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void aTargetThatIsFailedBetweenReadAndCommitHasTheCommitFail() {
+  void migration_conflicts_if_the_target_leaves_concurrently() {
     cluster.fails(n4, n2);
     n1.during(() -> n3.process.does(new NodeLeave()));
     assertThat(n1.triesToMigrate(Host.moves(n3, A))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
@@ -156,7 +156,7 @@ class MigrateActorsTest {
 
   /** A member of an earlier release may deactivate an actor after its NodeLeave. */
   @Test
-  void aHostThatDeactivatesMeanwhileHasTheCommitFail() {
+  void migration_conflicts_with_a_concurrent_deactivation() {
     DeactivateActor earlier = GuardedAction.without(new DeactivateActor(), "placed");
     n4.process.does(new NodeLeave());
     n1.during(() -> earlier.perform(n4.process.context, n4.process.state, A, n4.epoch(A)));
@@ -166,7 +166,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void anUnknownOutcomeIsToldByThePlacements() {
+  void the_placements_show_whether_a_migration_with_an_unknown_outcome_committed() {
     cluster.fails(n4, n2);
     ActorOutcome lost = n1.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToMigrate(Host.moves(n3, A));
     PlacementRecord expected = new PlacementRecord(2, Optional.of(n3.place()));
@@ -178,7 +178,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void aStoreLostAtAnyCallChangesNothing() {
+  void a_store_outage_at_any_call_changes_nothing() {
     cluster.fails(n4, n2);
     MemorySnapshot before = cluster.contents();
     for (int call = 0; n1.meeting(Fault.unavailableAt(call))
@@ -190,7 +190,7 @@ class MigrateActorsTest {
   }
 
   @Test
-  void noneAndTooManyAreRefused() {
+  void empty_and_oversized_batches_are_rejected() {
     Map<ActorId, NodeId> many = new TreeMap<>();
     for (int i = 0; i <= MigrateActors.MOST; i++) {
       many.put(ActorId.of("many" + i), n1.id);

@@ -6,16 +6,15 @@ import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
 import java.util.Map;
 
-/** A step of the migration queue as a primary takes it: read a batch, choose, move. */
+/** Drives a migration queue as the primary does: reads a batch, chooses targets and moves the actors. */
 public final class Migration {
   private Migration() {}
 
-  /** Returns a queue with batches of this size. */
   public static MigrationQueue queue(NodeContext context, int batch) {
     return new MigrationQueue(context, new MigrateActors(), batch, damage -> {});
   }
 
-  /** To the nodes that have the fewest actors. */
+  /** Migrates one batch to the least loaded nodes. */
   public static MigrationProgress step(MigrationQueue queue, ProcessState process) {
     return step(queue, new LeastLoaded(), process);
   }

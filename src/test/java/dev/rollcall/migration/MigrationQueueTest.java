@@ -43,7 +43,7 @@ class MigrationQueueTest {
   private final Host n4 = cluster.member("n4");
 
   @AfterEach
-  void theStoreAgreesWithItself() {
+  void assertStoreIsConsistent() {
     cluster.isConsistent();
   }
 
@@ -76,7 +76,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void whereNothingIsDueNothingIsDone() {
+  void a_step_writes_nothing_if_no_actor_needs_migration() {
     n4.activates(A);
     MemorySnapshot before = cluster.contents();
     MigrationProgress progress = queue(n1, 10).step(n1.process.state);
@@ -86,7 +86,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void actorsMoveABatchAtATimeToWhoHasTheFewest() {
+  void actors_move_in_batches_to_the_least_loaded_nodes() {
     n1.activates(ActorId.of("busy1"), ActorId.of("busy2"));
     n4FailsWith(A, B, C, D, E);
     Queue queue = queue(n1, 2);
@@ -106,7 +106,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void aBatchTakesFromSeveralHosts() {
+  void a_batch_can_span_several_failed_hosts() {
     n3.activates(A, B);
     n4FailsWith(C, D);
     cluster.fails(n3, n2);
@@ -116,7 +116,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void aSuccessorGoesOnWhereThePrimaryStopped() {
+  void a_new_primary_continues_an_interrupted_migration() {
     n4FailsWith(A, B, C);
     Queue interrupted = queue(n1, (candidates, loads) -> Map.of(candidates.get(0).actor(), n2.id), 1);
     interrupted.step(n1.process.state);
@@ -135,7 +135,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void aPrimaryThatIsReplacedInTheMiddleOfItsBatchMovesNothing() {
+  void a_primary_that_is_replaced_in_the_middle_of_its_batch_moves_nothing() {
     n4FailsWith(A, B);
     Queue queue = queue(n1, 10);
     PlacementStrategy replaced = (candidates, loads) -> {
@@ -152,7 +152,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void whereNobodyHasRoomActorsStayAndThatIsNoFailure() {
+  void actors_wait_without_an_error_while_no_node_has_capacity() {
     n4FailsWith(A, B, C);
     Queue queue = queue(n1, new LeastLoaded(1), 10);
     n1.activates(D);
@@ -168,7 +168,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void whatNobodyTakesDoesNotKeepOthersWaiting() {
+  void unplaceable_actors_do_not_block_later_actors() {
     n4FailsWith(A, B, C, D, E);
     PlacementStrategy picky = (candidates, loads) -> candidates.stream().map(MigrationCandidate::actor)
         .filter(actor -> !Set.of(A, B, C).contains(actor)).collect(Collectors.toMap(actor -> actor, actor -> n2.id));
@@ -182,7 +182,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void aStrategyThatChoosesWhoIsNotThereFailsThatActorOnly() {
+  void choosing_an_unknown_node_fails_only_the_affected_actor() {
     n4FailsWith(A, B);
     PlacementStrategy wrong = (candidates, loads) -> Map.of(A, NodeId.of("n9"), B, n3.id);
     MigrationProgress progress = queue(n1, wrong, 10).step(n1.process.state);
@@ -194,7 +194,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void aConflictMovesNothingUntilItIsPlannedAgain() {
+  void a_conflicting_batch_moves_nothing_and_succeeds_on_retry() {
     n4FailsWith(A, B);
     PlacementStrategy conflicting = (candidates, loads) -> {
       n1.meeting(Fault.CONFLICT);
@@ -208,7 +208,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void whatHappensBetweenPlanAndMoveIsToBePlannedAgain() {
+  void a_stale_migration_plan_is_refused_and_replanned() {
     n4.activates(A, B);
     n4.process.does(new NodeLeave());
     PlacementStrategy meanwhile = (candidates, loads) -> {
@@ -230,7 +230,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void anUnknownOutcomeIsFoundOut() {
+  void an_unknown_migration_outcome_is_resolved_by_reading_the_placements() {
     n4FailsWith(A, B);
     PlacementStrategy cutOff = (candidates, loads) -> {
       n1.meeting(candidates.size() == 2 ? Fault.UNKNOWN_NOT_COMMITTED : Fault.NONE);
@@ -247,7 +247,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void aStoreThatIsLostAtAnyPointDoesNoHarm() {
+  void migration_resumes_after_an_outage_at_any_store_call() {
     n4FailsWith(A, B);
     for (int call = 0; call < 4; call++) {
       Queue queue = queue(n1.meeting(Fault.unavailableAt(call)), 10);
@@ -258,7 +258,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void whatIsNotKnownAfterTheStoreIsLostIsSaidToBeSo() {
+  void an_outcome_that_cannot_be_resolved_during_an_outage_is_reported_as_unknown() {
     n4FailsWith(A);
     PlacementStrategy lost = (candidates, loads) -> {
       n1.meeting(Fault.UNKNOWN_COMMITTED).during(() -> n1.meeting(Fault.UNAVAILABLE));
@@ -272,7 +272,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void countersOfProcessesThatAreGoneAreRemovedOnceTheyAreEmpty() {
+  void the_load_counter_of_a_failed_host_is_removed_once_it_has_no_actors() {
     n4FailsWith(A);
     Queue queue = queue(n1, 10);
     queue.step(n1.process.state);
@@ -282,7 +282,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void aCounterOfAMemberIsKept() {
+  void the_load_counter_of_an_active_member_is_kept_at_zero() {
     n2.activates(A);
     n2.deactivates(A);
     queue(n1, 10).step(n1.process.state);
@@ -290,7 +290,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void aBatchIsNeitherNoneNorTooLarge() {
+  void a_batch_size_out_of_range_is_rejected() {
     for (int batch : new int[] {0, MigrateActors.MOST + 1}) {
       assertThatThrownBy(() -> queue(n1, batch)).isInstanceOf(IllegalArgumentException.class)
           .hasMessage("batch is " + batch + ", but must be 1 to 250");
@@ -298,7 +298,7 @@ class MigrationQueueTest {
   }
 
   @Test
-  void whatIsDamagedIsLeftAloneAndNamedAndMovesOnceItIsMended() {
+  void an_actor_with_a_damaged_placement_is_reported_and_migrates_after_repair() {
     n4FailsWith(A, B, C);
     Bytes placement = cluster.keys().actors().placement(B);
     Bytes sound = cluster.contents().get(placement);

@@ -12,14 +12,13 @@ import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.store.memory.Fault;
 import org.junit.jupiter.api.Test;
 
-/** A process places an actor without a host at a member. */
 class PlaceActorTest {
   private final ActorCluster cluster = new ActorCluster();
   private final Host n1 = cluster.member("n1");
   private final Host n2 = cluster.member("n2");
 
   @Test
-  void when_an_actor_is_placed_then_it_arrives_at_its_host_which_activates_it() {
+  void only_the_target_can_activate_a_placed_actor() {
     n1.places(A, n2);
     assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE.placedAt(n2.place()));
     assertThat(cluster.arrivals(n2)).containsExactly(A);
@@ -32,7 +31,7 @@ class PlaceActorTest {
   }
 
   @Test
-  void when_a_process_places_an_actor_at_itself_then_it_is_an_arrival_until_it_is_activated() {
+  void an_actor_placed_on_the_calling_node_is_listed_as_an_arrival_until_activated() {
     n1.places(A, n1);
     assertThat(cluster.arrivals(n1)).containsExactly(A);
     n1.activates(A);
@@ -40,7 +39,7 @@ class PlaceActorTest {
   }
 
   @Test
-  void when_an_actor_had_hosts_before_then_its_next_epoch_is_above_all_of_them() {
+  void a_new_placement_has_a_higher_epoch_than_all_earlier_ones() {
     n1.activates(A);
     n1.deactivates(A);
     n1.places(A, n2);
@@ -54,7 +53,7 @@ class PlaceActorTest {
   }
 
   @Test
-  void when_an_actor_has_a_host_then_it_stays_there_even_if_it_is_due() {
+  void an_actor_that_has_a_host_cannot_be_placed_even_if_it_awaits_migration() {
     n2.activates(A, B);
     n1.mayNotPlace(A, n1, Refusal.NOT_VACANT);
     n2.releases(B);
@@ -64,7 +63,7 @@ class PlaceActorTest {
   }
 
   @Test
-  void when_the_target_is_no_member_then_nothing_is_placed() {
+  void placement_on_a_node_that_is_not_active_is_refused() {
     TestProcess joining = cluster.cluster.process("n3");
     joining.does(new NodeJoin());
     Host n3 = new Host(cluster, joining);
@@ -77,13 +76,13 @@ class PlaceActorTest {
   }
 
   @Test
-  void when_the_target_leaves_meanwhile_then_the_placement_conflicts_with_that() {
+  void placement_conflicts_if_the_target_leaves_concurrently() {
     assertThat(n1.during(n2::leaves).triesToPlace(A, n2)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
     assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE);
   }
 
   @Test
-  void when_the_target_leaves_before_it_activates_the_actor_then_the_actor_is_due() {
+  void an_actor_is_migrated_if_its_target_leaves_before_activating_it() {
     n1.places(A, n2);
     n2.leaves();
     n1.migrates(A, n1);
@@ -92,7 +91,7 @@ class PlaceActorTest {
   }
 
   @Test
-  void when_a_process_has_no_incarnation_or_was_superseded_then_it_places_nothing() {
+  void an_unjoined_or_superseded_process_cannot_place_actors() {
     new Host(cluster, cluster.cluster.process("n3")).mayNotPlace(A, n1, Refusal.FENCED);
     cluster.fails(n2, n1);
     new Host(cluster, cluster.cluster.process("n2")).comesBack();
@@ -100,7 +99,7 @@ class PlaceActorTest {
   }
 
   @Test
-  void when_the_store_does_not_know_the_outcome_then_the_placement_tells() {
+  void reading_the_placement_resolves_an_unknown_outcome() {
     ActorOutcome applied = n1.meeting(Fault.UNKNOWN_COMMITTED).triesToPlace(A, n2);
     assertThat(((ActorOutcome.OutcomeUnknown) applied).ifApplied()).containsEntry(A, cluster.placement(A));
     assertThat(n1.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToPlace(B, n2))

@@ -21,17 +21,17 @@ class ReleaseActorTest {
   private final Host n3 = cluster.member("n3");
 
   @BeforeEach
-  void n3RunsIt() {
+  void activateOnN3() {
     n3.activates(A);
   }
 
   @AfterEach
-  void theStoreAgreesWithItself() {
+  void assertStoreIsConsistent() {
     cluster.isConsistent();
   }
 
   @Test
-  void theActorIsDueInTheSameEpoch() {
+  void a_released_actor_keeps_its_epoch_and_awaits_migration() {
     n3.releases(A);
     assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(1, Optional.of(n3.place().released())));
     DueActors due = Migration.queue(n1.process.context, 10).read();
@@ -40,7 +40,7 @@ class ReleaseActorTest {
   }
 
   @Test
-  void itRunsNowhereUntilThePrimaryHasMovedIt() {
+  void a_released_actor_cannot_be_activated_until_it_is_migrated() {
     n3.releases(A);
     n3.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
     n1.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
@@ -51,7 +51,7 @@ class ReleaseActorTest {
   }
 
   @Test
-  void itMayComeBackToTheNodeThatReleasedIt() {
+  void a_released_actor_can_be_migrated_back_to_the_same_node() {
     n3.releases(A);
     n1.migrates(A, n3);
     assertThat(cluster.arrivals(n3)).containsExactly(A);
@@ -61,7 +61,7 @@ class ReleaseActorTest {
   }
 
   @Test
-  void itIsMovedOnceIfItsNodeLeavesOrFails() {
+  void a_released_actor_is_migrated_only_once_if_its_node_then_leaves_or_fails() {
     n3.releases(A);
     n3.process.does(new NodeLeave());
     assertThat(cluster.placements().load(n3.place())).isZero();
@@ -75,26 +75,26 @@ class ReleaseActorTest {
   }
 
   @Test
-  void onlyTheProcessThatRunsItReleasesIt() {
+  void only_the_host_can_release_an_actor() {
     n1.mayNotRelease(A, Refusal.NOT_PLACED_HERE);
     n1.mayNotRelease(ActorCluster.B, Refusal.NOT_PLACED_HERE);
     new Host(cluster, cluster.cluster.process("n3")).mayNotRelease(A, Refusal.NOT_IN_THIS_STATE);
   }
 
   @Test
-  void whatIsDueAlreadyIsNotReleased() {
+  void a_failed_node_cannot_release_an_actor() {
     cluster.fails(n3, n2);
     n3.mayNotRelease(A, Refusal.NOT_IN_THIS_STATE);
   }
 
   @Test
-  void when_the_process_leaves_before_the_commit_then_nothing_is_released() {
+  void releasing_an_actor_conflicts_if_the_node_leaves_concurrently() {
     assertThat(n3.during(n3::leaves).triesToRelease(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
     n3.mayNotRelease(A, Refusal.NOT_IN_THIS_STATE);
   }
 
   @Test
-  void releasedInTheEpochInWhichItRanCountsAsDone() {
+  void retrying_a_committed_release_succeeds_without_changes() {
     assertThat(n3.meeting(Fault.UNKNOWN_COMMITTED).triesToRelease(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     MemorySnapshot once = cluster.contents();
     n3.releases(A);
@@ -102,7 +102,7 @@ class ReleaseActorTest {
   }
 
   @Test
-  void whatWasNotReleasedIsWhenItIsTriedAgain() {
+  void retrying_an_uncommitted_release_releases_the_actor() {
     n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToRelease(A);
     assertThat(n3.holds(A)).isTrue();
     n3.releases(A);
@@ -110,7 +110,7 @@ class ReleaseActorTest {
   }
 
   @Test
-  void anUnknownReleaseThatWasAppliedDoesNotReleaseTheNextPlacement() {
+  void a_retried_release_does_not_affect_a_later_placement() {
     n3.meeting(Fault.UNKNOWN_COMMITTED).triesToRelease(A);
     n1.migrates(A, n3);
     n3.mayNotRelease(A, Refusal.NOT_PLACED_HERE);
@@ -119,14 +119,14 @@ class ReleaseActorTest {
   }
 
   @Test
-  void whatIsRefusedStaysPlaced() {
+  void a_refused_release_keeps_the_placement() {
     n3.meeting(Fault.CONFLICT).mayNotRelease(A, Refusal.CONFLICT);
     n3.meeting(Fault.UNAVAILABLE).mayNotRelease(A, Refusal.STORE_UNAVAILABLE);
     assertThat(n3.holds(A)).isTrue();
   }
 
   @Test
-  void noProcessHasTheIncarnationThatStandsForReleasedActors() {
+  void no_process_gets_the_incarnation_reserved_for_released_actors() {
     assertThat(n1.place().isReleased()).as("the first process of the cluster").isFalse();
     assertThat(n1.place().released().isReleased()).isTrue();
   }

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A transaction with many steps is the same as its steps one after the other. */
+/** Checks that steps batched in one transaction are equivalent to the same steps run sequentially. */
 class StepGroupTest {
   private static final Duration TRIP = Duration.ofMillis(2);
   private static final List<ActorId> NAMES = IntStream.range(0, 8).mapToObj(i -> ActorId.of("name" + i)).toList();
@@ -73,10 +73,10 @@ class StepGroupTest {
         : result.outcome().getClass().getSimpleName();
   }
 
-  /** Two hosts take turns, so each speculates on a version that lacks the other's steps. */
+  /** Two hosts alternate, so each one's cached read version misses the other's latest steps. */
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void random_groups_have_the_outcomes_and_effects_of_their_steps_one_by_one(long seed) {
+  void random_step_batches_are_equivalent_to_sequential_execution(long seed) {
     String repeat = Seeds.announce("stepGroups", seed);
     Random random = new Random(seed);
     Host gone = cluster.member("gone");
@@ -96,7 +96,8 @@ class StepGroupTest {
         Limits limits = Limits.NONE;
         if (random.nextBoolean()) {
           limits = new Limits(Map.of(n1.id, 1L + random.nextInt(3), n2.id, 1L + random.nextInt(3)));
-          // A commit does not validate loads. Limits come from a strategy, for which the client has just read them.
+          // Refresh the read version: a commit does not validate loads, and a real client has just read them for the
+          // placement strategy.
           StoreFixture.read(clients.get(host), StoreFixture.A);
         }
         List<Step> steps = new ArrayList<>();
@@ -140,7 +141,7 @@ class StepGroupTest {
   }
 
   @Test
-  void a_group_takes_two_round_trips() {
+  void a_batch_of_steps_takes_two_round_trips() {
     NodeContext context = n1.process.through(remote(cluster.cluster.store));
     n1.triesToActivate(A, context);
     assertThat(timer.time(() -> assertThat(StepGroup.perform(context, n1.process.state, activateAll()).orElseThrow())
@@ -148,7 +149,7 @@ class StepGroupTest {
   }
 
   @Test
-  void a_contended_name_fails_only_its_step() {
+  void a_conflict_on_one_actor_fails_only_its_step() {
     ActorId contended = NAMES.get(5);
     List<Guard<? super ActorAttempt>> guards = new ArrayList<>(new ActivateActor().guards());
     guards.add(new Guard<>("overtaken", Refusal.PLACED_ELSEWHERE, attempt -> {
@@ -184,7 +185,7 @@ class StepGroupTest {
   /** The second step is refused only because of the first, which may not have taken effect. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void under_an_unknown_outcome_no_refusal_is_final(boolean isApplied) {
+  void refusals_in_a_batch_with_an_unknown_outcome_are_reported_as_conflicts(boolean isApplied) {
     n2.activates(B);
     List<Result> results = perform(n1.meeting(isApplied ? Fault.UNKNOWN_COMMITTED : Fault.UNKNOWN_NOT_COMMITTED),
         List.of(activate(n1, A), new Step(new PlaceActor(), Map.of(A, n2.id), 0), activate(n1, B)));
@@ -195,7 +196,7 @@ class StepGroupTest {
   }
 
   @Test
-  void when_the_store_fails_within_a_group_then_no_step_takes_effect() {
+  void an_outage_during_a_batch_applies_none_of_its_steps() {
     MemorySnapshot before = cluster.contents();
     assertThat(perform(n1.meeting(Fault.unavailableAt(15)), activateAll())).map(StepGroupTest::kind)
         .hasSameSizeAs(NAMES).containsOnly("STORE_UNAVAILABLE");

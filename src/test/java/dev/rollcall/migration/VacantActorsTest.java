@@ -38,13 +38,13 @@ class VacantActorsTest {
     n1.deactivates(actor);
   }
 
-  /** Keys that say when an actor was vacated. */
+  /** Returns the index entries that record when actors lost their host. */
   private List<KeyValue> remembered() {
     return cluster.contents().getRange(cluster.keys().actors().vacatedBefore(Long.MAX_VALUE));
   }
 
   @Test
-  void anActorIsForgottenOnceItWasVacantForLongEnough() {
+  void a_vacant_placement_is_deleted_after_the_retention_period() {
     passes(AFTER.multipliedBy(2));
     n1.process.does(new SendHeartbeat());
     runsAndStops(A);
@@ -59,7 +59,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void oneThatHasAHostAgainStays() {
+  void the_placement_of_a_reactivated_actor_is_kept() {
     runsAndStops(A);
     runsAndStops(B);
     n1.activates(A);
@@ -74,7 +74,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void manyAreForgottenInBatches() {
+  void vacant_placements_are_deleted_in_batches() {
     int actors = MigrateActors.MOST + 10;
     for (int i = 0; i < actors; i++) {
       runsAndStops(ActorId.of("actor" + i));
@@ -88,7 +88,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void whatFailsIsFoundAgain() {
+  void cleanup_resumes_after_an_outage() {
     runsAndStops(A);
     passes(AFTER.multipliedBy(2));
     n1.during(() -> n1.meeting(Fault.UNAVAILABLE));
@@ -100,7 +100,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void whoseKeyCouldNotBeRemovedIsFoundAgain() {
+  void cleanup_resumes_after_a_conflict() {
     runsAndStops(A);
     passes(AFTER.multipliedBy(2));
     n1.during(() -> n1.meeting(Fault.CONFLICT));
@@ -111,7 +111,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void oneThatGetsAHostMeanwhileStays() {
+  void an_actor_activated_during_cleanup_keeps_its_placement() {
     Host n2 = cluster.member("n2");
     runsAndStops(A);
     passes(AFTER.multipliedBy(2));
@@ -123,7 +123,7 @@ class VacantActorsTest {
   }
 
   @Test
-  void oneThatKeepsComingBackDoesNotKeepTheOthers() {
+  void a_frequently_reactivated_actor_does_not_block_the_cleanup_of_others() {
     Host n2 = cluster.member("n2");
     runsAndStops(A);
     runsAndStops(B);
@@ -141,13 +141,13 @@ class VacantActorsTest {
   }
 
   @Test
-  void anEndlessTimeForgetsNone() {
+  void an_infinite_retention_deletes_nothing() {
     runsAndStops(A);
     assertThat(vacant.forget(n1.process.state, Duration.ofSeconds(Long.MAX_VALUE))).isFalse();
   }
 
   @Test
-  void damageIsToldAndKeepsNoOtherActor() {
+  void a_damaged_placement_is_reported_and_does_not_block_cleanup() {
     runsAndStops(A);
     runsAndStops(B);
     cluster.cluster.damages(cluster.keys().actors().placement(A));

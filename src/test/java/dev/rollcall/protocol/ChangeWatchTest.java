@@ -21,7 +21,7 @@ class ChangeWatchTest {
   private final TestProcess n2 = cluster.process("n2");
 
   @Test
-  void aNewViewIsTold() {
+  void a_new_view_fires_the_watch() {
     try (ChangeWatch watch = new ChangeWatch(n1.context)) {
       ChangeWatch.Seen seen = watch.poll();
       assertThat(seen.viewNumber()).isEqualTo(1);
@@ -34,7 +34,7 @@ class ChangeWatchTest {
   }
 
   @Test
-  void aNewPrimaryIsTold() {
+  void a_change_of_primary_fires_the_watch() {
     try (ChangeWatch watch = new ChangeWatch(n1.context)) {
       ChangeWatch.Seen held = watch.poll();
       assertThat(held.primary().isHeldBy(n1.id)).isTrue();
@@ -47,7 +47,7 @@ class ChangeWatchTest {
   }
 
   @Test
-  void heartbeatsAreNotTold() {
+  void heartbeats_do_not_fire_the_watch() {
     try (ChangeWatch watch = new ChangeWatch(n1.context)) {
       ChangeWatch.Seen seen = watch.poll();
       n1.does(new SendHeartbeat());
@@ -56,7 +56,7 @@ class ChangeWatchTest {
   }
 
   @Test
-  void thereAreNeverMoreThanTwoWatchesAndNoneAtTheEnd() {
+  void at_most_two_watches_are_pending_and_close_cancels_them() {
     WatchedStore counting = new WatchedStore(cluster.store);
     ChangeWatch watch = new ChangeWatch(n1.through(counting));
     for (int i = 0; i < 20; i++) {
@@ -69,7 +69,7 @@ class ChangeWatchTest {
   }
 
   @Test
-  void aStoreThatIsNotReachedIsAnErrorThatLeavesNothingWatched() {
+  void a_poll_during_an_outage_throws_and_leaves_no_watch_pending() {
     WatchedStore counting = new WatchedStore(n1.context.store());
     ChangeWatch watch = new ChangeWatch(n1.through(counting));
     watch.poll();
@@ -79,7 +79,7 @@ class ChangeWatchTest {
     assertThat(watch.poll().viewNumber()).isEqualTo(1);
   }
 
-  /** Counts the watches that have not ended. */
+  /** A store wrapper that counts pending watches. */
   private static final class WatchedStore implements Store {
     private final Store store;
     private final List<CompletableFuture<Void>> watches = new ArrayList<>();
@@ -119,7 +119,7 @@ class ChangeWatchTest {
   }
 
   @Test
-  void whereOneKeyIsDamagedTheOtherIsFollowed() {
+  void view_changes_are_still_seen_while_the_primary_record_is_damaged() {
     List<Bytes> damaged = new ArrayList<>();
     try (ChangeWatch watch = new ChangeWatch(n1.context, damage -> damaged.add(damage.key()))) {
       watch.poll();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A snapshot of a machine is started while the original goes on: two processes have one incarnation and one memory. */
+/** Tests a VM snapshot that is started while the original still runs, so that two processes share an incarnation. */
 class ClonedProcessTest {
   private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
@@ -24,7 +24,7 @@ class ClonedProcessTest {
   }
 
   @Test
-  void when_one_of_the_two_has_sent_a_heartbeat_then_the_other_can_change_nothing() {
+  void a_heartbeat_from_a_clone_fences_the_original_process() {
     TestProcess clone = cloneOf(n1);
     clone.does(new SendHeartbeat());
     for (ProtocolAction action : List.of(new SendHeartbeat(), new SyncViews(), new NodeLeave(), new NodeLeaveComplete(),
@@ -35,7 +35,7 @@ class ClonedProcessTest {
   }
 
   @Test
-  void when_the_other_gives_up_then_the_record_stays_as_it_is() {
+  void a_fenced_clone_resets_itself_without_changing_the_store() {
     TestProcess clone = cloneOf(n1);
     n1.does(new SendHeartbeat());
     MemorySnapshot contents = cluster.contents();
@@ -46,7 +46,7 @@ class ClonedProcessTest {
   }
 
   @Test
-  void when_the_clone_has_resigned_then_the_next_heartbeat_of_the_original_ends_its_claim() {
+  void the_original_drops_the_primary_role_on_its_next_heartbeat_after_its_clone_resigned() {
     TestProcess clone = cloneOf(n1);
     clone.does(new NodeLeave());
     n2.does(new ElectPrimary());
@@ -56,9 +56,9 @@ class ClonedProcessTest {
     assertThat(cluster.primary().isHeldBy(n2.id)).isTrue();
   }
 
-  /** On a speculative version, the election may be seconds older than the heartbeat. */
+  /** With a cached read version, the election may precede the heartbeat by seconds and still be concurrent. */
   @Test
-  void when_the_original_is_elected_after_the_reads_of_a_heartbeat_of_the_clone_then_that_conflicts() {
+  void a_heartbeat_from_a_clone_conflicts_with_a_concurrent_election_of_the_original() {
     n1.does(new NodeLeave());
     TestProcess clone = cloneOf(n2);
     clone.during(() -> n2.does(new ElectPrimary())).conflicts(new SendHeartbeat(), null);
@@ -67,7 +67,7 @@ class ClonedProcessTest {
   }
 
   @Test
-  void when_the_reply_to_a_heartbeat_was_lost_then_still_only_one_of_the_two_goes_on() {
+  void only_one_copy_of_a_cloned_process_survives_a_lost_heartbeat_reply() {
     StepOutcome unknown = n1.meeting(Fault.UNKNOWN_NOT_COMMITTED).tries(new SendHeartbeat());
     TestProcess clone = cloneOf(n1);
     clone.does(new SendHeartbeat());
@@ -83,7 +83,7 @@ class ClonedProcessTest {
 
   @ParameterizedTest
   @MethodSource("lostReplies")
-  void when_replies_are_lost_again_and_again_then_a_process_still_knows_its_own_heartbeat(Fault lost) {
+  void a_process_recognizes_its_own_heartbeat_after_repeated_unknown_outcomes(Fault lost) {
     TestProcess joining = cluster.joining("n3");
     for (ProtocolAction action : List.of(new SendHeartbeat(), new NodeJoinComplete(), new SendHeartbeat())) {
       StepOutcome outcome = joining.meeting(lost).tries(action);

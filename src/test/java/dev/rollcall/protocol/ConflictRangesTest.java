@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Steps read and write no more than they need, and heartbeats leave each other alone. */
+/** Checks that membership steps access only the keys they need, and that heartbeats do not conflict. */
 class ConflictRangesTest {
 
   private final Footprints found = new Footprints("membership.txt");
@@ -50,7 +50,7 @@ class ConflictRangesTest {
   }
 
   @Test
-  void when_steps_are_taken_then_they_read_and_write_no_more_than_before() throws IOException {
+  void membership_steps_access_exactly_the_keys_in_the_golden_file() throws IOException {
     for (Case each : Case.values()) {
       Ready ready = each.ready();
       performs(ready.cluster(), ready.process(), ready.action(), ready.target());
@@ -81,7 +81,7 @@ class ConflictRangesTest {
     performs(cluster, n1, new SendHeartbeat(), null);
   }
 
-  /** The target is the primary: with two nodes the only successor, with three no longer one. */
+  /** Records a poll, labelling the primary as target. It is the ring successor with two nodes, but not with three. */
   private void polls(String step, SteppedCluster cluster, TestProcess process, TestProcess primary) {
     RecordingStore recording = new RecordingStore(cluster.store);
     new Observer().poll(process.through(recording), process.state);
@@ -126,13 +126,13 @@ class ConflictRangesTest {
   }
 
   @Test
-  void heartbeatsOfDifferentNodesNeverConflictHoweverTheyOverlap() {
+  void overlapping_heartbeats_of_different_nodes_never_conflict() {
     SteppedCluster cluster = new SteppedCluster();
     List<TestProcess> members = new ArrayList<>();
     for (int i = 1; i <= 6; i++) {
       members.add(cluster.member("n" + i));
     }
-    // Each heartbeat has those of all the others between its reads and its commit, and those have more within.
+    // Nest heartbeats three deep, each between the reads and the commit of the enclosing one.
     members.forEach(outer -> {
       Runnable others = () -> members.stream().filter(inner -> inner != outer).forEach(inner -> {
         inner.during(() -> members.stream().filter(third -> third != inner && third != outer)
@@ -143,7 +143,7 @@ class ConflictRangesTest {
   }
 
   @Test
-  void heartbeatsDoNotConflictWithJoinsViewsAndVotesOfOthers() {
+  void heartbeats_do_not_conflict_with_joins_views_and_votes_of_others() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.member("n2");
@@ -159,7 +159,7 @@ class ConflictRangesTest {
   }
 
   @Test
-  void anElectionMakesNobodysHeartbeatFail() {
+  void an_election_does_not_conflict_with_heartbeats_of_other_nodes() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.member("n2");
@@ -169,7 +169,7 @@ class ConflictRangesTest {
   }
 
   @Test
-  void aHeartbeatThatResignsConflictsWithWhoeverChangesTheOffice() {
+  void a_heartbeat_that_resigns_conflicts_with_a_concurrent_change_of_the_primary_record() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.member("n2");
@@ -181,7 +181,7 @@ class ConflictRangesTest {
   }
 
   @Test
-  void aStepThatMustLoseAgainstAHeartbeatDoes() {
+  void marking_a_node_as_failed_conflicts_with_its_concurrent_heartbeat() {
     Ready ready = Case.MARK_NODE_FAILED.ready();
     ready.process().during(() -> ready.target().does(new SendHeartbeat())).conflicts(ready.action(), ready.target());
   }

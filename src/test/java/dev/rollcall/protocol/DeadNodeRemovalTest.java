@@ -26,12 +26,12 @@ class DeadNodeRemovalTest {
   private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
   private final TestProcess n2 = cluster.member("n2");
-  /** Stands for no process of n2: it lends its context. */
+  /** Never joins; only provides the context for removing n2. */
   private final TestProcess operator = cluster.process("n2");
   private final DeadNodeRemoval removal = new DeadNodeRemoval(operator.context);
   private Duration took = Duration.ZERO;
 
-  /** Advances until there is no record any more, or for long. */
+  /** Advances the removal until the record is deleted or the attempts run out. */
   private Observation removes(DeadNodeRemoval removal, Runnable meanwhile) {
     Observation observation = removal.advance();
     for (int i = 0; i < MANY && observation.record().isPresent(); i++) {
@@ -52,7 +52,7 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void when_an_active_node_is_dead_then_it_is_left_and_counts_no_more() {
+  void a_dead_active_node_is_removed_after_the_failure_timeout() {
     long view = cluster.view().number();
     assertThat(removes().record()).isEmpty();
     assertThat(cluster.state(n2)).isEqualTo(NodeState.LEFT);
@@ -62,7 +62,7 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void aProcessThatWasOnlyAsleepIsFenced() {
+  void a_paused_process_is_fenced_after_its_node_is_removed() {
     removes();
     n2.isRefused(new SendHeartbeat(), Refusal.FENCED);
     n2.does(new NodeRecover());
@@ -71,14 +71,14 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void aPrimaryThatIsDeadLeavesItsOffice() {
+  void removing_a_dead_primary_vacates_the_primary_role() {
     removes(new DeadNodeRemoval(cluster.process("n1").context), () -> {});
     assertThat(cluster.state(n1)).isEqualTo(NodeState.LEFT);
     assertThat(cluster.primary().holder()).isEmpty();
   }
 
   @Test
-  void aFailedNodeIsRemovedAtOnce() {
+  void a_failed_node_is_removed_at_once() {
     cluster.member("n3");
     cluster.fallsSilent(n2);
     n1.does(new DetectFailure(), n2);
@@ -88,7 +88,7 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void nodesThatDieWhileTheyComeOrGoAreRemovedToo() {
+  void dead_joining_and_leaving_nodes_are_removed() {
     TestProcess coming = cluster.joining("n3");
     n2.does(new NodeLeave());
     removes();
@@ -99,14 +99,14 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void aNodeThatShowsSignsOfLifeStays() {
+  void a_node_that_sends_heartbeats_is_not_removed() {
     Observation observation = removes(removal, () -> n2.does(new SendHeartbeat()));
     assertThat(observation.watched()).isZero();
     assertThat(cluster.state(n2)).isEqualTo(NodeState.ACTIVE);
   }
 
   @Test
-  void aNodeIsWatchedForAsLongAsItsOwnLeaseTakes() {
+  void removal_waits_for_the_lease_duration_of_the_removed_node() {
     Duration lease = cluster.config.leaseDuration().multipliedBy(3);
     TestProcess patient =
         cluster.process("n3", new MembershipConfig(lease, lease.multipliedBy(2), 0.01, lease, 1, 4));
@@ -118,7 +118,7 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void pollsAloneChangeNothing() {
+  void polling_does_not_write_to_the_store() {
     MemorySnapshot before = cluster.contents();
     Observation observation = removal.poll();
     for (int i = 0; i < 10; i++) {
@@ -131,7 +131,7 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void aPauseThatIsTooLongBeginsTheWatchAnew() {
+  void a_long_gap_between_polls_restarts_the_timeout() {
     removal.poll();
     passes(cluster.config.pollGap().plusNanos(1));
     assertThat(removal.poll().watched()).isZero();
@@ -141,7 +141,7 @@ class DeadNodeRemovalTest {
     return new DeadNodeRemoval(operator.through(new ScriptedStore(cluster.store, FaultScript.always(fault))));
   }
 
-  /** Watches for long enough, and then advances once. */
+  /** Polls until the failure timeout has passed, and then advances the removal once. */
   private Observation advances(DeadNodeRemoval removal) {
     for (int i = 0; i < 10; i++) {
       removal.poll();
@@ -151,20 +151,20 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void anOutcomeThatIsUnknownIsFoundOutByTheNextPoll() {
+  void the_next_poll_resolves_an_unknown_removal_outcome() {
     assertThat(advances(meeting(Fault.UNKNOWN_COMMITTED)).record()).isEmpty();
     assertThat(cluster.view().members()).containsExactly(n1.id);
   }
 
   @Test
-  void whatDoesNotComeAboutIsSeen() {
+  void a_removal_that_did_not_commit_reports_the_node_as_active() {
     for (Fault fault : List.of(Fault.UNKNOWN_NOT_COMMITTED, Fault.CONFLICT)) {
       assertThat(advances(meeting(fault)).record()).map(NodeRecord::state).as("%s", fault).contains(NodeState.ACTIVE);
     }
   }
 
   @Test
-  void aNewProcessOfTheNodeMeanwhileIsNotTouched() {
+  void a_node_that_restarts_during_its_removal_is_not_removed() {
     TestProcess restarted = cluster.process("n2");
     for (int i = 0; i < 10; i++) {
       restarted.polls();
@@ -179,7 +179,7 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void when_a_node_has_no_record_then_it_is_not_dead_but_gone() {
+  void removing_an_unknown_node_changes_nothing() {
     DeadNodeRemoval ofNobody = new DeadNodeRemoval(cluster.process("n9").context);
     MemorySnapshot before = cluster.contents();
     assertThat(ofNobody.advance()).isEqualTo(new Observation(
@@ -189,14 +189,14 @@ class DeadNodeRemovalTest {
   }
 
   @Test
-  void aStoreThatIsLostIsTold() {
+  void removal_throws_during_a_store_outage() {
     MemorySnapshot before = cluster.contents();
     assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(meeting(Fault.UNAVAILABLE)::advance);
     assertThat(cluster.contents()).isEqualTo(before);
   }
 
   @Test
-  void aPollThatIsLostBeginsTheWatchAnew() {
+  void a_failed_poll_restarts_the_timeout() {
     removal.poll();
     passes(Duration.ofSeconds(2));
     assertThat(removal.poll().watched()).isPositive();

@@ -12,7 +12,7 @@ class DetectFailureTest {
   private final TestProcess n3 = cluster.member("n3");
 
   @Test
-  void aSuspicionNamesItsVoterAndChangesNothingElse() {
+  void a_suspicion_names_its_voter_and_changes_nothing_else() {
     cluster.fallsSilent(n3);
     ProcessState before = n1.state;
     n1.does(new DetectFailure(), n3);
@@ -22,7 +22,7 @@ class DetectFailureTest {
   }
 
   @Test
-  void suspectingTwiceIsOneVote() {
+  void suspecting_a_node_twice_counts_as_one_vote() {
     cluster.fallsSilent(n3);
     n1.does(new DetectFailure(), n3);
     n1.does(new DetectFailure(), n3);
@@ -30,26 +30,26 @@ class DetectFailureTest {
   }
 
   @Test
-  void aNodeThatWasNeverWatchedIsNotSilent() {
+  void a_node_that_was_never_monitored_cannot_be_suspected() {
     n1.isRefused(new DetectFailure(), n3, Refusal.NOT_SILENT);
   }
 
   @Test
-  void aNodeThatJustRenewedIsNotSilent() {
+  void a_node_that_just_sent_a_heartbeat_cannot_be_suspected() {
     cluster.fallsSilent(n3);
     n3.does(new SendHeartbeat());
     n1.isRefused(new DetectFailure(), n3, Refusal.NOT_SILENT);
   }
 
   @Test
-  void aHeartbeatOfTheTargetMeanwhileConflicts() {
+  void a_failure_vote_conflicts_with_a_concurrent_heartbeat_of_its_target() {
     cluster.fallsSilent(n3);
     n1.during(() -> n3.does(new SendHeartbeat())).conflicts(new DetectFailure(), n3);
     assertThat(cluster.votersAgainst(n3)).isEmpty();
   }
 
   @Test
-  void aVoteIsVoidedByALateHeartbeat() {
+  void a_late_heartbeat_invalidates_a_failure_vote() {
     cluster.fallsSilent(n3);
     n1.does(new DetectFailure(), n3);
     n3.does(new SendHeartbeat());
@@ -57,14 +57,14 @@ class DetectFailureTest {
   }
 
   @Test
-  void aNodeWhoseOwnLeaseIsOverMayNotSuspect() {
+  void a_node_with_an_expired_lease_cannot_vote() {
     cluster.fallsSilent(n3);
     cluster.passes(cluster.config.leaseDuration());
     n1.isRefused(new DetectFailure(), n3, Refusal.NO_LIVE_LEASE);
   }
 
   @Test
-  void activeAndJoiningNodesSuspectAndNoOthers() {
+  void only_active_and_joining_nodes_can_vote() {
     TestProcess n4 = cluster.joining("n4");
     cluster.fallsSilent(n3);
     n4.does(new DetectFailure(), n3);
@@ -75,7 +75,7 @@ class DetectFailureTest {
   }
 
   @Test
-  void theVoteOfAJoiningNodeCountsOnceItIsActiveAndNotOnceItLeaves() {
+  void the_vote_of_a_joining_node_stays_valid_until_the_node_leaves() {
     TestProcess n4 = cluster.joining("n4");
     cluster.fallsSilent(n3);
     n4.does(new DetectFailure(), n3);
@@ -86,7 +86,7 @@ class DetectFailureTest {
   }
 
   @Test
-  void aNodeThatLeftCannotBeSuspected() {
+  void a_node_that_left_cannot_be_suspected() {
     cluster.fallsSilent(n3);
     n3.does(new NodeLeave());
     n3.does(new NodeLeaveComplete());
@@ -94,7 +94,7 @@ class DetectFailureTest {
   }
 
   @Test
-  void theVoteOfAnEarlierIncarnationDoesNotCount() {
+  void the_vote_of_an_earlier_incarnation_does_not_count() {
     TestProcess restarted = cluster.process("n1");
     cluster.fallsSilent(n3);
     n1.does(new DetectFailure(), n3);
@@ -108,7 +108,7 @@ class DetectFailureTest {
   }
 
   @Test
-  void suspectingDoesNotConflictWithHeartbeatsOfOthers() {
+  void a_failure_vote_does_not_conflict_with_heartbeats_of_other_nodes() {
     cluster.fallsSilent(n3);
     n1.during(() -> n2.does(new SendHeartbeat())).does(new DetectFailure(), n3);
   }

@@ -14,9 +14,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The keys that steps read and write, over all situations of a test. A file has them, so that a step that reads more is
- * noticed: reads in conflict decide which other steps it can disturb. {@code -Drollcall.footprints.write} writes the
- * file.
+ * Collects the keys that steps read and write, and compares them with a golden file. An additional read matters because
+ * it can cause new conflicts. {@code -Drollcall.footprints.write} updates the file.
  */
 public final class Footprints {
   private final Path file;
@@ -33,7 +32,7 @@ public final class Footprints {
     }
   }
 
-  /** @param file its name below {@code src/test/resources/footprints} */
+  /** @param file the name of the golden file in {@code src/test/resources/footprints} */
   public Footprints(String file) {
     this.file = Path.of("test", "resources", "footprints", file);
   }
@@ -45,7 +44,7 @@ public final class Footprints {
     recorded.readsInConflict.forEach(range -> footprint.conflicting.add(name.apply(range)));
     recorded.readsWithout.forEach(range -> footprint.without.add(name.apply(range)));
     recorded.writes.forEach(range -> footprint.writes.add(name.apply(range)));
-    // A whole range is read with all that lies in it.
+    // Omit single keys that a range read already covers.
     Set<String> whole = footprint.conflicting.stream().filter(key -> key.endsWith("/*"))
         .map(key -> key.substring(0, key.length() - 1)).collect(Collectors.toSet());
     footprint.conflicting.removeIf(key -> !key.endsWith("/*") && whole.stream().anyMatch(key::startsWith));
@@ -62,7 +61,7 @@ public final class Footprints {
       Files.createDirectories(file.getParent());
       Files.writeString(file, found);
     }
-    assertThat(found).as("what steps read and write; if it is meant, -Drollcall.footprints.write puts it into %s", file)
+    assertThat(found).as("keys accessed by steps; to accept a change, -Drollcall.footprints.write updates %s", file)
         .isEqualTo(Files.readString(file));
   }
 }

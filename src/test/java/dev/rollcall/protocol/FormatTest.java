@@ -10,7 +10,7 @@ import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemorySnapshot;
 import org.junit.jupiter.api.Test;
 
-/** A process starts only on data that its release knows. */
+/** Checks that a process starts only on a storage format that its release supports. */
 class FormatTest {
   private final SteppedCluster cluster = new SteppedCluster();
 
@@ -20,7 +20,7 @@ class FormatTest {
   }
 
   @Test
-  void theFirstJoinWritesTheFormatAndLaterOnesLeaveIt() {
+  void only_the_first_join_writes_the_format_number() {
     assertThat(StoreFixture.read(cluster.store, cluster.keys.format())).isNull();
     cluster.member("n1");
     Bytes written = StoreFixture.read(cluster.store, cluster.keys.format());
@@ -30,7 +30,7 @@ class FormatTest {
   }
 
   @Test
-  void nobodyJoinsDataOfANewerRelease() {
+  void a_join_fails_on_a_newer_storage_format() {
     TestProcess n1 = cluster.process("n1");
     formatIs(2);
     MemorySnapshot before = cluster.contents();
@@ -41,7 +41,7 @@ class FormatTest {
   }
 
   @Test
-  void nobodyTakesOverARecordInDataOfANewerRelease() {
+  void a_takeover_fails_on_a_newer_storage_format() {
     TestProcess old = cluster.member("n1");
     cluster.member("n2");
     TestProcess restarted = cluster.process("n1");
@@ -53,7 +53,7 @@ class FormatTest {
   }
 
   @Test
-  void aFormatThatNeverWasIsDamage() {
+  void an_invalid_format_number_is_reported_as_damaged() {
     TestProcess n1 = cluster.process("n1");
     for (long format : new long[] {-1, 0}) {
       formatIs(format);
@@ -66,7 +66,7 @@ class FormatTest {
   }
 
   @Test
-  void aRiseOfTheFormatMakesAJoinThatIsUnderWayFail() {
+  void a_join_conflicts_with_a_concurrent_format_upgrade() {
     cluster.member("n1");
     TestProcess n2 = cluster.process("n2").during(() -> formatIs(2));
     n2.conflicts(new NodeJoin(), null);

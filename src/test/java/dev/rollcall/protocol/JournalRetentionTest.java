@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Old events go as new ones come, whatever stands in their place. */
+/** Checks that appending events removes expired ones, including those that cannot be decoded. */
 class JournalRetentionTest {
   private final SteppedCluster cluster = new SteppedCluster(Journal.keeping(Duration.ofMinutes(1)));
   private final TestProcess n1 = cluster.member("n1");
@@ -41,7 +41,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void theJournalHoldsWhatHappenedWithinTheRetention() {
+  void the_journal_holds_only_the_events_within_the_retention_period() {
     beats(200, Duration.ofSeconds(3));
     assertThat(TestJournal.size(cluster)).isEqualTo(1 + 60 / 3);
     assertThat(TestJournal.events(cluster)).extracting(JournalEvent::millis).isSorted()
@@ -49,7 +49,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void aJournalThatIsTooLongShrinksByManyAnEvent() {
+  void each_append_removes_up_to_256_expired_events() {
     beats(600, Duration.ofMillis(1));
     cluster.passes(Duration.ofMinutes(2));
     int before = TestJournal.size(cluster);
@@ -60,7 +60,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void manyWhoAppendAtOnceLeaveItNoLongerThanOneWould() {
+  void concurrent_appends_keep_the_journal_bounded() {
     List<TestProcess> others = IntStream.range(2, 20).mapToObj(i -> cluster.member("n" + i)).toList();
     for (int round = 0; round < 50; round++) {
       cluster.passes(Duration.ofSeconds(3));
@@ -69,7 +69,7 @@ class JournalRetentionTest {
     assertThat(TestJournal.size(cluster)).isLessThanOrEqualTo((1 + 60 / 3 + 1) * others.size());
   }
 
-  /** Each transaction begins before any of them ends. */
+  /** Sends overlapping heartbeats: all transactions begin before any commits. */
   private void beatAtOnce(Iterator<TestProcess> members) {
     if (members.hasNext()) {
       members.next().during(() -> beatAtOnce(members)).does(new SendHeartbeat());
@@ -77,7 +77,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void nothingIsRemovedBeforeItsTime() {
+  void an_event_is_not_removed_before_it_expires() {
     beats(20, Duration.ofSeconds(3));
     assertThat(TestJournal.events(cluster).get(0).action()).isEqualTo("NodeJoin");
     beats(1, Duration.ofSeconds(3));
@@ -92,7 +92,7 @@ class JournalRetentionTest {
 
   @ParameterizedTest
   @MethodSource("valuesWithoutATime")
-  void anEventWithoutAUsableTimeKeepsNobodyFromActingAndGoesOnceItIsTheOldest(Bytes value) {
+  void an_event_with_an_invalid_timestamp_blocks_no_step_and_is_removed_once_it_is_the_oldest(Bytes value) {
     beats(3, Duration.ofSeconds(3));
     Bytes inTheMiddle = replaces(1, value);
     beats(1, Duration.ofSeconds(3));
@@ -103,7 +103,7 @@ class JournalRetentionTest {
   }
 
   @Test
-  void anEventOfALaterVersionGoesWhenItsTimeIsOver() {
+  void an_event_with_a_newer_encoding_expires_normally() {
     Bytes later = Bytes.of((byte) 2).concat(Bytes.bigEndian(Duration.ofNanos(cluster.nanos).toMillis()));
     Bytes key = replaces(0, later.concat(Bytes.utf8("something new")));
     beats(20, Duration.ofSeconds(3));
@@ -114,7 +114,7 @@ class JournalRetentionTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"PT0S", "PT-1S", "PT0.0009S", "PT240001H"})
-  void aRetentionThatIsNoneIsRefused(String retention) {
+  void a_retention_out_of_range_is_rejected(String retention) {
     assertThatThrownBy(() -> Journal.keeping(Duration.parse(retention))).isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("retention is " + Duration.parse(retention));
   }

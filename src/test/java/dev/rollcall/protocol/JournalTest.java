@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The journal holds one event for each transaction that was applied, and makes none fail. */
+/** Checks that the journal holds one event per committed transaction and causes no conflicts. */
 class JournalTest {
   private static final Journal JOURNAL = Journal.keeping(Duration.ofDays(1));
 
@@ -27,7 +27,7 @@ class JournalTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void anEventSaysWhoDidWhatToWhom(Case each) {
+  void an_event_records_the_action_its_node_and_its_target(Case each) {
     Ready ready = each.ready(JOURNAL);
     int before = TestJournal.size(ready.cluster());
     ProcessState actor = ready.process().state;
@@ -44,7 +44,7 @@ class JournalTest {
   }
 
   @Test
-  void theTimeOfAnEventIsThatOfTheWallClock() {
+  void event_timestamps_come_from_the_wall_clock() {
     SteppedCluster cluster = new SteppedCluster(JOURNAL);
     TestProcess n1 = cluster.member("n1");
     cluster.isSuspendedFor(Duration.ofDays(1));
@@ -55,7 +55,7 @@ class JournalTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void theSharedStateIsRebuiltFromTheJournalAlone(Case each) {
+  void the_shared_state_is_rebuilt_from_the_journal_alone(Case each) {
     Ready ready = each.ready(JOURNAL);
     ready.perform(Fault.NONE);
     SteppedCluster cluster = ready.cluster();
@@ -65,7 +65,7 @@ class JournalTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void anUnknownOutcomeLeavesAnEventForEachTransactionThatWasApplied(Case each) {
+  void an_unknown_outcome_leaves_an_event_for_each_transaction_that_was_applied(Case each) {
     assertEvents(each, 1, Fault.UNKNOWN_NOT_COMMITTED);
     assertEvents(each, each.ready().action().isRepeatable() ? 2 : 1, Fault.UNKNOWN_COMMITTED);
     assertEvents(each, each.ready().action().isRepeatable() ? 2 : 1,
@@ -91,7 +91,7 @@ class JournalTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void whatWasNotAppliedLeavesNoEvent(Case each) {
+  void an_uncommitted_action_leaves_no_event(Case each) {
     Ready conflicting = each.ready(JOURNAL);
     MemorySnapshot contents = conflicting.cluster().contents();
     assertThat(conflicting.perform(Fault.CONFLICT)).isInstanceOf(StepOutcome.Refused.class);
@@ -109,18 +109,18 @@ class JournalTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void noActionConflictsWithTheEventOfAnother(Case each) {
+  void journal_appends_cause_no_conflicts(Case each) {
     Ready ready = each.ready(Journal.keeping(Duration.ofMillis(1)));
     TestProcess other = ready.cluster().member("n0");
     ready.cluster().passes(Duration.ofMillis(2));
     assertThat(TestJournal.size(ready.cluster())).isGreaterThanOrEqualTo(2);
     ready.process().during(() -> other.does(new SendHeartbeat())).does(ready.action(), ready.target());
-    // Both removed the same old ones, and each added one.
+    // Both transactions removed the same expired events, and each appended one.
     assertThat(TestJournal.size(ready.cluster())).isEqualTo(2);
   }
 
   @Test
-  void stepsThatWriteNothingLeaveNoEvent() {
+  void steps_that_write_nothing_leave_no_event() {
     SteppedCluster cluster = new SteppedCluster(JOURNAL);
     TestProcess n1 = cluster.member("n1");
     int before = TestJournal.size(cluster);
@@ -133,7 +133,7 @@ class JournalTest {
   }
 
   @Test
-  void aJournalThatIsOffLeavesNothing() {
+  void a_disabled_journal_writes_no_events() {
     SteppedCluster cluster = new SteppedCluster();
     cluster.member("n1").does(new SendHeartbeat());
     assertThat(TestJournal.size(cluster)).isZero();

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Ten thousand nodes stay far within what FoundationDB allows; nothing but the registry's ranges grows with them. */
+/** Checks that steps stay far below FoundationDB's limits with 10,000 nodes. Only registry scans grow with size. */
 class LargeClusterTest {
   private static final int NODES = 10_000;
   private static final NodeId SELF = id(0);
@@ -65,7 +65,7 @@ class LargeClusterTest {
         peer -> true, MembershipConfig.DEFAULT, () -> new UUID(0, ++tokens), Journal.OFF);
   }
 
-  /** A poll that is not the first: the first also reads the records of those watched. */
+  /** Records a steady-state poll. The first poll is excluded, because it also reads the monitored nodes' records. */
   private RecordingStore polls(NodeId self) {
     ProcessState watching = new Observer().poll(context(self, store), member());
     RecordingStore recording = new RecordingStore(store);
@@ -79,7 +79,7 @@ class LargeClusterTest {
   }
 
   @Test
-  void aStepThatCountsAQuorumReadsTheRegistryAndCommitsLittle() {
+  void an_election_reads_all_records_but_commits_few_bytes() {
     RecordingStore election = performs(new ElectPrimary(), SELF, member());
     assertThat(election.bytesRead).isBetween(1_000_000L, 2_000_000L);
     assertThat(election.bytesCommitted).isLessThan(2_000);
@@ -87,7 +87,7 @@ class LargeClusterTest {
   }
 
   @Test
-  void joiningAndAdoptingTheViewReadTheRegistryAndCommitLittle() {
+  void joining_and_syncing_the_view_commit_few_bytes_in_a_large_cluster() {
     RecordingStore join = performs(new NodeJoin(), NEXT, ProcessState.NEW);
     assertThat(join.bytesRead).isBetween(1_000_000L, 2_000_000L);
     assertThat(join.bytesCommitted).isLessThan(2_000);
@@ -95,14 +95,14 @@ class LargeClusterTest {
   }
 
   @Test
-  void aHeartbeatCostsTheSameHoweverManyThereAre() {
+  void a_heartbeat_stays_cheap_in_a_large_cluster() {
     RecordingStore beat = performs(new SendHeartbeat(), SELF, member());
     assertThat(beat.bytesRead).isLessThan(500);
     assertThat(beat.bytesCommitted).isLessThan(1_000);
   }
 
   @Test
-  void aPollReadsTheSuccessorsAndThePrimaryHoweverManyThereAre() {
+  void a_poll_reads_only_the_heartbeats_of_ring_successors_and_the_primary() {
     performs(new ElectPrimary(), id(NODES / 2), ProcessState.joined(NODES / 2 + 1, LIVE));
     int successors = MembershipConfig.DEFAULT.successors();
     for (int self : List.of(0, NODES / 2, NODES - 2, NODES - 1)) {

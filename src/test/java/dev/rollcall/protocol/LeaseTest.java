@@ -16,13 +16,13 @@ class LeaseTest {
     return new ClockReading(nanos, wallMillis);
   }
 
-  /** So much later by both clocks, the wall clock being this much ahead. */
+  /** Returns the clocks after {@code elapsed}, with the wall clock a further {@code aheadMillis} ahead. */
   private static ClockReading later(Duration elapsed, long aheadMillis) {
     return at(BEGIN.nanos() + elapsed.toNanos(), BEGIN.wallMillis() + elapsed.toMillis() + aheadMillis);
   }
 
   @Test
-  void aLeaseIsLiveFromItsStartUpToButNotAtItsEnd() {
+  void a_lease_is_valid_from_its_start_until_just_before_its_end() {
     Lease lease = Lease.from(BEGIN, TEN);
     assertThat(lease.isLive(BEGIN)).isTrue();
     assertThat(lease.isLive(later(TEN.minusNanos(1), 0))).isTrue();
@@ -32,14 +32,14 @@ class LeaseTest {
   }
 
   @Test
-  void noLeaseIsNeverLiveNotEvenWhenTheClockStartsAtZero() {
+  void an_ungranted_lease_is_invalid_even_at_clock_zero() {
     assertThat(Lease.NONE.isLive(at(0, 0))).isFalse();
     assertThat(Lease.NONE.isLive(at(-1, 0))).isFalse();
     assertThat(new Lease(false, at(0, 0), TEN).isLive(at(5, 0))).isFalse();
   }
 
   @Test
-  void when_the_wall_clock_is_ahead_then_the_lease_ends_by_it() {
+  void a_wall_clock_that_runs_ahead_shortens_the_lease() {
     Lease lease = Lease.from(BEGIN, TEN);
     Duration four = Duration.ofSeconds(4);
     assertThat(lease.isLive(later(four, 5_999))).isTrue();
@@ -51,14 +51,14 @@ class LeaseTest {
   }
 
   @Test
-  void when_the_monotonic_clock_stands_still_then_the_lease_ends_all_the_same() {
+  void a_lease_expires_even_if_the_monotonic_clock_stops() {
     Lease lease = Lease.from(BEGIN, TEN);
     assertThat(lease.isLive(later(Duration.ZERO, 9_999))).isTrue();
     assertThat(lease.isLive(later(Duration.ZERO, 10_000))).isFalse();
   }
 
   @Property
-  void when_either_clock_shows_that_a_lease_is_over_then_it_is_over(
+  void a_lease_expires_as_soon_as_either_clock_passes_its_end(
       @ForAll @LongRange(min = 0, max = 20_000) long monotonicMillis,
       @ForAll @LongRange(min = -100_000, max = 100_000) long wallMillis) {
     ClockReading now =
@@ -69,7 +69,7 @@ class LeaseTest {
   }
 
   @Property
-  void when_the_wall_clock_is_set_back_then_nothing_changes(
+  void setting_the_wall_clock_back_does_not_extend_a_lease(
       @ForAll @LongRange(min = 0, max = 100_000) long backMillis) {
     Lease lease = Lease.from(BEGIN, TEN);
     assertThat(lease.leftNanos(later(TEN.minusNanos(1), -backMillis))).isEqualTo(1);
@@ -77,7 +77,7 @@ class LeaseTest {
   }
 
   @Property
-  void itMakesNoDifferenceWhereTheMonotonicClockStartsOrThatItOverflows(
+  void lease_expiry_is_independent_of_clock_origin_and_overflow(
       @ForAll long since, @ForAll @LongRange(min = 0, max = 20) long elapsed) {
     assertThat(Lease.from(at(since, 0), Duration.ofNanos(10)).isLive(at(since + elapsed, 0))).isEqualTo(elapsed < 10);
   }

@@ -21,7 +21,7 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void aSuspectedMemberIsFailedAndOutOfTheView() {
+  void a_suspected_member_is_marked_as_failed_and_removed_from_the_view() {
     n2Suspects(n3);
     long before = cluster.view().number();
     n2.does(new MarkNodeFailed(), n3);
@@ -35,7 +35,7 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void aFailedPrimaryHoldsNoOfficeAndItsLeaseIsOver() {
+  void a_failed_primary_loses_the_primary_role() {
     n2Suspects(n1);
     n2.does(new MarkNodeFailed(), n1);
     assertThat(cluster.primary().holder()).isEmpty();
@@ -45,14 +45,14 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void aMinorityMayNotFailANode() {
+  void a_minority_cannot_mark_a_node_as_failed() {
     n2Suspects(n3);
     cluster.isolates(n2);
     n2.isRefused(new MarkNodeFailed(), n3, Refusal.NO_QUORUM);
   }
 
   @Test
-  void survivorsFailOneAfterTheOtherDownToTheLast() {
+  void nodes_can_be_marked_as_failed_one_by_one_until_a_single_survivor_remains() {
     n2Suspects(n3);
     n2.does(new MarkNodeFailed(), n3);
     cluster.fallsSilent(n1, n3);
@@ -65,7 +65,7 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void aJoiningNodeSuspectsAndFailsOthersButAdoptsNoView() {
+  void a_joining_node_can_mark_others_as_failed_but_adopts_no_view() {
     TestProcess n4 = cluster.joining("n4");
     cluster.fallsSilent(n1, n2, n3);
     for (TestProcess dead : List.of(n1, n2, n3)) {
@@ -81,9 +81,9 @@ class MarkNodeFailedTest {
     assertThat(cluster.view().members()).containsExactly(n4.id);
   }
 
-  /** Of two dead primaries-to-be one after the other: the second half of the votes is void by then. */
+  /** Node b votes against d and then fails itself, which leaves d one vote short. */
   @Test
-  void theVotesOfAFailedNodeAreVoid() {
+  void the_votes_of_a_failed_node_no_longer_count() {
     SteppedCluster careful = new SteppedCluster(MembershipConfig.DEFAULT.withVotes(2));
     TestProcess a = careful.member("a");
     TestProcess b = careful.member("b");
@@ -102,7 +102,7 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void aSuspicionThatIsVoidForLongDoesNotConflictWithHeartbeatsOfItsTarget() {
+  void a_stale_suspicion_causes_no_conflict_with_heartbeats_of_its_target() {
     n2Suspects(n1);
     n1.does(new SendHeartbeat());
     n2Suspects(n3);
@@ -110,20 +110,20 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void aNodeThatNobodySuspectsMayNotBeFailed() {
+  void an_unsuspected_node_cannot_be_marked_as_failed() {
     n2.isRefused(new MarkNodeFailed(), n3, Refusal.NOT_ENOUGH_VOTES);
     n2.isRefused(new MarkNodeFailed(), cluster.process("n4"), Refusal.NOT_ENOUGH_VOTES);
   }
 
   @Test
-  void aVoteVoidedByALateHeartbeatDoesNotFailANode() {
+  void a_late_heartbeat_prevents_a_suspected_node_from_being_marked_as_failed() {
     n2Suspects(n3);
     n3.does(new SendHeartbeat());
     n2.isRefused(new MarkNodeFailed(), n3, Refusal.NOT_ENOUGH_VOTES);
   }
 
   @Test
-  void aHeartbeatOfTheTargetMeanwhileConflicts() {
+  void marking_a_node_as_failed_conflicts_with_its_concurrent_heartbeat() {
     n2Suspects(n3);
     n2.during(() -> n3.does(new SendHeartbeat())).conflicts(new MarkNodeFailed(), n3);
     assertThat(n3.recordState()).isEqualTo(NodeState.ACTIVE);
@@ -131,14 +131,14 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void failingMeanwhileMakesTheHeartbeatOfTheTargetConflict() {
+  void a_heartbeat_conflicts_if_its_node_is_concurrently_marked_as_failed() {
     n2Suspects(n3);
     n3.during(() -> n2.does(new MarkNodeFailed(), n3)).conflicts(new SendHeartbeat(), null);
     assertThat(n3.hasLiveLease()).isFalse();
   }
 
   @Test
-  void twoVotesAreNeededWhereTwoAreConfigured() {
+  void marking_a_node_as_failed_requires_the_configured_number_of_votes() {
     SteppedCluster careful = new SteppedCluster(MembershipConfig.DEFAULT.withVotes(2));
     TestProcess a = careful.member("a");
     TestProcess b = careful.member("b");
@@ -151,7 +151,7 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void aJoiningOrLeavingNodeIsLeftAndNotFailed() {
+  void a_dead_joining_or_leaving_node_becomes_left_instead_of_failed() {
     TestProcess n4 = cluster.joining("n4");
     n2Suspects(n4);
     long before = cluster.view().number();
@@ -168,14 +168,14 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void aNodeIsFailedOnlyOnce() {
+  void a_node_is_marked_as_failed_only_once() {
     n2Suspects(n3);
     n2.does(new MarkNodeFailed(), n3);
     n1.isRefused(new MarkNodeFailed(), n3, Refusal.NOT_ENOUGH_VOTES);
   }
 
   @Test
-  void onlyAVoterUnderALiveLeaseFailsOthers() {
+  void only_a_voter_with_a_valid_lease_can_mark_others_as_failed() {
     n2Suspects(n3);
     cluster.process("n1").isRefused(new MarkNodeFailed(), n3, Refusal.FENCED);
     cluster.passes(cluster.config.leaseDuration());
@@ -185,13 +185,13 @@ class MarkNodeFailedTest {
   }
 
   @Test
-  void failingDoesNotConflictWithHeartbeatsOfOthers() {
+  void marking_a_node_as_failed_does_not_conflict_with_heartbeats_of_other_nodes() {
     n2Suspects(n3);
     n2.during(() -> n1.does(new SendHeartbeat())).does(new MarkNodeFailed(), n3);
   }
 
   @Test
-  void aVoterThatLeavesMeanwhileConflicts() {
+  void marking_a_node_as_failed_conflicts_if_a_voter_leaves_concurrently() {
     n2Suspects(n3);
     n1.during(() -> n2.does(new NodeLeave())).conflicts(new MarkNodeFailed(), n3);
   }

@@ -14,14 +14,14 @@ class NodeForgetTest {
   private final TestProcess n3 = cluster.member("n3");
 
   @BeforeEach
-  void n3IsFailed() {
+  void failN3() {
     cluster.fallsSilent(n3);
     n1.does(new DetectFailure(), n3);
     n1.does(new MarkNodeFailed(), n3);
   }
 
   @Test
-  void theRecordOfAFailedNodeIsGoneAndNothingElse() {
+  void forgetting_a_failed_node_deletes_only_its_record() {
     long view = cluster.view().number();
     ProcessState before = n2.state;
     n2.does(new NodeForget(), n3);
@@ -31,7 +31,7 @@ class NodeForgetTest {
   }
 
   @Test
-  void theIdMayComeBackAsANewNodeAndTheOldProcessIsFenced() {
+  void a_forgotten_node_id_can_rejoin_and_its_old_process_is_fenced() {
     n2.does(new NodeForget(), n3);
     n3.isRefused(new SendHeartbeat(), Refusal.FENCED);
     cluster.member("n3");
@@ -42,7 +42,7 @@ class NodeForgetTest {
   }
 
   @Test
-  void onlyFailedNodesAreForgotten() {
+  void only_failed_nodes_are_forgotten() {
     n1.isRefused(new NodeForget(), n2, Refusal.NOT_IN_THIS_STATE);
     n1.isRefused(new NodeForget(), cluster.process("n9"), Refusal.NOT_IN_THIS_STATE);
     n1.does(new NodeForget(), n3);
@@ -50,7 +50,7 @@ class NodeForgetTest {
   }
 
   @Test
-  void onlyAnActiveNodeOfThisIncarnationForgets() {
+  void only_the_current_incarnation_of_an_active_node_can_forget_a_failed_node() {
     cluster.joining("n4").isRefused(new NodeForget(), n3, Refusal.NOT_IN_THIS_STATE);
     cluster.process("n1").isRefused(new NodeForget(), n3, Refusal.FENCED);
     n2.does(new NodeLeave());
@@ -58,7 +58,7 @@ class NodeForgetTest {
   }
 
   @Test
-  void aNodeThatRecoversMeanwhileConflicts() {
+  void forgetting_a_node_conflicts_with_its_concurrent_recovery() {
     n1.during(() -> n3.does(new NodeRecover())).conflicts(new NodeForget(), n3);
   }
 }

@@ -14,7 +14,7 @@ class NodeJoinCompleteTest {
   private final TestProcess n2 = cluster.joining("n2");
 
   @Test
-  void aJoiningNodeBecomesActiveAndAMemberInOneStep() {
+  void a_joining_node_becomes_active_and_a_member_in_one_step() {
     long before = cluster.view().number();
     n2.does(new NodeJoinComplete());
     assertThat(n2.recordState()).isEqualTo(NodeState.ACTIVE);
@@ -25,7 +25,7 @@ class NodeJoinCompleteTest {
   }
 
   @Test
-  void itRenewsTheLeaseAndSoVoidsWhatWasSaidOfTheNode() {
+  void completing_a_join_renews_the_lease_and_invalidates_failure_votes() {
     cluster.fallsSilent(n2);
     n1.does(new DetectFailure(), n2);
     Heartbeat before = cluster.registry().heartbeat(n2.id).orElseThrow();
@@ -36,13 +36,13 @@ class NodeJoinCompleteTest {
   }
 
   @Test
-  void aNodeThatReachesNoQuorumMayNotBecomeActive() {
+  void a_node_that_reaches_no_quorum_may_not_become_active() {
     cluster.partitions(n1, n2);
     n2.isRefused(new NodeJoinComplete(), Refusal.NO_QUORUM);
   }
 
   @Test
-  void aJoiningNodeHasASeatInItsOwnCouncil() {
+  void a_joining_node_counts_towards_its_own_quorum() {
     n2.does(new NodeJoinComplete());
     TestProcess n3 = cluster.joining("n3");
     cluster.partitions(n3, n2);
@@ -54,7 +54,7 @@ class NodeJoinCompleteTest {
   }
 
   @Test
-  void aDoomedNodeBlocksNobody() {
+  void a_node_with_enough_failure_votes_does_not_count_towards_the_quorum() {
     cluster.partitions(n1, n2);
     cluster.fallsSilent(n1);
     n2.isRefused(new NodeJoinComplete(), Refusal.NO_QUORUM);
@@ -69,7 +69,7 @@ class NodeJoinCompleteTest {
   }
 
   @Test
-  void whereNobodyIsActiveAJoiningNodeIsItsOwnQuorum() {
+  void a_joining_node_forms_a_quorum_alone_if_no_node_is_active() {
     n1.does(new NodeLeave());
     cluster.partitions(n1, n2);
     n2.does(new NodeJoinComplete());
@@ -77,14 +77,14 @@ class NodeJoinCompleteTest {
   }
 
   @Test
-  void onlyAJoiningNodeCompletesItsJoin() {
+  void only_a_joining_node_completes_its_join() {
     n1.isRefused(new NodeJoinComplete(), Refusal.NOT_IN_THIS_STATE);
     cluster.process("n3").isRefused(new NodeJoinComplete(), Refusal.FENCED);
     cluster.process("n2").isRefused(new NodeJoinComplete(), Refusal.FENCED);
   }
 
   @Test
-  void theElectorateChangingMeanwhileConflicts() {
+  void completing_a_join_conflicts_with_a_concurrent_membership_change() {
     TestProcess n3 = cluster.joining("n3");
     n2.during(() -> n3.does(new NodeJoinComplete())).conflicts(new NodeJoinComplete(), null);
     n2.does(new NodeJoinComplete());
@@ -92,7 +92,7 @@ class NodeJoinCompleteTest {
   }
 
   @Test
-  void theLeaseCountsFromBeforeTheTransaction() {
+  void the_lease_starts_before_the_transaction() {
     ClockReading began = cluster.reading();
     n2.during(() -> cluster.passes(Duration.ofSeconds(4))).does(new NodeJoinComplete());
     assertThat(n2.state.lease().since()).isEqualTo(began);

@@ -14,7 +14,7 @@ class NodeJoinTest {
   private final SteppedCluster cluster = new SteppedCluster();
 
   @Test
-  void theFirstNodeIsActiveAtOnceAndPrimary() {
+  void the_first_node_becomes_active_and_primary_immediately() {
     TestProcess n1 = cluster.joining("n1");
     assertThat(n1.recordState()).isEqualTo(NodeState.ACTIVE);
     assertThat(cluster.view().members()).containsExactly(n1.id);
@@ -25,7 +25,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void anyOtherNodeWaitsInJoiningWithALeaseButWithoutAView() {
+  void a_later_node_starts_as_joining_with_a_lease_but_no_view() {
     cluster.member("n1");
     long viewNumber = cluster.view().number();
     TestProcess n2 = cluster.joining("n2");
@@ -38,7 +38,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void whereNoNodeIsActiveTheNextToJoinIsPrimaryWhateverFailedOrLeavingNodesThereAre() {
+  void a_joining_node_becomes_primary_if_all_other_nodes_are_failed_or_leaving() {
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.member("n2");
     cluster.fallsSilent(n2);
@@ -54,7 +54,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void when_a_process_joins_then_its_record_states_its_lease_its_tags_and_its_level() {
+  void a_join_stores_the_lease_duration_tags_and_protocol_level() {
     TestProcess n1 = cluster.process("n1");
     NodeContext tagged = new NodeContext(n1.id, "h:1", Tags.of(Map.of("rack", "r7")), cluster.keys, cluster.store,
         n1.context.clock(), n1.context.wallClock(), peer -> true, cluster.config, n1.context.tokens(), cluster.journal);
@@ -65,7 +65,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void when_a_living_node_has_other_votes_or_another_drift_then_a_process_may_not_join() {
+  void a_join_is_refused_if_a_live_node_has_different_vote_or_drift_settings() {
     cluster.member("n1");
     TestProcess odd = cluster.process("n2", cluster.config.withVotes(3));
     odd.isRefused(new NodeJoin(), Refusal.OTHER_SETTINGS);
@@ -74,7 +74,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void when_all_others_have_left_then_the_next_process_brings_its_own_settings() {
+  void shared_settings_can_change_once_all_nodes_have_left() {
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.process("n2", cluster.config.withVotes(3));
     n1.does(new NodeLeave());
@@ -85,7 +85,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void everyJoinTakesAnIncarnationOfItsOwn() {
+  void every_join_gets_a_new_incarnation() {
     TestProcess n1 = cluster.member("n1");
     TestProcess n2 = cluster.joining("n2");
     n2.does(new NodeLeave());
@@ -96,14 +96,14 @@ class NodeJoinTest {
   }
 
   @Test
-  void aNodeWhoseRecordIsThereMayNotJoin() {
+  void a_node_that_already_has_a_record_cannot_join() {
     TestProcess n1 = cluster.member("n1");
     n1.isRefused(new NodeJoin(), Refusal.NOT_IN_THIS_STATE);
     cluster.process("n1").isRefused(new NodeJoin(), Refusal.NOT_IN_THIS_STATE);
   }
 
   @Test
-  void ofTwoFirstNodesThatJoinAtOnceOneConflicts() {
+  void one_of_two_concurrent_first_joins_conflicts() {
     TestProcess n1 = cluster.process("n1");
     TestProcess n2 = cluster.process("n2");
     n1.during(() -> n2.does(new NodeJoin())).conflicts(new NodeJoin(), null);
@@ -113,7 +113,7 @@ class NodeJoinTest {
   }
 
   @Test
-  void ofTwoProcessesWithOneIdThatJoinAtOnceOneConflicts() {
+  void one_of_two_concurrent_joins_with_the_same_id_conflicts() {
     cluster.member("n1");
     TestProcess one = cluster.process("n2");
     TestProcess twin = cluster.process("n2");

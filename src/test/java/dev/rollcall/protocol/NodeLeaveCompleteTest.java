@@ -12,7 +12,7 @@ class NodeLeaveCompleteTest {
   private final TestProcess n2 = cluster.member("n2");
 
   @Test
-  void aDrainedNodeIsGoneAndLeavesNothingBehind() {
+  void completing_a_leave_deletes_the_record_heartbeat_and_suspicions() {
     cluster.fallsSilent(n2);
     n1.does(new DetectFailure(), n2);
     n2.does(new NodeLeave());
@@ -27,20 +27,20 @@ class NodeLeaveCompleteTest {
   }
 
   @Test
-  void aMinorityMayCompleteItsOwnLeave() {
+  void completing_a_leave_needs_no_quorum() {
     n2.does(new NodeLeave());
     cluster.isolates(n2);
     n2.does(new NodeLeaveComplete());
   }
 
   @Test
-  void aNodeThatDidNotBeginToLeaveMayNotCompleteIt() {
+  void only_a_leaving_node_can_complete_a_leave() {
     n2.isRefused(new NodeLeaveComplete(), Refusal.NOT_IN_THIS_STATE);
     cluster.joining("n3").isRefused(new NodeLeaveComplete(), Refusal.NOT_IN_THIS_STATE);
   }
 
   @Test
-  void aNodeFailedWhileItDrainsIsFenced() {
+  void a_node_marked_as_failed_while_draining_is_fenced() {
     n2.does(new NodeLeave());
     cluster.fallsSilent(n2);
     n1.does(new DetectFailure(), n2);
@@ -49,7 +49,7 @@ class NodeLeaveCompleteTest {
   }
 
   @Test
-  void aNodeThatLeftMayJoinAnew() {
+  void a_node_that_left_can_rejoin() {
     n2.does(new NodeLeave());
     n2.does(new NodeLeaveComplete());
     n2.does(new NodeJoin());

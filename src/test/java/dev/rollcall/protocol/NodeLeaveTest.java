@@ -14,7 +14,7 @@ class NodeLeaveTest {
   private final TestProcess n2 = cluster.member("n2");
 
   @Test
-  void aLeavingNodeStaysInTheViewButNoLongerVotes() {
+  void a_leaving_node_stays_in_the_view_but_no_longer_votes() {
     n2.polls();
     n2.does(new NodeLeave());
     assertThat(n2.recordState()).isEqualTo(NodeState.LEAVING);
@@ -25,7 +25,7 @@ class NodeLeaveTest {
   }
 
   @Test
-  void aPrimaryThatLeavesResignsAndTheTermStays() {
+  void a_leaving_primary_resigns_without_changing_the_term() {
     n1.does(new NodeLeave());
     assertThat(n1.isPrimary()).isFalse();
     assertThat(cluster.primary().holder()).isEmpty();
@@ -35,7 +35,7 @@ class NodeLeaveTest {
   }
 
   @Test
-  void aNodeThatNeverBecameActiveIsGoneAtOnceAndForgetsEverything() {
+  void a_joining_node_leaves_immediately_and_resets_its_state() {
     TestProcess n3 = cluster.joining("n3");
     long viewNumber = cluster.view().number();
     n3.does(new NodeLeave());
@@ -46,7 +46,7 @@ class NodeLeaveTest {
   }
 
   @Test
-  void theVotesOfALeavingNodeNoLongerCount() {
+  void the_votes_of_a_leaving_node_no_longer_count() {
     TestProcess n3 = cluster.member("n3");
     cluster.fallsSilent(n3);
     n2.does(new DetectFailure(), n3);
@@ -57,14 +57,14 @@ class NodeLeaveTest {
   }
 
   @Test
-  void onlyAJoiningOrActiveNodeOfThisIncarnationLeaves() {
+  void only_the_current_incarnation_of_a_joining_or_active_node_can_leave() {
     n2.does(new NodeLeave());
     n2.isRefused(new NodeLeave(), Refusal.NOT_IN_THIS_STATE);
     cluster.process("n1").isRefused(new NodeLeave(), Refusal.FENCED);
   }
 
   @Test
-  void aPrimaryThatDoesNotKnowWhetherItResignedClaimsNothing() {
+  void a_primary_drops_its_role_if_its_leave_has_an_unknown_outcome() {
     n1.meeting(Fault.UNKNOWN_COMMITTED).tries(new NodeLeave());
     n2.does(new ElectPrimary());
     assertThat(n2.isPrimary()).isTrue();

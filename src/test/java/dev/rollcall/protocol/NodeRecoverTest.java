@@ -19,7 +19,7 @@ class NodeRecoverTest {
   }
 
   @Test
-  void aFailedNodeForgetsEverythingAndNoLongerCounts() {
+  void recovery_deletes_the_failed_record_and_resets_the_process() {
     n1IsFailed();
     n1.does(new NodeRecover());
     assertThat(n1.recordState()).isEqualTo(NodeState.LEFT);
@@ -29,7 +29,7 @@ class NodeRecoverTest {
   }
 
   @Test
-  void aRecoveredNodeJoinsAnewAsAnotherIncarnation() {
+  void a_recovered_node_rejoins_with_a_new_incarnation() {
     long before = n1.state.incarnation();
     n1IsFailed();
     n1.does(new NodeRecover());
@@ -40,7 +40,7 @@ class NodeRecoverTest {
   }
 
   @Test
-  void aProcessWhoseRecordWentOnWithoutItForgetsOnlyItself() {
+  void a_superseded_process_resets_itself_without_deleting_the_record_of_its_successor() {
     n1IsFailed();
     TestProcess restarted = cluster.process("n1");
     restarted.does(new NodeRecover());
@@ -52,14 +52,14 @@ class NodeRecoverTest {
   }
 
   @Test
-  void aNodeThatIsWellMayNotRecover() {
+  void recovery_is_refused_for_a_node_that_has_not_failed() {
     n1.isRefused(new NodeRecover(), Refusal.NOT_IN_THIS_STATE);
     n1.does(new NodeLeave());
     n1.isRefused(new NodeRecover(), Refusal.NOT_IN_THIS_STATE);
   }
 
   @Test
-  void recoveringNeedsNoQuorumForItDecidesOverNobodyElse() {
+  void recovery_needs_no_quorum() {
     n1IsFailed();
     cluster.isolates(n1);
     n1.does(new NodeRecover());

@@ -10,7 +10,7 @@ import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Transaction;
 import org.junit.jupiter.api.Test;
 
-/** A primary that paused writes nothing once another was elected. */
+/** Checks that a paused primary cannot write after another node was elected. */
 class PrimaryFenceTest {
   private static final Bytes LEDGER = Bytes.utf8("ledger");
 
@@ -29,12 +29,12 @@ class PrimaryFenceTest {
   }
 
   @Test
-  void thePrimaryWrites() {
+  void the_current_primary_passes_its_fence() {
     assertThat(writes(fence, () -> {})).isInstanceOf(CommitOutcome.Committed.class);
   }
 
   @Test
-  void aPrimaryThatWasSilentForTooLongWritesNothingWhenItWakesUp() {
+  void a_primary_that_was_marked_as_failed_is_fenced() {
     TestProcess n3 = cluster.member("n3");
     cluster.fallsSilent(n1);
     n2.does(new DetectFailure(), n1);
@@ -48,7 +48,7 @@ class PrimaryFenceTest {
   }
 
   @Test
-  void anElectionBetweenCheckAndCommitHasTheCommitFail() {
+  void an_election_between_fence_check_and_commit_causes_a_conflict() {
     TestProcess n3 = cluster.member("n3");
     cluster.isolates(n1);
     assertThat(writes(fence, () -> {
@@ -59,7 +59,7 @@ class PrimaryFenceTest {
   }
 
   @Test
-  void anotherTermOfTheSameNodeIsAnotherTerm() {
+  void a_fence_is_stale_after_the_same_node_is_reelected() {
     n1.state = n1.state.outOfOffice();
     n1.does(new SendHeartbeat());
     n1.does(new ElectPrimary());
@@ -69,14 +69,14 @@ class PrimaryFenceTest {
   }
 
   @Test
-  void anotherIncarnationIsNotTheHolderOfTheTerm() {
+  void a_fence_with_another_incarnation_is_stale() {
     PrimaryFence other = new PrimaryFence(fence.keys(), fence.node(), fence.incarnation() + 1, fence.term());
     assertThatThrownBy(() -> writes(other, () -> {})).isInstanceOf(StaleFenceException.class);
     assertThat(StoreFixture.read(cluster.store, LEDGER)).isNull();
   }
 
   @Test
-  void heartbeatsAndViewsDoNotDisturbThePrimarysWrites() {
+  void heartbeats_and_view_changes_do_not_conflict_with_fenced_writes() {
     assertThat(writes(fence, () -> {
       n2.does(new SendHeartbeat());
       cluster.member("n3");
@@ -84,7 +84,7 @@ class PrimaryFenceTest {
   }
 
   @Test
-  void whoIsNotPrimaryHasNoFence() {
+  void only_the_primary_can_create_a_fence() {
     assertThatThrownBy(() -> PrimaryFence.of(n2.context, n2.state)).isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("n2 is not primary");
   }

@@ -13,7 +13,7 @@ class PrimaryResignTest {
   private final TestProcess n2 = cluster.member("n2");
 
   @Test
-  void when_a_primary_resigns_then_the_office_is_vacant_and_it_stays_a_member() {
+  void a_resigning_primary_vacates_the_role_and_stays_a_member() {
     long view = cluster.view().number();
     n1.does(new PrimaryResign());
     assertThat(n1.state.believesPrimary()).isFalse();
@@ -28,7 +28,7 @@ class PrimaryResignTest {
   }
 
   @Test
-  void when_a_member_is_not_primary_then_it_cannot_resign() {
+  void only_the_primary_can_resign() {
     n2.isRefused(new PrimaryResign(), Refusal.NOT_PRIMARY);
     n1.does(new PrimaryResign());
     n1.isRefused(new PrimaryResign(), Refusal.NOT_PRIMARY);
@@ -36,7 +36,7 @@ class PrimaryResignTest {
   }
 
   @Test
-  void when_another_was_elected_meanwhile_then_the_former_primary_takes_no_office_from_it() {
+  void a_late_resignation_does_not_depose_the_new_primary() {
     cluster.fallsSilent(n1);
     n2.does(new DetectFailure(), n1);
     n1.during(() -> n2.does(new ElectPrimary())).conflicts(new PrimaryResign(), null);
@@ -45,7 +45,7 @@ class PrimaryResignTest {
   }
 
   @Test
-  void when_a_primary_does_not_know_whether_it_resigned_then_it_claims_nothing() {
+  void a_primary_drops_its_role_if_its_resignation_has_an_unknown_outcome() {
     n1.meeting(Fault.UNKNOWN_COMMITTED).tries(new PrimaryResign());
     n2.does(new ElectPrimary());
     assertThat(n2.isPrimary()).isTrue();
@@ -53,7 +53,7 @@ class PrimaryResignTest {
   }
 
   @Test
-  void when_others_send_heartbeats_then_a_resignation_does_not_conflict() {
+  void a_resignation_does_not_conflict_with_heartbeats_of_other_nodes() {
     n1.during(() -> n2.does(new SendHeartbeat())).does(new PrimaryResign());
   }
 }

@@ -15,7 +15,7 @@ class PrimaryStepDownTest {
   private final TestProcess n3 = cluster.member("n3");
 
   @Test
-  void aPrimaryThatReachesLessThanHalfResignsInTheStoreAndTheTermStays() {
+  void a_primary_in_a_minority_steps_down_without_changing_the_term() {
     cluster.isolates(n1);
     n1.does(new PrimaryStepDown());
     assertThat(n1.isPrimary()).isFalse();
@@ -26,13 +26,13 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void aPrimaryThatReachesMostOfTheLivingStaysInOffice() {
+  void a_primary_that_reaches_a_majority_keeps_its_role() {
     cluster.partitions(n1, n2);
     n1.isRefused(new PrimaryStepDown(), Refusal.HAS_QUORUM);
   }
 
   @Test
-  void anEvenSplitKeepsThePrimaryItHas() {
+  void a_primary_keeps_its_role_in_an_even_split() {
     TestProcess n4 = cluster.member("n4");
     for (TestProcess near : List.of(n1, n2)) {
       cluster.partitions(near, n3);
@@ -45,7 +45,7 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void doomedNodesDoNotMakeAPrimaryResign() {
+  void unreachable_nodes_with_enough_failure_votes_do_not_make_the_primary_step_down() {
     cluster.isolates(n1);
     cluster.fallsSilent(n2, n3);
     n1.does(new DetectFailure(), n2);
@@ -54,14 +54,14 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void whoIsNotPrimaryCannotStepDown() {
+  void only_the_primary_can_step_down() {
     cluster.isolates(n2);
     n2.isRefused(new PrimaryStepDown(), Refusal.NOT_PRIMARY);
     cluster.process("n1").isRefused(new PrimaryStepDown(), Refusal.FENCED);
   }
 
   @Test
-  void when_a_primary_is_cut_off_then_it_stays_in_office_until_the_last_instant_of_its_lease() {
+  void a_primary_without_store_access_keeps_its_role_until_its_lease_expires() {
     cluster.passes(cluster.config.leaseDuration().minus(Duration.ofNanos(1)));
     n1.meeting(Fault.UNAVAILABLE).isRefused(new PrimaryStepDown(), Refusal.LEASE_STILL_LIVE);
     assertThat(n1.isPrimary()).isTrue();
@@ -73,7 +73,7 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void when_a_primary_that_is_cut_off_was_suspended_then_it_stops_as_soon_as_the_wall_clock_shows_the_end_of_its_lease() {
+  void a_suspended_primary_without_store_access_steps_down_when_its_lease_expires_by_the_wall_clock() {
     cluster.isSuspendedFor(cluster.config.leaseDuration().minusMillis(1));
     n1.meeting(Fault.UNAVAILABLE).isRefused(new PrimaryStepDown(), Refusal.LEASE_STILL_LIVE);
     cluster.isSuspendedFor(Duration.ofMillis(1));
@@ -82,7 +82,7 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void when_another_was_elected_meanwhile_then_the_former_primary_has_nothing_to_step_down_from() {
+  void stepping_down_is_refused_after_another_primary_was_elected() {
     cluster.fallsSilent(n1);
     n2.does(new DetectFailure(), n1);
     n2.does(new ElectPrimary());
@@ -92,7 +92,7 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void aPrimaryThatDoesNotKnowWhetherItResignedClaimsNothing() {
+  void a_primary_drops_its_role_if_stepping_down_has_an_unknown_outcome() {
     cluster.isolates(n1);
     n1.meeting(Fault.UNKNOWN_COMMITTED).tries(new PrimaryStepDown());
     n2.does(new ElectPrimary());
@@ -101,7 +101,7 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void ifItDidNotResignItsNextHeartbeatDoes() {
+  void the_next_heartbeat_completes_an_uncommitted_step_down() {
     cluster.isolates(n1);
     n1.meeting(Fault.UNKNOWN_NOT_COMMITTED).tries(new PrimaryStepDown());
     n2.isRefused(new ElectPrimary(), Refusal.PRIMARY_EXISTS);
@@ -110,7 +110,7 @@ class PrimaryStepDownTest {
   }
 
   @Test
-  void steppingDownDoesNotConflictWithHeartbeats() {
+  void stepping_down_does_not_conflict_with_heartbeats() {
     cluster.isolates(n1);
     n1.during(() -> n3.does(new SendHeartbeat())).does(new PrimaryStepDown());
   }

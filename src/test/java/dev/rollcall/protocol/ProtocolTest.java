@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class ProtocolTest {
 
   @Test
-  void when_an_action_is_looked_up_by_its_name_then_it_is_found() {
+  void actions_can_be_looked_up_by_name() {
     Protocol protocol = Protocol.standard();
     assertThat(protocol.actions()).hasSize(14)
         .allSatisfy(action -> assertThat(protocol.action(action.name())).isSameAs(action));
@@ -18,7 +18,7 @@ class ProtocolTest {
   }
 
   @Test
-  void oneActionCanBeReplacedInItsPlace() {
+  void replacing_an_action_keeps_the_order_of_actions() {
     ElectPrimary other = new ElectPrimary();
     Protocol changed = Protocol.standard().with(other);
     assertThat(changed.action("ElectPrimary")).isSameAs(other);
@@ -27,7 +27,7 @@ class ProtocolTest {
   }
 
   @Test
-  void namesAreUniqueAndOnlyWhatIsThereCanBeReplaced() {
+  void duplicate_action_names_and_replacements_of_unknown_actions_are_rejected() {
     assertThatThrownBy(() -> new Protocol(List.of(new SyncViews(), new SyncViews()), new Settlement()))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("SyncViews");
     assertThatThrownBy(() -> new Protocol(List.of(new SyncViews()), new Settlement()).with(new NodeJoin()))
@@ -35,30 +35,30 @@ class ProtocolTest {
   }
 
   @Test
-  void anActionInsistsOnItsTarget() {
+  void an_action_rejects_a_missing_or_invalid_target() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess n1 = cluster.member("n1");
     assertThatThrownBy(() -> n1.tries(new DetectFailure())).hasMessage("DetectFailure needs a target");
-    assertThatThrownBy(() -> n1.tries(new MarkNodeFailed(), n1)).hasMessageContaining("not about n1 itself");
+    assertThatThrownBy(() -> n1.tries(new MarkNodeFailed(), n1)).hasMessageContaining("cannot target its own node n1");
     assertThatThrownBy(() -> n1.tries(new SyncViews(), n1)).hasMessage("SyncViews has no target");
   }
 
   /** The runtime skips all other actions during an outage, and conformance requires that they change nothing then. */
   @Test
-  void only_stepping_down_acts_without_the_store() {
+  void only_stepping_down_works_during_a_store_outage() {
     assertThat(Protocol.standard().actions().stream().filter(ProtocolAction::actsWithoutStore))
         .singleElement().isInstanceOf(PrimaryStepDown.class);
   }
 
-  /** Verification requires that each of them is seen, so one that is missing here would go unchecked. */
+  /** Verification requires coverage of each listed refusal, so an unlisted one would go unchecked. */
   @Test
-  void the_refusals_of_an_action_are_those_of_its_guards_and_the_one_without_a_store() {
+  void an_action_lists_the_refusals_of_its_guards_and_store_unavailable() {
     assertThat(new PrimaryResign().refusals())
         .containsExactlyInAnyOrder(Refusal.FENCED, Refusal.NOT_PRIMARY, Refusal.STORE_UNAVAILABLE);
   }
 
   @Test
-  void an_action_without_a_guard_keeps_the_others() {
+  void removing_a_guard_keeps_the_other_guards() {
     assertThat(GuardedAction.without(new PrimaryResign(), "owns").guards()).containsExactly(Guards.HOLDER);
   }
 }

@@ -16,22 +16,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Passes everything on, and keeps what was read, how, and what was written. Not thread-safe. */
+/** A store wrapper that records conflicting reads, snapshot reads and writes. Not thread-safe. */
 public final class RecordingStore implements Store {
   public final Set<KeyRange> readsInConflict = new LinkedHashSet<>();
   public final Set<KeyRange> readsWithout = new LinkedHashSet<>();
   public final Set<KeyRange> writes = new LinkedHashSet<>();
 
-  /** The keys whose values were found. */
+  /** The keys that were read and had a value. */
   final Set<Bytes> found = new LinkedHashSet<>();
 
-  /** Keys and values. */
+  /** The total size of the keys and values read. */
   public long bytesRead;
 
-  /** Keys, values and the ends of conflict ranges, which is what FoundationDB counts. */
+  /** The commit size as FoundationDB counts it: keys, values and the bounds of conflict ranges. */
   public long bytesCommitted;
 
-  /** Keys and values that were declared. Those that are read afterwards also count as {@link #bytesRead}. */
+  /** The total size of prefetched keys and values. Those that are then read also count in {@link #bytesRead}. */
   public long bytesPrefetched;
 
   public int largestValue;
@@ -72,12 +72,12 @@ public final class RecordingStore implements Store {
       case "clearRange" -> written((KeyRange) args[0], Bytes.EMPTY);
       case "prefetch" -> prefetched(args[0]);
       case "tryCommit", "close" -> {}
-      default -> throw new AssertionError("the protocol calls " + method + ", of which this test knows nothing");
+      default -> throw new AssertionError("the protocol calls " + method + ", which this store does not record");
     }
     return result;
   }
 
-  /** A remote store sends what is declared, also if it is never used. */
+  /** Counts all prefetched bytes, because a remote store sends them even if they are never used. */
   @SuppressWarnings("unchecked")
   private void prefetched(Object declared) {
     try (Transaction transaction = store.begin()) {

@@ -19,7 +19,7 @@ class SendHeartbeatTest {
   private final TestProcess n2 = cluster.member("n2");
 
   @Test
-  void aHeartbeatRaisesTheCounterAndRenewsTheLease() {
+  void a_heartbeat_raises_the_counter_and_renews_the_lease() {
     Heartbeat before = cluster.registry().heartbeat(n2.id).orElseThrow();
     cluster.passes(cluster.config.leaseDuration());
     assertThat(n2.hasLiveLease()).isFalse();
@@ -29,13 +29,13 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void theLeaseCountsFromBeforeTheTransaction() {
+  void the_lease_starts_before_the_heartbeat_commits() {
     n2.during(() -> cluster.passes(cluster.config.leaseDuration())).does(new SendHeartbeat());
     assertThat(n2.hasLiveLease()).isFalse();
   }
 
   @Test
-  void theLeaseCountsFromBeforeTheStoreIsAskedForATransaction() {
+  void the_lease_starts_before_the_transaction_begins() {
     ClockReading before = cluster.reading();
     HookedStore slow = new HookedStore(cluster.store);
     slow.beforeNextBegin(() -> cluster.passes(Duration.ofSeconds(1)));
@@ -44,13 +44,13 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void heartbeatsOfDifferentNodesDoNotConflict() {
+  void heartbeats_of_different_nodes_do_not_conflict() {
     n1.during(() -> n2.does(new SendHeartbeat())).does(new SendHeartbeat());
     n2.during(() -> n1.does(new SendHeartbeat())).does(new SendHeartbeat());
   }
 
   @Test
-  void aReaderOfTheRegistryDoesNotConflictWithHeartbeats() {
+  void a_reader_of_the_registry_does_not_conflict_with_heartbeats() {
     TestProcess n3 = cluster.joining("n3");
     n3.during(() -> {
       n1.does(new SendHeartbeat());
@@ -60,14 +60,14 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void aHeartbeatDoesNotConflictWithChangesOfOtherNodes() {
+  void a_heartbeat_does_not_conflict_with_changes_of_other_nodes() {
     TestProcess n3 = cluster.joining("n3");
     n1.during(() -> n3.does(new NodeJoinComplete())).does(new SendHeartbeat());
     n2.during(() -> n3.does(new NodeLeave())).does(new SendHeartbeat());
   }
 
   @Test
-  void aNodeIsHeardWhileItJoinsAndWhileItLeaves() {
+  void joining_and_leaving_nodes_can_send_heartbeats() {
     TestProcess n3 = cluster.joining("n3");
     n3.does(new SendHeartbeat());
     n2.does(new NodeLeave());
@@ -75,7 +75,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void aFailedNodeLearnsItFromItsHeartbeat() {
+  void the_heartbeat_of_a_failed_node_is_refused() {
     cluster.fallsSilent(n2);
     n1.does(new DetectFailure(), n2);
     n1.does(new MarkNodeFailed(), n2);
@@ -83,7 +83,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void whatWasSaidOfANodeIsRemovedWhenItReturns() {
+  void a_heartbeat_deletes_the_suspicions_against_its_node() {
     cluster.fallsSilent(n2);
     n1.does(new DetectFailure(), n2);
     assertThat(cluster.registry().suspicions()).containsOnlyKeys(n2.id);
@@ -92,7 +92,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void aSupersededIncarnationIsFenced() {
+  void a_superseded_incarnation_is_fenced() {
     TestProcess restarted = cluster.process("n2");
     cluster.fallsSilent(n2);
     restarted.does(new TakeOver());
@@ -103,7 +103,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void aHolderThatSteppedDownWhileCutOffResignsWithItsNextHeartbeat() {
+  void a_primary_that_stepped_down_during_an_outage_resigns_with_its_next_heartbeat() {
     cluster.passes(cluster.config.leaseDuration());
     n1.meeting(Fault.UNAVAILABLE).does(new PrimaryStepDown());
     assertThat(cluster.primary().isHeldBy(n1.id)).isTrue();
@@ -119,7 +119,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void when_another_was_elected_meanwhile_then_the_former_primary_drops_its_claim_and_gets_a_lease() {
+  void the_heartbeat_of_a_replaced_primary_drops_the_role_and_renews_the_lease() {
     n2SucceedsThePrimary();
     assertThat(n1.state.believesPrimary()).isTrue();
     n1.does(new SendHeartbeat());
@@ -132,7 +132,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void when_the_former_primary_does_not_know_whether_its_heartbeat_arrived_then_it_claims_nothing() {
+  void a_heartbeat_with_an_unknown_outcome_does_not_restore_a_replaced_primary() {
     for (Fault fault : List.of(Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED)) {
       SteppedCluster three = new SteppedCluster();
       TestProcess former = three.member("n1");
@@ -150,7 +150,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void aNodeThatDoesNotKnowItWasElectedGivesTheOfficeBack() {
+  void a_node_unaware_of_its_election_resigns_with_its_next_heartbeat() {
     n1.does(new NodeLeave());
     n2.meeting(Fault.UNKNOWN_COMMITTED).tries(new ElectPrimary());
     assertThat(cluster.primary().isHeldBy(n2.id)).isTrue();
@@ -160,7 +160,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void aHeartbeatThatOutlastsTheLeaseBeginsTheWatchAgainEvenIfBothBeganAtOneReading() {
+  void a_heartbeat_that_outlasts_the_lease_resets_the_history_even_if_both_leases_have_the_same_start() {
     ClockReading began = cluster.reading();
     n1.does(new SendHeartbeat());
     n1.polls();
@@ -170,7 +170,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void aHeartbeatOfUnknownOutcomeRenewsNothing() {
+  void a_heartbeat_with_an_unknown_outcome_does_not_renew_the_lease() {
     cluster.passes(cluster.config.leaseDuration().minus(Duration.ofNanos(1)));
     n2.meeting(Fault.UNKNOWN_COMMITTED).tries(new SendHeartbeat());
     cluster.passes(Duration.ofNanos(1));
@@ -178,7 +178,7 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void aDamagedOfficeEndsNoLeaseAndIsLookedAtAgainOnceItIsMended() {
+  void a_damaged_primary_record_does_not_block_lease_renewal_and_is_rechecked_after_repair() {
     Bytes office = cluster.contents().get(cluster.keys.primary());
     n1.state = n1.state.outOfOffice();
     cluster.damages(cluster.keys.primary());
@@ -190,14 +190,14 @@ class SendHeartbeatTest {
   }
 
   @Test
-  void a_damaged_primary_record_ends_no_claim() {
+  void a_damaged_primary_record_does_not_depose_the_primary() {
     cluster.damages(cluster.keys.primary());
     n1.does(new SendHeartbeat());
     assertThat(n1.isPrimary()).isTrue();
   }
 
   @Test
-  void a_stored_heartbeat_of_another_incarnation_is_replaced_and_not_continued() {
+  void the_heartbeat_counter_restarts_if_the_stored_one_belongs_to_another_incarnation() {
     StoreFixture.commit(cluster.store,
         transaction -> transaction.set(cluster.keys.heartbeat(n2.id), new Heartbeat(99, 7).encode()));
     n2.does(new SendHeartbeat());

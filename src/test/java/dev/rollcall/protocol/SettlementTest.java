@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** An action whose outcome was unknown ends as if it had been performed once. */
+/** Checks that resolving an unknown outcome has the effect of performing the action exactly once. */
 class SettlementTest {
   private static final Settlement SETTLEMENT = new Settlement();
 
@@ -29,7 +29,7 @@ class SettlementTest {
     return outcome;
   }
 
-  /** What the store holds, but for receipts, and for the number of a heartbeat that was sent twice. */
+  /** Returns the store's contents without receipts and, for an idempotent action, without the node's heartbeat. */
   private static Map<Bytes, Bytes> contents(Ready ready) {
     Map<Bytes, Bytes> contents = new TreeMap<>();
     ready.cluster().contents().forEach(entry -> contents.put(entry.key(), entry.value()));
@@ -56,32 +56,32 @@ class SettlementTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void anActionThatWasAppliedIsNotAppliedAgain(Case each) {
+  void an_action_that_was_applied_is_not_applied_again(Case each) {
     assertOneExecution(each, Fault.UNKNOWN_COMMITTED);
   }
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void anActionThatWasNotAppliedIsTriedAgain(Case each) {
+  void an_action_that_was_not_applied_is_tried_again(Case each) {
     assertOneExecution(each, Fault.UNKNOWN_NOT_COMMITTED);
   }
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void itMayBeUnknownMoreThanOnce(Case each) {
+  void an_action_is_applied_once_despite_repeated_unknown_outcomes(Case each) {
     assertOneExecution(each, Fault.UNKNOWN_NOT_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED, Fault.UNKNOWN_COMMITTED);
   }
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void whileTheStoreCannotBeReachedItStaysUnknown(Case each) {
+  void an_outcome_stays_unknown_during_a_store_outage(Case each) {
     assertOneExecution(each, Fault.UNKNOWN_COMMITTED, Fault.unavailableAt(0), Fault.unavailableAt(1));
     assertOneExecution(each, Fault.UNKNOWN_NOT_COMMITTED, Fault.unavailableAt(0), Fault.unavailableAt(2));
   }
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void aConflictWhileSettlingChangesNothingAndLeavesTheProcessAsItWas(Case each) {
+  void a_conflict_while_resolving_an_unknown_outcome_changes_nothing(Case each) {
     Ready ready = each.ready();
     ProcessState before = ready.process().state;
     StepOutcome unknown = ready.perform(Fault.UNKNOWN_NOT_COMMITTED);
@@ -93,7 +93,7 @@ class SettlementTest {
 
   @ParameterizedTest
   @EnumSource(Case.class)
-  void aSettlementThatBelievesAnythingIsNoticed(Case each) {
+  void a_receipt_check_that_always_passes_loses_the_action(Case each) {
     Ready ready = each.ready();
     Map<Bytes, Bytes> before = contents(ready);
     StepOutcome unknown = ready.perform(Fault.UNKNOWN_NOT_COMMITTED);
@@ -105,7 +105,7 @@ class SettlementTest {
   }
 
   @Test
-  void withoutReceiptsAJoinWouldWaitForItsOwnRecord() {
+  void without_receipts_a_retried_join_is_refused_because_of_its_own_record() {
     Ready ready = Case.NODE_JOIN.ready();
     StepOutcome unknown = ready.perform(Fault.UNKNOWN_COMMITTED);
     assertThat(settle(ready, unknown, new Settlement((attempt, receipt) -> false)))
@@ -113,7 +113,7 @@ class SettlementTest {
   }
 
   @Test
-  void whoeverWasSupersededMeanwhileIsFenced() {
+  void a_process_superseded_while_its_outcome_is_unknown_is_fenced() {
     SteppedCluster cluster = new SteppedCluster();
     cluster.member("n1");
     TestProcess old = cluster.member("n2");
@@ -131,7 +131,7 @@ class SettlementTest {
   }
 
   @Test
-  void anActionThatOnlyReadsLeavesNoReceipt() {
+  void view_syncs_and_heartbeats_use_no_receipt_token() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess member = cluster.member("n1");
     long tokens = cluster.tokens;

@@ -39,24 +39,24 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The ways in which a speculative try ends. The client has last seen A as ONE. */
+/** Tests the outcomes of a speculative transaction. At the client's cached read version, key A has the value ONE. */
 class StepTransactionTest {
   private static final Duration TRIP = Duration.ofMillis(10);
   private static final Duration TIMEOUT = MembershipConfig.DEFAULT.stepTimeout();
 
   private final ManualTimer timer = new ManualTimer();
-  /** How far the store's versions have advanced at once, as they do in a recovery. */
+  /** A sudden advance of the store's versions, as happens in a FoundationDB recovery. */
   private long jumpNanos;
   private final MemoryStore shared = new MemoryStore(MemorySnapshot.EMPTY, () -> timer.nanos() + jumpNanos);
   private Latency latency = new Latency(TRIP, Duration.ZERO);
   private final NodeContext context = new NodeContext(NodeId.of("n"), "address", new Keys("test"),
       new DelayedStore(shared, () -> latency, timer), timer::nanos, () -> Instant.EPOCH, peer -> true,
       MembershipConfig.DEFAULT, () -> new UUID(0, 0), Journal.OFF);
-  /** What each try has read. */
+  /** The value of key A that each attempt read. */
   private final List<Bytes> seen = new ArrayList<>();
 
   @BeforeEach
-  void seeAVersion() {
+  void cacheReadVersion() {
     commit(context.store(), t -> t.set(A, ONE));
   }
 
@@ -84,25 +84,25 @@ class StepTransactionTest {
   }
 
   @Test
-  void a_try_that_commits_takes_two_round_trips() {
+  void a_successful_speculative_transaction_takes_two_round_trips() {
     assertThat(timer.time(() -> copies(StepTransactionTest::copy, ONE))).isEqualTo(TRIP.multipliedBy(2));
   }
 
   @Test
-  void without_a_recent_version_the_only_try_is_on_a_fresh_one() {
+  void speculation_is_skipped_without_a_recent_read_version() {
     changeElsewhere();
     timer.sleep(StoreLimits.SPECULATION_AGE.toNanos());
     copies(StepTransactionTest::copy, TWO);
   }
 
   @Test
-  void a_conflict_is_repeated_on_a_fresh_version() {
+  void a_speculative_conflict_is_retried_on_a_fresh_read_version() {
     changeElsewhere();
     copies(StepTransactionTest::copy, ONE, TWO);
   }
 
   @Test
-  void a_conflict_on_the_fresh_version_is_the_outcome() {
+  void a_conflict_on_the_fresh_read_version_is_not_retried() {
     assertThat(speculate((transaction, value) -> {
       changeElsewhere();
       return copy(transaction, value);
@@ -112,13 +112,13 @@ class StepTransactionTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NONE", "READS"})
-  void a_refusal_or_a_step_without_writes_is_repeated_on_a_fresh_version(Work stale) {
+  void a_speculative_refusal_or_read_only_step_is_retried_on_a_fresh_read_version(Work stale) {
     changeElsewhere();
     copies((transaction, value) -> value.equals(ONE) ? stale : copy(transaction, value), ONE, TWO);
   }
 
   @Test
-  void a_refusal_commits_nothing_on_either_version() {
+  void a_refused_step_commits_nothing() {
     assertThat(speculate((transaction, value) -> {
       transaction.set(B, value);
       return Work.NONE;
@@ -132,7 +132,7 @@ class StepTransactionTest {
 
   @ParameterizedTest
   @MethodSource("damage")
-  void damage_counts_only_if_a_fresh_version_has_it(RuntimeException damage) {
+  void damaged_data_is_reported_only_if_a_fresh_read_confirms_it(RuntimeException damage) {
     BiFunction<Transaction, Bytes, Work> step = (transaction, value) -> {
       if (value.equals(ONE)) {
         throw damage;
@@ -145,21 +145,21 @@ class StepTransactionTest {
   }
 
   @Test
-  void a_version_that_is_too_old_is_replaced_by_a_fresh_one() {
+  void an_expired_read_version_is_replaced_by_a_fresh_one() {
     jumpNanos = StoreLimits.TRANSACTION_AGE.toNanos();
     changeElsewhere();
     copies(StepTransactionTest::copy, TWO);
   }
 
   @Test
-  void a_timeout_is_not_followed_by_a_second_one() {
+  void a_speculative_transaction_that_times_out_is_not_retried() {
     latency = new Latency(TIMEOUT.multipliedBy(2), Duration.ZERO);
     assertThat(timer.time(() -> assertThatExceptionOfType(StoreUnavailableException.class)
         .isThrownBy(() -> speculate(StepTransactionTest::copy)))).isEqualTo(TIMEOUT);
   }
 
   @Test
-  void an_unknown_outcome_is_not_repeated() {
+  void an_unknown_outcome_is_not_retried() {
     assertThat(speculate((transaction, value) -> {
       latency = new Latency(TIMEOUT, Duration.ZERO);
       return copy(transaction, value);

@@ -11,7 +11,7 @@ class SyncViewsTest {
   private final TestProcess n2 = cluster.member("n2");
 
   @Test
-  void aMemberAdoptsTheCurrentView() {
+  void a_member_adopts_the_current_view() {
     assertThat(n1.state.view()).isNotEqualTo(cluster.view());
     n1.does(new SyncViews());
     assertThat(n1.state.view()).isEqualTo(cluster.view());
@@ -19,14 +19,14 @@ class SyncViewsTest {
   }
 
   @Test
-  void aDrainingMemberStillSyncs() {
+  void a_leaving_member_can_still_sync_its_view() {
     n1.does(new NodeLeave());
     n1.does(new SyncViews());
     assertThat(n1.state.view()).isEqualTo(cluster.view());
   }
 
   @Test
-  void whoIsNoMemberHasNoViewToSync() {
+  void only_members_can_sync_their_view() {
     cluster.joining("n3").isRefused(new SyncViews(), Refusal.NOT_IN_THIS_STATE);
     cluster.process("n4").isRefused(new SyncViews(), Refusal.FENCED);
     cluster.fallsSilent(n2);
@@ -36,7 +36,7 @@ class SyncViewsTest {
   }
 
   @Test
-  void readingNeverConflicts() {
+  void a_view_sync_does_not_conflict_with_a_concurrent_join() {
     n1.during(() -> cluster.member("n3")).does(new SyncViews());
     assertThat(n1.state.view().number()).isEqualTo(cluster.view().number() - 1);
   }

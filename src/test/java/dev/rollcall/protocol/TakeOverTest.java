@@ -13,7 +13,7 @@ class TakeOverTest {
   private final TestProcess restarted = cluster.process("n1");
 
   @Test
-  void aRestartedProcessClosesItsOldRecordOnceItHasWatchedItSilent() {
+  void a_restarted_process_marks_its_silent_predecessor_as_failed() {
     cluster.fallsSilent(n1);
     restarted.does(new TakeOver());
     assertThat(restarted.recordState()).isEqualTo(NodeState.FAILED);
@@ -25,14 +25,14 @@ class TakeOverTest {
   }
 
   @Test
-  void itNeedsNeitherVotesNorQuorum() {
+  void a_takeover_needs_neither_votes_nor_a_quorum() {
     cluster.fallsSilent(n1);
     cluster.isolates(restarted);
     restarted.does(new TakeOver());
   }
 
   @Test
-  void anOldProcessThatIsStillHeardIsNotTakenOver() {
+  void a_process_that_still_sends_heartbeats_is_not_taken_over() {
     restarted.polls();
     restarted.isRefused(new TakeOver(), Refusal.NOT_SILENT);
     cluster.fallsSilent(n1);
@@ -41,20 +41,20 @@ class TakeOverTest {
   }
 
   @Test
-  void aHeartbeatOfTheOldProcessMeanwhileConflicts() {
+  void a_takeover_conflicts_with_a_concurrent_heartbeat_of_the_old_process() {
     cluster.fallsSilent(n1);
     restarted.during(() -> n1.does(new SendHeartbeat())).conflicts(new TakeOver(), null);
     assertThat(n1.isPrimary()).isTrue();
   }
 
   @Test
-  void aProcessMayNotTakeOverItsOwnLiveRecord() {
+  void a_process_may_not_take_over_its_own_live_record() {
     cluster.fallsSilent(n1);
     n2.isRefused(new TakeOver(), Refusal.NOT_SILENT);
   }
 
   @Test
-  void anOldRecordThatWasOnlyJoiningOrLeavingIsLeft() {
+  void a_takeover_deletes_a_joining_or_leaving_record() {
     TestProcess n3 = cluster.joining("n3");
     TestProcess n3Again = cluster.process("n3");
     cluster.fallsSilent(n3);
@@ -67,7 +67,7 @@ class TakeOverTest {
   }
 
   @Test
-  void ifOthersFailedTheOldRecordFirstThereIsNothingToTakeOver() {
+  void a_takeover_is_refused_if_the_node_is_already_marked_as_failed() {
     cluster.member("n3");
     cluster.fallsSilent(n1);
     n2.does(new DetectFailure(), n1);

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a test wants to know of a cluster's journal. */
+/** Helpers for reading and replaying a cluster's journal. */
 final class TestJournal {
   private TestJournal() {}
 
@@ -29,12 +29,12 @@ final class TestJournal {
     return entries.stream().map(JournalEntry::event).toList();
   }
 
-  /** How many entries there are, whether or not they decode. */
+  /** Returns the number of journal entries, including undecodable ones. */
   static int size(SteppedCluster cluster) {
     return cluster.contents().getRange(cluster.keys.journalRange()).size();
   }
 
-  /** What is in the store of a cluster in which these events, and nothing else, happened. */
+  /** Replays the events on an empty store and returns its contents. */
   static Map<Bytes, Bytes> rebuilt(List<JournalEvent> events, Keys keys) {
     MemoryStore store = new MemoryStore();
     for (JournalEvent event : events) {
@@ -46,7 +46,9 @@ final class TestJournal {
     return contents(store.snapshot(), keys);
   }
 
-  /** What is in the store but for what no event tells of: the journal, receipts, the format, the incarnation counter. */
+  /**
+   * Returns the journaled part of the store: everything except the journal, receipts, format and incarnation counter.
+   */
   static Map<Bytes, Bytes> contents(MemorySnapshot snapshot, Keys keys) {
     Map<Bytes, Bytes> contents = new TreeMap<>();
     snapshot.forEach(entry -> contents.put(entry.key(), entry.value()));

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 
-/** One process of a {@link SteppedCluster}. What it tries is checked: a refusal must change nothing at all. */
+/** A process of a {@link SteppedCluster}, with methods that perform an action and assert its outcome. */
 public final class TestProcess {
   public final NodeId id;
   public final NodeContext context;
@@ -35,7 +35,7 @@ public final class TestProcess {
         () -> new UUID(0, ++cluster.tokens), cluster.journal);
   }
 
-  /** All that is around this process, with another way to the store. */
+  /** Returns this process's context with a different store. */
   public NodeContext through(Store way) {
     return new NodeContext(id, context.address(), context.tags(), context.keys(), way, context.clock(),
         context.wallClock(),
@@ -48,13 +48,13 @@ public final class TestProcess {
     return fault;
   }
 
-  /** The next transaction of this process ends like this. */
+  /** Injects a fault into this process's next transaction. */
   public TestProcess meeting(Fault fault) {
     nextFault = fault;
     return this;
   }
 
-  /** This happens in the middle of the process's next transaction, after its reads and before its commit. */
+  /** Runs the event between the reads and the commit of this process's next transaction. */
   public TestProcess during(Runnable event) {
     store.beforeNextCommit(event);
     return this;
@@ -91,7 +91,7 @@ public final class TestProcess {
     assertThat(cluster.contents()).as("the store after a refused %s", action.name()).isEqualTo(contents);
   }
 
-  /** The process commits nothing, because what happened meanwhile conflicts with what it read. */
+  /** Attempts the action and asserts that it conflicts. */
   public void conflicts(ProtocolAction action, TestProcess target) {
     ProcessState before = state;
     assertThat(tries(action, target)).as("%s by %s", action.name(), id)
@@ -107,12 +107,12 @@ public final class TestProcess {
         .map(heartbeat -> state.history().isSilent(other.id, heartbeat)).orElse(false);
   }
 
-  /** Whether it has seen the other's current heartbeat, and watches since. */
+  /** Returns whether this process is monitoring the other's current heartbeat. */
   public boolean watches(TestProcess other) {
     return watched().contains(other.id);
   }
 
-  /** Whose current heartbeat it has seen. */
+  /** Returns the nodes whose current heartbeat this process has seen. */
   public Set<NodeId> watched() {
     Set<NodeId> watched = new TreeSet<>();
     cluster.registry().heartbeats().forEach((node, heartbeat) -> {

@@ -14,23 +14,22 @@ import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /**
- * Records what the transactions of a process did; {@link #OFF} records nothing. Immutable and thread-safe.
+ * Appends an event for each protocol transaction; {@link #OFF} records nothing. Immutable and thread-safe.
  *
- * <p>No background task removes old events. Each transaction that adds an event removes expired ones, up to {@value
- * #MOST_REMOVED}. Concurrent transactions remove the same events, so this limit must be higher than the number of
- * concurrent transactions. Adding and removing events causes no read conflicts, and the protocol reads none of the
+ * <p>No background task removes old events. Each transaction that adds an event removes expired ones, up to
+ * {@value #MOST_REMOVED}. Concurrent transactions remove the same events, so this limit must be higher than the number
+ * of concurrent transactions. Adding and removing events causes no read conflicts, and the protocol reads none of the
  * written keys. So the journal never changes whether a transaction commits.
  *
  * <p>TLA+: none; an event describes a step and is not part of it.
  */
 public final class Journal {
-  /** Writes, reads and removes no events. */
+  /** A disabled journal, which never accesses the store. */
   public static final Journal OFF = new Journal(Duration.ZERO);
 
-  /** The longest retention. */
   public static final Duration LONGEST = Duration.ofDays(10_000);
 
-  /** How many events are read to see whether any have expired. */
+  /** The number of oldest events that each append checks for expiry. */
   private static final int CHECKED = 2;
 
   private static final int MOST_REMOVED = 256;
@@ -42,11 +41,10 @@ public final class Journal {
   }
 
   /**
-   * Returns a journal that is on.
+   * Returns an enabled journal.
    *
-   * @param retention how long an event is kept at least, as far as wall clocks agree; at least a millisecond and at
-   *     most 10,000 days
-   * @throws IllegalArgumentException if it is shorter or longer
+   * @param retention the minimum time to keep an event, subject to wall clock skew; from 1 ms to 10,000 days
+   * @throws IllegalArgumentException if the retention is out of range
    */
   public static Journal keeping(Duration retention) {
     if (retention.compareTo(Duration.ofMillis(1)) < 0 || retention.compareTo(LONGEST) > 0) {
@@ -56,7 +54,7 @@ public final class Journal {
     return new Journal(retention);
   }
 
-  /** Returns the journal of the members, if they keep one. They decide for how long. */
+  /** Returns an enabled journal if the store has events, otherwise {@link #OFF}. Expiry is left to the members. */
   public static Journal keptIn(Store store, Keys keys) {
     try (Transaction transaction = store.begin()) {
       boolean kept = !transaction.snapshot().getRange(keys.journalRange(), 1, false).isEmpty();
@@ -64,7 +62,7 @@ public final class Journal {
     }
   }
 
-  /** Declares what {@link #append} reads, unless many events have expired. */
+  /** Declares the range that {@link #append} reads. An append reads more only if many events have expired. */
   public void declareReads(Keys keys, ReadSet reads) {
     if (this != OFF) {
       reads.range(keys.journalRange(), CHECKED);
@@ -86,7 +84,7 @@ public final class Journal {
     transaction.setVersionstampedKey(keys.journal(), Bytes.EMPTY, appended.encode());
   }
 
-  /** Removes only the oldest events, so that the rest has no gap. */
+  /** Removes expired events from the start of the journal only, so that the journal never has a gap. */
   private void trim(Transaction transaction, KeyRange journal, long nowMillis) {
     List<Bytes> outOfDate = outOfDate(transaction.snapshot().getRange(journal, CHECKED, false), nowMillis);
     if (outOfDate.size() == CHECKED) {
@@ -104,8 +102,8 @@ public final class Journal {
   }
 
   /**
-   * Returns whether the event has expired. A missing time, or one that is ahead by more than the retention, counts as
-   * expired: such an event must not keep all later events forever.
+   * Returns whether an event has expired. An event whose timestamp is missing, or further in the future than the
+   * retention, counts as expired; otherwise it would block the removal of all later events.
    */
   private boolean isOutOfDate(OptionalLong millis, long nowMillis) {
     return millis.isEmpty() || millis.getAsLong() < nowMillis - retentionMillis

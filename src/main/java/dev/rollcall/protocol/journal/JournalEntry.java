@@ -9,16 +9,16 @@ import dev.rollcall.store.KeyValue;
 import dev.rollcall.store.Versionstamp;
 
 /**
- * An event and its position. Immutable.
+ * A journal event and its position in commit order. Immutable.
  *
  * @param versionstamp the versionstamp of the event's transaction; later ones are greater
  */
 public record JournalEntry(Versionstamp versionstamp, JournalEvent event) {
-  /** A transaction writes one event, so the call number after the versionstamp is 0. */
+  /** The two bytes after the versionstamp. They are always 0, because a transaction writes only one event. */
   private static final Bytes FIRST_CALL = Bytes.of((byte) 0, (byte) 0);
 
   /**
-   * Returns the event of an entry in the store.
+   * Decodes a journal entry from its key and value.
    *
    * @throws DamagedValueException if the key is not the key of an event, or the value is not an encoded event
    */

@@ -38,14 +38,14 @@ public final class JournalReader {
   }
 
   /**
-   * Passes on the existing events, and those that are added while it reads. Events that expire and are removed while it
-   * reads may be missing.
+   * Passes events to the consumer in order, including those appended during the call. Events that expire during the
+   * call may be skipped.
    *
-   * @param after pass on only events after this one; {@link Versionstamp#NONE} for all
-   * @param limit the most events to pass on
-   * @return how many events were passed on
+   * @param after the exclusive start position, or {@link Versionstamp#NONE} to read from the beginning
+   * @param limit the maximum number of events
+   * @return the number of events delivered
    * @throws dev.rollcall.DamagedValueException at the first event that cannot be read, after all earlier ones were
-   *     passed on. To continue after it, start after the versionstamp in its key
+   *     delivered. To continue after it, start after the versionstamp in its key
    */
   public long read(Versionstamp after, long limit, Consumer<JournalEntry> to) {
     Bytes next = after.equals(Versionstamp.NONE) ? keys.journal() : keys.journal().concat(after.toBytes()).prefixEnd();

@@ -1,7 +1,7 @@
 /**
- * The journal of a cluster: every transaction of the protocol and its changes, in the order of the commits. A
- * transaction writes its own event, so an event exists exactly if its transaction was applied. {@code
- * docs/reference/formats.md} explains how to use it.
+ * The cluster's journal: every protocol transaction and its changes, in commit order. A transaction writes its own
+ * event, so an event exists if and only if its transaction committed. Start reading at
+ * {@link dev.rollcall.protocol.journal.Journal}; {@code docs/reference/formats.md} describes the format.
  */
 @NullMarked
 package dev.rollcall.protocol.journal;

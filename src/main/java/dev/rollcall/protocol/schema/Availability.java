@@ -4,12 +4,12 @@ import dev.rollcall.store.Bytes;
 import java.util.List;
 
 /**
- * What a process says about taking actors now. It is advice for those that choose nodes: no step reads it. It stays
- * when the process is gone, and then only shows that the cluster had a host. Immutable.
+ * A process's advertised ability to accept actors. It is only a hint for placement: no protocol step reads it. The
+ * value outlives the process, and then only shows that the cluster once had a host. Immutable.
  *
  * <p>TLA+: none; any Active node is a legal target.
  *
- * @param incarnation the process that says so; a later one is {@link State#OPEN} until it says otherwise
+ * @param incarnation the advertising process; a later incarnation is {@link State#OPEN} until it writes its own value
  * @param isHost whether the process has {@link Hosting#ANY}
  */
 @SuppressWarnings("EnumOrdinal") // The ordinal of a state is its code in the store, so new states must come last.
@@ -17,20 +17,20 @@ public record Availability(long incarnation, State state, boolean isHost) {
   private static final int VERSION = 1;
   private static final List<State> STATES = List.of(State.values());
 
-  /** Which actors the process takes. */
+  /** Determines which actors the process accepts. */
   public enum State {
     OPEN,
-    /** None, because it leaves. */
+    /** Accepts no actors, because the node is leaving. */
     LEAVING,
-    /** Only those that run nowhere: starts have failed, and it is not known yet whether the node is the cause. */
+    /** Accepts only actors that are not running: starts have failed, and the node may or may not be the cause. */
     UNCERTAIN,
-    /** None, because it fails to start actors that start elsewhere. */
+    /** Accepts no actors, because the node fails to start actors that start on other nodes. */
     FAILING,
-    /** It is failing, but takes one actor that runs nowhere as a trial. */
+    /** The node is failing, but tests for recovery by accepting one actor that is not running. */
     TRIAL,
-    /** No such actor has come for a long time, so the trial may be one that runs. */
+    /** Like {@link #TRIAL}, but the node has waited so long that a running actor may be moved to it. */
     TRIAL_OVERDUE,
-    /** Any, but none for balance: starts are stalled, or the latest one has failed. */
+    /** Accepts actors except for rebalancing, because actor starts are stalled or the latest one failed. */
     STARTING;
 
     public boolean isFailing() {
@@ -52,7 +52,7 @@ public record Availability(long incarnation, State state, boolean isHost) {
       long incarnation = reader.readNumber("its incarnation", 1);
       int state = reader.readByte();
       if (state >= STATES.size()) {
-        throw Damage.of(key, "the code of its state is unknown: " + state);
+        throw Damage.of(key, "its state code is unknown: " + state);
       }
       return new Availability(incarnation, STATES.get(state), reader.readFlag());
     });

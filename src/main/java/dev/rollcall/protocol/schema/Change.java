@@ -4,10 +4,7 @@ import dev.rollcall.ActorId;
 import dev.rollcall.NodeId;
 import java.util.Optional;
 
-/**
- * One change of a transaction to the shared state of a cluster, as the journal stores it. A value that the store has
- * under one key has the same encoding here. Immutable.
- */
+/** One change to a cluster's shared state, as recorded in the journal. Values use their store encoding. Immutable. */
 public sealed interface Change {
   /**
    * The new record of a node. TLA+: {@code registry} and, by its incarnation, {@code owner}.
@@ -41,19 +38,19 @@ public sealed interface Change {
   record OfPlacement(ActorId actor, PlacementRecord placement, boolean arriving) implements Change {}
 
   /**
-   * An actor without a host was forgotten. TLA+: {@code epoch} and {@code floor}.
+   * The placement of a vacant actor was deleted. TLA+: {@code epoch} and {@code floor}.
    *
-   * @param epochFloor the new floor: no epoch of a forgotten actor is above it
+   * @param epochFloor the new upper bound on the epochs of deleted placements
    */
   record OfForgotten(ActorId actor, long epochFloor) implements Change {}
 
   /**
-   * A change to an election, which is stored as an actor is. An actor of the same name has nothing to do with it.
+   * A change to an election. Elections are stored like actors, but in a separate namespace.
    *
    * @param change an {@link OfPlacement} or {@link OfForgotten}, with the election in place of the actor
    */
   record OfElection(Change change) implements Change {
-    /** @throws IllegalArgumentException if it is another change */
+    /** @throws IllegalArgumentException if the change is neither an {@link OfPlacement} nor an {@link OfForgotten} */
     public OfElection {
       if (!(change instanceof OfPlacement || change instanceof OfForgotten)) {
         throw new IllegalArgumentException("an election has a placement or is forgotten, but this is " + change);

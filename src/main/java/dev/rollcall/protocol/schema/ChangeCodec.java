@@ -6,7 +6,7 @@ import dev.rollcall.store.Bytes;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Writes and reads changes as parts of an event. A change is a byte for its kind, then its fields. */
+/** Encodes and decodes the changes in a journal event: one type byte, followed by the change's fields. */
 final class ChangeCodec {
   private static final int RECORD = 1;
   private static final int HEARTBEAT = 2;
@@ -69,7 +69,7 @@ final class ChangeCodec {
         boolean arriving = reader.readFlag();
         yield new Change.OfPlacement(actor, PlacementRecord.decode(reader.key(), reader.readValue()), arriving);
       }
-      case FORGOTTEN -> new Change.OfForgotten(reader.readActorId(), reader.readNumber("the floor under epochs", 1));
+      case FORGOTTEN -> new Change.OfForgotten(reader.readActorId(), reader.readNumber("the epoch floor", 1));
       case ELECTION -> {
         int ofElection = reader.readByte();
         if (ofElection != PLACEMENT && ofElection != FORGOTTEN) {

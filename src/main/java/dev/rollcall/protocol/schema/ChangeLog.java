@@ -14,18 +14,16 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The latest changes of the members, one entry for each view. The transaction that creates a view writes its entry. So
- * a process that knows an earlier view reads only what changed since. An entry may be missing, because earlier releases
- * create views without one, and because only the latest {@value #KEPT} are kept. Readers then read all records.
- * Stateless.
+ * The log of recent membership changes, with one entry per view, written by the transaction that creates the view. It
+ * lets a process update its view incrementally. The log may have gaps, because earlier releases write no entries and
+ * only the latest {@value #KEPT} are retained; readers then fall back to reading all records. Stateless.
  */
 public final class ChangeLog {
-  /** How many entries are kept. */
   public static final int KEPT = 1_000;
 
   private static final int VERSION = 1;
 
-  /** By their codes, which begin at 1. */
+  /** The kinds of change in the order of their stored codes, which start at 1. */
   private static final List<Kind> KINDS = List.of(Kind.JOINED, Kind.LEFT, Kind.FAILED);
 
   private ChangeLog() {}
@@ -42,7 +40,7 @@ public final class ChangeLog {
     return ValueReader.read(entry.key(), entry.value(), VERSION, reader -> {
       int code = reader.readByte();
       if (code < 1 || code > KINDS.size()) {
-        throw Damage.of(reader.key(), "the code of its kind is unknown: " + code);
+        throw Damage.of(reader.key(), "its change type is unknown: " + code);
       }
       Kind kind = KINDS.get(code - 1);
       long incarnation = reader.readNumber("its incarnation", 1);
@@ -53,7 +51,7 @@ public final class ChangeLog {
     });
   }
 
-  /** Declares the number of the current view, and the changes since the view with this number. */
+  /** Declares reads of the current view number and of the changes after view {@code from}. */
   public static void declareReads(Keys keys, long from, ReadSet reads) {
     reads.key(keys.viewNumber());
     if (from > 0 && from < Long.MAX_VALUE) {

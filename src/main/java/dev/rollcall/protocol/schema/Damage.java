@@ -6,7 +6,7 @@ import dev.rollcall.store.KeyValue;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Creates exceptions that name a key in readable form, and reads entries of which some are damaged. */
+/** Helpers for reporting and skipping stored values that cannot be decoded. */
 public final class Damage {
   private Damage() {}
 
@@ -23,13 +23,13 @@ public final class Damage {
     return of(key, what + " is " + found + ", but must be at least " + least);
   }
 
-  /** Throws the damage. For readers that must not leave out damaged values. */
+  /** A damage handler that rethrows, for readers that must not skip damaged values. */
   @SuppressWarnings("DoNotCallSuggester") // Used as a method reference, not called by name.
   public static void raise(DamagedValueException damage) {
     throw damage;
   }
 
-  /** Reads these entries, and leaves out damaged ones. */
+  /** Passes each entry to {@code read}. Damaged entries are reported to {@code damage} and skipped. */
   static void readEach(
       List<KeyValue> entries, Consumer<KeyValue> read, Consumer<DamagedValueException> damage) {
     for (KeyValue entry : entries) {

@@ -3,8 +3,7 @@ package dev.rollcall.protocol.schema;
 import dev.rollcall.store.Bytes;
 
 /**
- * How often a node failed in a row, each time soon after the last. No step reads it: it only delays a node that fails
- * repeatedly. Immutable.
+ * Counts a node's failures in quick succession, only to delay a flapping node. No protocol step reads it. Immutable.
  *
  * @param count at least 1
  * @param atMillis when the latest failure was noticed, by a wall clock, in milliseconds since 1970

@@ -3,7 +3,7 @@ package dev.rollcall.protocol.schema;
 import dev.rollcall.store.Bytes;
 
 /**
- * The heartbeat of a node. It has no time: other nodes measure how long it stays unchanged. Immutable.
+ * The heartbeat of a node. It has no timestamp: other nodes measure how long it stays unchanged. Immutable.
  *
  * <p>TLA+: {@code heartbeat}, {@code suspicions} and {@code silent} say how counters compare.
  *

@@ -2,11 +2,11 @@ package dev.rollcall.protocol.schema;
 
 import dev.rollcall.Tags;
 
-/** Which actors a node takes. Its record says so after the {@link SharedSettings}, for others that choose nodes. */
+/** Determines which actors a node accepts. Stored in the node's record, after the {@link SharedSettings}. */
 public enum Hosting {
-  /** Any. A record that states nothing means this. */
+  /** The node accepts all actors. This is the default for a record that specifies nothing. */
   ANY(""),
-  /** Those that no other node takes, because the application there has no callbacks for them. */
+  /** The node accepts actors only if no other node does, because its application has no actor callbacks. */
   LAST_RESORT("last"),
   NONE("none");
 
@@ -16,7 +16,7 @@ public enum Hosting {
     this.word = word;
   }
 
-  /** Adds this to the tags of a record that have the settings. Returns them alone if there is no room. */
+  /** Appends this value to the settings tag. Returns the tags unchanged if that tag is absent or there is no room. */
   public Tags in(Tags tags) {
     String value = SharedSettings.stated(tags) + " " + word;
     return this == ANY || SharedSettings.from(tags).isEmpty() || tags.bytes() + 1 + word.length() > Tags.MAX_BYTES

@@ -10,15 +10,15 @@ import java.util.OptionalLong;
 /**
  * One committed transaction of the protocol: the action, its process, and all changes. Immutable.
  *
- * <p>Apply the changes of all events of a cluster in order, from the first event on. This gives {@code registry},
- * {@code viewNumber}, {@code term} and {@code primary} after each step. It gives {@code owner} as the incarnation in a
- * record, and {@code suspicions} as the ones that {@link Registry#voters} would count. Steps that write nothing have no
- * event: steps of the environment, the adoption of a view, and claims that a process gives up by itself.
+ * <p>Replaying all of a cluster's events in order gives {@code registry}, {@code viewNumber}, {@code term} and
+ * {@code primary} after each step. It gives {@code owner} as the incarnation in a record, and {@code suspicions} as the
+ * ones that {@link Registry#voters} would count. Steps that write nothing have no event: steps of the environment, the
+ * adoption of a view, and claims that a process gives up by itself.
  *
  * <p>{@code docs/reference/formats.md} shows the encoding byte for byte.
  *
- * @param millis milliseconds since the epoch on the acting node's wall clock, for people and for retention. The order
- *     of events is the order of their keys
+ * @param millis milliseconds since the epoch on the acting node's wall clock, for display and retention. The order of
+ *     events is the order of their keys
  * @param action the name of the action, the same as in TLA+
  * @param incarnationBefore the incarnation of the process before the step; 0 if it had not joined
  * @param incarnation the incarnation of the process after the step; 0 if it has left or given up its incarnation
@@ -29,9 +29,7 @@ public record JournalEvent(
     List<Change> changes) {
   private static final int VERSION = 1;
 
-  /**
-   * The position of the time, in this and all later versions, because the removal of old events reads only the time.
-   */
+  /** The offset of the timestamp. It must be the same in every version, because expiry reads only the timestamp. */
   private static final int TIME = 1;
 
   /** @throws IllegalArgumentException if there are too many changes */
@@ -71,10 +69,7 @@ public record JournalEvent(
     return new JournalEvent(millis, action, node, before, after, target, changes);
   }
 
-  /**
-   * Returns the time of an encoded event of any version, even if the rest cannot be decoded; empty if the value is too
-   * short.
-   */
+  /** Returns the timestamp of an encoded event of any version, ignoring the rest; empty if the value is too short. */
   public static OptionalLong millisOf(Bytes value) {
     return value.length() < TIME + Long.BYTES ? OptionalLong.empty() : OptionalLong.of(value.bigEndianLong(TIME));
   }

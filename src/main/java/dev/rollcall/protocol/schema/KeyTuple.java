@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
  * Encodes keys that consist of names and numbers, like a tuple of strings and integers in FoundationDB's tuple layer.
  * Names contain no character 0, and numbers are not negative.
  *
- * <p>A string is a byte 2, its UTF-8 and a byte 0. An integer is a byte with the value 20 plus the number of bytes that
- * follow. These are as few as possible, highest first. So keys sort by their first element, then by their second. The
- * keys of one element never lie among those of another. Any tool that knows the tuple layer can read them.
+ * <p>A string is the byte 2, its UTF-8 and the byte 0. An integer is the byte 20 + n, followed by its n significant
+ * bytes in big-endian order. Keys therefore sort element by element, and the ranges of different elements are disjoint.
+ * Any tool that supports the tuple layer can read them.
  */
 final class KeyTuple {
   /** The type code of a string. */
@@ -39,7 +39,7 @@ final class KeyTuple {
 
   private KeyTuple() {}
 
-  /** Returns the encoded names. Two encodings one after the other are the encoding of both. */
+  /** Encodes the names as a tuple. Encoded tuples can be concatenated. */
   static Bytes of(String... names) {
     Bytes key = Bytes.EMPTY;
     for (String name : names) {
@@ -62,15 +62,15 @@ final class KeyTuple {
     return Bytes.of((byte) (ZERO + length)).concat(digits.slice(Long.BYTES - length, Long.BYTES));
   }
 
-  /** Returns the elements in these bytes, as strings, longs and stamps; empty if the bytes encode anything else. */
+  /** Decodes a key into strings, longs and versionstamps. Returns empty if the key contains anything else. */
   static Optional<List<Object>> elements(Bytes key) {
     List<Object> elements = new ArrayList<>();
     return read(key, elements) == key.length() ? Optional.of(elements) : Optional.empty();
   }
 
-  /** Returns the names in these bytes; empty if the bytes encode anything else. */
+  /** Decodes a key that consists of strings only. Returns empty for any other key. */
   static Optional<List<String>> names(Bytes key) {
-    // No stream: keys are decoded more often than anything else.
+    // Avoids streams, because key decoding is the hottest path.
     Optional<List<Object>> elements = elements(key);
     if (elements.isEmpty()) {
       return Optional.empty();
@@ -85,7 +85,7 @@ final class KeyTuple {
     return Optional.of(names);
   }
 
-  /** Returns the names at the beginning of these bytes. */
+  /** Returns the leading string elements of a key. */
   static List<String> leading(Bytes key) {
     List<Object> elements = new ArrayList<>();
     read(key, elements);

@@ -6,8 +6,8 @@ import dev.rollcall.store.Bytes;
 import java.util.Optional;
 
 /**
- * The placement of an actor in the store. A transaction that reads it while it writes is fenced: this is the fence of
- * the actor's host. An actor without a host keeps its epoch, as a vacant primary record keeps its term. Immutable.
+ * The stored placement of an actor. A host fences its writes by reading this record in the same transaction. An actor
+ * without a host keeps its epoch, as a vacant primary record keeps its term. Immutable.
  *
  * <p>TLA+: {@code epoch} and {@code host}.
  *

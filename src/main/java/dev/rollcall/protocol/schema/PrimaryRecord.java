@@ -7,8 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The primary in the store: its latest term and the holder. A transaction that reads it while it writes is fenced.
- * Immutable.
+ * The stored term and primary. A primary fences its writes by reading this record in the same transaction. Immutable.
  *
  * <p>TLA+: {@code term} and {@code primary}.
  *
@@ -24,7 +23,7 @@ public record PrimaryRecord(long term, Optional<Holder> holder) {
   /**
    * The node that is primary.
    *
-   * @param electedAt milliseconds since the epoch on the holder's wall clock; for people only
+   * @param electedAt milliseconds since the epoch on the holder's wall clock; for display only
    */
   public record Holder(NodeId node, long incarnation, long electedAt) {}
 

@@ -6,16 +6,13 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads the values of one kind in a transaction, for single nodes or for all nodes at once, each of them once. Not
- * thread-safe.
- */
+/** A per-transaction cache of one value per node, loaded individually or all at once. Not thread-safe. */
 final class ReadByNode<T> {
   private final ReadOne<T> one;
   private final Supplier<Map<NodeId, T>> everyOne;
   /** The values that were read for single nodes; null for a node without a value. */
   private final Map<NodeId, @Nullable T> asked = new TreeMap<>();
-  /** The values of all nodes that have one, after they were read at once. Replaces the values of single nodes. */
+  /** The values of all nodes, or null until they are bulk-loaded. Takes precedence over individually read values. */
   private @Nullable Map<NodeId, T> all;
 
   /** Reads the value of one node from the store; null if it has none. */
@@ -24,7 +21,6 @@ final class ReadByNode<T> {
     T read(NodeId node);
   }
 
-  /** @param everyOne reads the values of all nodes that have one */
   ReadByNode(ReadOne<T> one, Supplier<Map<NodeId, T>> everyOne) {
     this.one = one;
     this.everyOne = everyOne;
@@ -55,7 +51,7 @@ final class ReadByNode<T> {
     return all;
   }
 
-  /** Records a value that was read elsewhere, or that the transaction has written; null if the node has none. */
+  /** Caches a value that the transaction has written or read by other means. Null means that the node has none. */
   void changed(NodeId node, @Nullable T value) {
     if (all == null) {
       asked.put(node, value);

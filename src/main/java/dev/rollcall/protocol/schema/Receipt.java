@@ -4,15 +4,15 @@ import dev.rollcall.store.Bytes;
 import java.util.UUID;
 
 /**
- * Shows a process that its own transaction was applied, when the commit had an unknown outcome: the transaction wrote
- * this token. Each node has one receipt, from its last action that is not repeatable. Immutable.
+ * A token that a transaction writes so that the process can resolve an unknown commit outcome. Each node has one
+ * receipt, from its last non-idempotent action. Immutable.
  *
- * @param token the token of one attempt, different from all others
+ * @param token identifies one attempt uniquely
  */
 public record Receipt(UUID token) {
   private static final int VERSION = 1;
 
-  /** Returns the receipt that a heartbeat is by itself. No random token looks like it. */
+  /** Returns a receipt derived from a heartbeat. It cannot collide with a random token. */
   public static Receipt of(Heartbeat heartbeat) {
     return new Receipt(new UUID(heartbeat.incarnation(), heartbeat.counter()));
   }

@@ -11,15 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The purpose of one key of a cluster, found from the key alone; docs/reference/formats.md lists the kinds. Immutable.
- */
+/** A parsed store key: its kind and its elements. docs/reference/formats.md lists the kinds. Immutable. */
 public final class StoredKey {
   private enum Part { NODE, INCARNATION, VIEW_NUMBER, TIME, ACTOR, GROUP, STAMP }
 
   /**
-   * The kinds of keys, and the elements that follow the name of each kind. An election has the kinds of an actor,
-   * except for those of moves, and those of vacancies and queues.
+   * The kinds of keys, each with its name and the elements that follow the name. Elections use the same kinds as actors
+   * except for arrivals, and add kinds for vacancies and wait queues.
    */
   public enum Kind {
     FORMAT("format"),
@@ -46,7 +44,7 @@ public final class StoredKey {
     WAITER("waiters", Part.ACTOR, Part.STAMP, Part.NODE, Part.INCARNATION),
     WAKEUP("wakeups", Part.NODE, Part.INCARNATION, Part.STAMP, Part.ACTOR),
     WOKEN("woken", Part.NODE),
-    /** A versionstamp follows the name; the reader of the journal checks it. */
+    /** A journal event. The journal reader validates the versionstamp that ends the key. */
     JOURNAL("journal");
 
     private final String name;
@@ -77,7 +75,7 @@ public final class StoredKey {
     this.parts = parts;
   }
 
-  /** Returns the purpose of the key; empty if this release writes no such key. */
+  /** Parses a key. Returns empty if this release writes no such key. */
   public static Optional<StoredKey> of(Keys cluster, Bytes key) {
     if (cluster.journalRange().contains(key)) {
       return Optional.of(new StoredKey(cluster, Kind.JOURNAL, List.of()));
@@ -93,7 +91,7 @@ public final class StoredKey {
         .filter(kind -> fits(kind, parts)).findFirst().map(kind -> new StoredKey(keys, kind, parts));
   }
 
-  /** Returns the kind that the name in the key belongs to, even if the rest of the key is wrong. */
+  /** Returns the kind indicated by the key's prefix, even if the rest of the key is malformed. */
   public static Optional<Kind> kindOf(Keys cluster, Bytes key) {
     Keys keys = keysWith(cluster, key);
     List<String> names = KeyTuple.leading(behindPrefix(keys, key));
@@ -101,10 +99,7 @@ public final class StoredKey {
         .filter(kind -> !names.isEmpty() && kind.isAmong(keys) && kind.name.equals(names.get(0))).findFirst();
   }
 
-  /**
-   * Returns whether the entry can be read now: it is absent, or its value can be decoded and, in an index, the listed
-   * actor is placed there.
-   */
+  /** Returns whether an entry is absent or decodable. An index entry must also match the actor's placement. */
   public static boolean isReadable(ReadView reads, Keys cluster, Bytes key) {
     Bytes value = reads.get(key);
     if (value == null) {
@@ -117,7 +112,7 @@ public final class StoredKey {
     }
   }
 
-  /** Throws if the value cannot be decoded. */
+  /** Returns false if an index entry contradicts the placement. Throws if the value cannot be decoded. */
   private boolean decodes(ReadView reads, Bytes value) {
     Registry registry = new Registry(reads, keys);
     Placements placements = new Placements(reads, keys);
@@ -144,7 +139,7 @@ public final class StoredKey {
         return placements.placement(actor()).isAt(host());
       }
       case VACATED, WAITER, WAKEUP, WOKEN, JOURNAL -> {
-        // No step reads the value.
+        // No protocol step reads these values, so there is nothing to decode.
       }
     }
     return true;
@@ -184,7 +179,7 @@ public final class StoredKey {
       return false;
     }
     try {
-      // Nodes and actors have names of the same form.
+      // Node ids and actor ids have the same syntax.
       NodeId.of((String) found);
       return true;
     } catch (IllegalArgumentException e) {
@@ -196,7 +191,7 @@ public final class StoredKey {
     return kind;
   }
 
-  /** Returns the keys among which it is: those of the cluster, or {@link Keys#elections}. */
+  /** Returns the namespace of this key: the cluster's keys, or {@link Keys#elections}. */
   public Keys keys() {
     return keys;
   }
@@ -206,27 +201,27 @@ public final class StoredKey {
     return NodeId.of((String) part(Part.NODE));
   }
 
-  /** Returns the voter of a suspicion. Only for suspicions. */
+  /** Returns the voter in a suspicion key. */
   public NodeId voter() {
     return NodeId.of((String) parts.get(1));
   }
 
-  /** Returns the number of the view that a change led to. Only for changes. */
+  /** Returns the view number in a change log key. */
   public long viewNumber() {
     return (Long) parts.get(0);
   }
 
-  /** Returns the process in the key. Only for kinds that have one. */
+  /** Returns the process in this key, which must contain a node and an incarnation. */
   public ActorHost host() {
     return new ActorHost(node(), (Long) part(Part.INCARNATION));
   }
 
-  /** Returns the group of elections in the key. Only for kinds that have one. */
+  /** Returns the election group in a {@link Kind#GROUP_VACANCIES} key. */
   public int group() {
     return ((Long) parts.get(0)).intValue();
   }
 
-  /** Returns the actor or election in the key. Only for kinds that have one. */
+  /** Returns the actor or election name in this key, which must contain one. */
   public ActorId actor() {
     return ActorId.of((String) part(Part.ACTOR));
   }

@@ -3,7 +3,7 @@ package dev.rollcall.protocol.schema;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.ReadView;
 
-/** A number that only rises and has its own key. A missing key counts as 0. Stateless. */
+/** Encodes and reads a monotonically increasing number stored under its own key. A missing key reads as 0. */
 final class StoredNumber {
   private static final int VERSION = 1;
 

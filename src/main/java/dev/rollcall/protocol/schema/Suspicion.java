@@ -3,12 +3,12 @@ package dev.rollcall.protocol.schema;
 import dev.rollcall.store.Bytes;
 
 /**
- * A voter's statement that a heartbeat stayed unchanged. It counts while the target still has that heartbeat, and the
- * voter is still Active or Joining in the incarnation that voted. So no node has to void it. Immutable.
+ * A failure vote: a voter's report that a heartbeat stayed unchanged. It is valid while the target still has that
+ * heartbeat and the voting incarnation is Active or Joining, so it never has to be revoked. Immutable.
  *
  * <p>TLA+: {@code suspicions}, which contains only the suspicions that count.
  *
- * @param seen the heartbeat of the target that the voter watched
+ * @param seen the heartbeat of the target that the voter monitored
  */
 public record Suspicion(long voterIncarnation, Heartbeat seen) {
   private static final int VERSION = 1;

@@ -14,16 +14,16 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The suspicions in a {@link Registry}, and which of them count. Not thread-safe; lives as long as the registry. */
+/** Reads the suspicions of a {@link Registry} and determines which are valid. Not thread-safe. */
 final class Suspicions {
-  /** Enough records to find the voters for a few votes, see {@link Registry#accusers}. */
+  /** The number of records to prefetch for {@link Registry#accusers}; enough for a small vote threshold. */
   private static final int FIRST_RECORDS = 16;
 
   private final Registry registry;
   private final ReadView reads;
   private final ReadView snapshot;
   private final Keys keys;
-  /** Heartbeats of suspected nodes, read without conflicts to recognize void suspicions. */
+  /** Snapshot reads of suspected nodes' heartbeats, used to recognize stale suspicions without a read conflict. */
   private final ReadByNode<Heartbeat> glimpsed;
   private final Consumer<DamagedValueException> damage;
   private @Nullable Map<NodeId, Map<NodeId, Suspicion>> all;
@@ -40,7 +40,7 @@ final class Suspicions {
     this.damage = damage;
   }
 
-  /** Forgets all, because this transaction has changed a record, a heartbeat or a suspicion. */
+  /** Invalidates the caches after this transaction has changed a record, a heartbeat or a suspicion. */
   void changed() {
     all = null;
     current = null;
@@ -50,16 +50,13 @@ final class Suspicions {
     glimpsed.changed(node, heartbeat);
   }
 
-  /**
-   * Returns whether any suspicion names the current heartbeat of its target, so that it may count. Reads all
-   * suspicions, and no records.
-   */
+  /** Returns whether any suspicion names its target's current heartbeat. Reads all suspicions but no records. */
   boolean mayCount() {
     return all().entrySet().stream().anyMatch(
         votes -> votes.getValue().values().stream().anyMatch(suspicion -> isCurrent(votes.getKey(), suspicion.seen())));
   }
 
-  /** Returns, for each target, the voters whose suspicion counts now. TLA+: {@code suspicions}. */
+  /** Returns, for each target, the voters whose suspicion is valid. TLA+: {@code suspicions}. */
   SortedMap<NodeId, SortedSet<NodeId>> current() {
     if (current == null) {
       SortedMap<NodeId, SortedSet<NodeId>> counted = new TreeMap<>();
@@ -82,16 +79,16 @@ final class Suspicions {
   }
 
   /**
-   * Returns whether this is the target's current heartbeat. Void suspicions may stay in the store until the record of
-   * their target is closed. A counter never returns to an old value, so a void suspicion can be recognized without a
-   * read conflict. A read conflict would clash with each heartbeat.
+   * Returns whether {@code seen} is the target's current heartbeat. Stale suspicions may stay in the store until their
+   * target fails or leaves. Counters only increase, so a snapshot read suffices to recognize them; a normal read would
+   * conflict with each of the target's heartbeats.
    */
   private boolean isCurrent(NodeId target, Heartbeat seen) {
     return registry.readable(
         () -> seen.equals(glimpse(target)) && registry.heartbeat(target).filter(seen::equals).isPresent(), false);
   }
 
-  /** Reads together what decides which suspicions count, and how many are needed. */
+  /** Prefetches the heartbeats and records that determine which suspicions are valid and how many are needed. */
   void prefetch() {
     Map<NodeId, Map<NodeId, Suspicion>> found = all();
     snapshot.prefetch(wanted -> found.forEach((target, votes) -> {
@@ -123,7 +120,7 @@ final class Suspicions {
     return glimpsed.get(target);
   }
 
-  /** Returns all suspicions in the store, by target and voter, including those that do not count. */
+  /** Returns all stored suspicions by target and voter, including stale ones. */
   Map<NodeId, Map<NodeId, Suspicion>> all() {
     if (all == null) {
       Map<NodeId, Map<NodeId, Suspicion>> read = new TreeMap<>();

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which nodes take actors, from their {@link Hosting} and their {@link Availability}. All that choose a node
- * for an actor ask here. A damaged availability counts as missing. Not thread-safe; lives as long as its transaction.
+ * Determines which nodes may receive actors, from their {@link Hosting} and {@link Availability}. Every placement
+ * decision uses this class. A damaged availability counts as missing. Not thread-safe; scoped to one transaction.
  */
 public final class Takers {
   private final Registry registry;
@@ -25,19 +25,19 @@ public final class Takers {
     this.stated = stated;
   }
 
-  /** Reads what all nodes say. */
+  /** Reads the records and availability of all nodes. */
   public static Takers of(Registry registry) {
     registry.prefetch(reads -> declareReads(registry.keys(), reads));
     return new Takers(registry, registry.availabilities());
   }
 
-  /** Declares what {@link #of(Registry)} and {@link #all} read. */
+  /** Declares the ranges that {@link #of(Registry)} and {@link #all} read, for prefetching. */
   public static void declareReads(Keys keys, ReadSet reads) {
     reads.range(keys.nodes());
     reads.range(keys.availabilities());
   }
 
-  /** Reads only these nodes, for {@link #takesRunning} and {@link #isFailing}. */
+  /** Reads only the given nodes, which suffices for {@link #takesRunning} and {@link #isFailing}. */
   public static Takers of(Registry registry, Collection<NodeId> nodes) {
     Keys keys = registry.keys();
     registry.prefetch(reads -> nodes.forEach(node -> {
@@ -51,8 +51,8 @@ public final class Takers {
   }
 
   /**
-   * Returns the nodes that take actors that run nowhere, or have to stop anyway. Failing hosts take all of them if
-   * there is no other host. Members of last resort take them only if the cluster is not known to have hosts.
+   * Returns the nodes eligible for actors that are not running or must stop anyway. Failing hosts are all eligible if
+   * there is no healthy host. Last-resort members are eligible only if the cluster is not known to have regular hosts.
    */
   public List<NodeId> all() {
     List<NodeId> hosts = staying(Hosting.ANY);
@@ -63,19 +63,19 @@ public final class Takers {
         : hosts.stream().filter(node -> state(node) != State.FAILING).toList();
   }
 
-  /** Returns whether an actor that runs may be stopped to move to this node. */
+  /** Returns whether a running actor may be stopped and moved to the given node. */
   public boolean takesRunning(NodeId node) {
     NodeRecord record = registry.<@Nullable NodeRecord>readable(() -> registry.record(node), null);
     return record != null && record.state() == NodeState.ACTIVE && record.hosting() == Hosting.ANY
         && (state(node) == State.OPEN || state(node) == State.TRIAL_OVERDUE || state(node) == State.STARTING);
   }
 
-  /** Returns whether such an actor may also be stopped merely to balance the load. */
+  /** Returns whether a running actor may be moved to the given node just to balance load. */
   public boolean takesForBalance(NodeId node) {
     return takesRunning(node) && state(node) != State.STARTING;
   }
 
-  /** Returns whether this Active node fails to start actors. It then takes at most one, unless no other node does. */
+  /** Returns whether an Active node fails to start actors. It then gets at most one, unless all hosts are failing. */
   public boolean isFailing(NodeId node) {
     return state(node).isFailing();
   }
@@ -90,12 +90,12 @@ public final class Takers {
     if (said == null || said.incarnation() != registry.existingRecord(node).incarnation()) {
       return State.OPEN;
     }
-    // The node withdraws its offer only when it sees the actor. Others would follow until then.
+    // A pending arrival uses up the trial. Otherwise more actors would be sent before the node sees the first.
     boolean isUsed = said.state().isTrial() && registry.hasArrivals(new ActorHost(node, said.incarnation()));
     return isUsed ? State.FAILING : said.state();
   }
 
-  /** Records of the first release do not count: they look like those of hosts even if there is no listener. */
+  /** Returns whether the cluster has or had regular hosts. Ignores first-release records, which all look like hosts. */
   private boolean expectsHosts() {
     Map<NodeId, NodeRecord> records = registry.records();
     return records.values().stream().anyMatch(record -> record.hosting() == Hosting.ANY && !record.keepsClaims())

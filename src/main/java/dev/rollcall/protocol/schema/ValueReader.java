@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads the fields of a value, and reports what is wrong with it. Not thread-safe. */
+/** Decodes the fields of a stored value, and throws a descriptive exception if it is malformed. Not thread-safe. */
 final class ValueReader {
   private final Bytes key;
   private final Bytes value;
@@ -86,7 +86,7 @@ final class ValueReader {
     return key;
   }
 
-  /** Reads a nested value, which follows its length. */
+  /** Reads a length-prefixed nested value. */
   Bytes readValue() {
     long length = readLong();
     if (length < 0 || length > value.length() - position) {

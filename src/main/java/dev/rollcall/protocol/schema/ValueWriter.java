@@ -19,7 +19,7 @@ final class ValueWriter {
     return this;
   }
 
-  /** Eight bytes, most significant first. */
+  /** Writes eight bytes in big-endian order. */
   ValueWriter writeLong(long value) {
     reserve(Long.BYTES);
     for (int shift = 56; shift >= 0; shift -= 8) {
@@ -28,12 +28,12 @@ final class ValueWriter {
     return this;
   }
 
-  /** Writes the length and then the UTF-8, so that a truncated text is noticed. */
+  /** Writes length-prefixed UTF-8, so that truncation can be detected. */
   ValueWriter writeText(String text) {
     return writeValue(Bytes.utf8(text));
   }
 
-  /** Writes a nested value after its length. */
+  /** Writes a length-prefixed nested value. */
   ValueWriter writeValue(Bytes value) {
     writeLong(value.length());
     reserve(value.length());

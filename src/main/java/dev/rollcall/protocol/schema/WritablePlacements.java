@@ -25,10 +25,10 @@ public final class WritablePlacements extends Placements {
   private final List<Change> changes = new ArrayList<>(1);
   private final SortedMap<ActorHost, Long> loadDeltas = new TreeMap<>();
   private final SortedMap<NodeId, Long> arrivedDeltas = new TreeMap<>();
-  /** The hosts at which any step of the transaction has asked for room. */
+  /** The load of each host on which a step of this transaction has tried to reserve capacity. */
   private final Map<ActorHost, Load> loads;
 
-  /** The number of actors at a host: as the transaction has read it, and what its steps have added since. */
+  /** A host's actor count as read by the transaction, and the net number of actors that its steps have added. */
   private record Load(long read, long added) {}
 
   WritablePlacements(Transaction transaction, Keys keys) {
@@ -42,23 +42,23 @@ public final class WritablePlacements extends Placements {
     this.loads = loads;
   }
 
-  /** Returns the placements for another step of the same transaction, which has its own changes. */
+  /** Returns an instance for the transaction's next step, with shared reservations and an empty change list. */
   public WritablePlacements forNextStep() {
     return new WritablePlacements(transaction, allKeys, loads);
   }
 
-  /** Places an actor at the process that starts to run it. The new epoch is above all its earlier ones. */
+  /** Places an actor on the process that is activating it, with an epoch above all of the actor's earlier epochs. */
   public void place(ActorId actor, ActorHost host) {
     put(actor, latest(actor).placedAt(host), false);
   }
 
-  /** Returns the placement from which the next one counts its epoch. TLA+: {@code Latest}. */
+  /** Returns the actor's placement, or a vacant one at the epoch floor if it has none. TLA+: {@code Latest}. */
   private PlacementRecord latest(ActorId actor) {
     PlacementRecord latest = placement(actor);
     return latest.equals(PlacementRecord.NONE) ? new PlacementRecord(epochFloor(), Optional.empty()) : latest;
   }
 
-  /** Places an actor at a process that does not know about it yet, otherwise as {@link #place}. */
+  /** Like {@link #place}, but also records an arrival to notify the new host. */
   public void move(ActorId actor, ActorHost to) {
     placement(actor).host().ifPresent(from -> transaction.clear(keys().arrival(from, actor)));
     put(actor, latest(actor).placedAt(to), true);
@@ -67,17 +67,17 @@ public final class WritablePlacements extends Placements {
   }
 
   /**
-   * Returns whether a process has room for more actors. If so, this transaction commits only if others that reserve
-   * have left it that room.
+   * Reserves capacity on a host, and returns false if the host is full. After a successful reservation, the transaction
+   * commits only if concurrent reservations have left enough capacity.
    *
-   * <p>A conflict on the counter would let each activation and deactivation there abort the transaction. Instead it
-   * declares a bound for the load after its commit, as a write conflict on a key that names the bound and never has a
-   * value. It conflicts with those that have declared too high a bound since it began. So the commit before it is
-   * either in the load that it read, or has left room below its bound.
+   * <p>A read conflict on the load counter would let every activation and deactivation abort the transaction. Instead,
+   * the transaction declares an upper bound on the resulting load, as a write conflict on a valueless key that encodes
+   * the bound. It conflicts with concurrent transactions that declared too high a bound. So the preceding commit is
+   * either included in the load that was read, or has left room below this transaction's bound.
    *
    * @param more how many actors this step adds, at least 1
-   * @param goesFirst whether to declare the limit, and not the load that results. Then it conflicts with few that
-   *     commit before it, and all that are under way when it commits conflict with it
+   * @param goesFirst whether to declare the limit as the bound, instead of the resulting load. Few earlier commits then
+   *     abort this transaction, and its commit aborts all reservations in flight
    */
   public boolean reserve(ActorHost host, long more, long limit, boolean goesFirst) {
     Load load =
@@ -107,8 +107,7 @@ public final class WritablePlacements extends Placements {
   /**
    * Removes the host of an actor.
    *
-   * @param millis the current time of a wall clock, in milliseconds since 1970; it only affects how long the actor is
-   *     remembered
+   * @param millis the wall-clock time in milliseconds since 1970; only affects how long the placement is retained
    */
   public void vacate(ActorId actor, long millis) {
     put(actor, placement(actor).vacated(), false);
@@ -119,7 +118,7 @@ public final class WritablePlacements extends Placements {
     }
   }
 
-  /** Removes placements without a host. Only the floor under their epochs remains of these actors. */
+  /** Deletes vacant placements, and raises the epoch floor to the highest of their epochs. */
   public void forget(List<ActorId> actors) {
     long before = epochFloor();
     long floor = actors.stream().mapToLong(actor -> placement(actor).epoch()).reduce(before, Math::max);
@@ -133,7 +132,7 @@ public final class WritablePlacements extends Placements {
     }
   }
 
-  /** Releases an actor so that it can be moved, although the node of its host stays. */
+  /** Releases an actor so that it is migrated although its host remains a member. */
   public void release(ActorId actor) {
     put(actor, placement(actor).released(), false);
   }
@@ -170,10 +169,7 @@ public final class WritablePlacements extends Placements {
     transaction.clear(keys().host(host));
   }
 
-  /**
-   * Returns the changes in the order in which they were written, without the index and the counters, which follow from
-   * them.
-   */
+  /** Returns the changes in write order. Index entries and counters are omitted, because they can be derived. */
   public List<Change> changes() {
     return Collections.unmodifiableList(changes);
   }

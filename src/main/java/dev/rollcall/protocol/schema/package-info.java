@@ -1,5 +1,6 @@
 /**
- * The data that the protocol keeps in the store: keys, value encodings, and typed access within one transaction.
+ * The data that the protocol keeps in the store: keys, value encodings, and typed access within one transaction. Start
+ * reading at {@link dev.rollcall.protocol.schema.Keys} and {@link dev.rollcall.protocol.schema.Registry}.
  *
  * <p>Every value starts with the version of its encoding. A value with an unknown version, or with any byte that cannot
  * be decoded, causes a {@link dev.rollcall.DamagedValueException} that names the key. The code never guesses.

@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Activations at once do not disturb each other, and a node that leaves is emptied. */
+/** Checks that concurrent activations do not conflict, and that a leaving node is drained. */
 @FdbCluster.OrEmbedded
 class MigrationOnAnyStoreTest {
   private static final int NODES = 4;
@@ -57,7 +57,7 @@ class MigrationOnAnyStoreTest {
     store = place.open();
   }
 
-  /** A process and what it runs. */
+  /** A process and the actors that it has activated. */
   private final class Host {
     final NodeContext context;
     final Set<ActorId> activated = ConcurrentHashMap.newKeySet();
@@ -92,7 +92,7 @@ class MigrationOnAnyStoreTest {
   }
 
   @Test
-  void when_a_node_leaves_while_others_act_then_it_is_emptied() throws Exception {
+  void a_leaving_node_is_drained_while_another_node_sends_heartbeats() throws Exception {
     List<Host> hosts = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
       Host host = new Host(NodeId.of("n" + i));

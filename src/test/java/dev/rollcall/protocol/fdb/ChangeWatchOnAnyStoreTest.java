@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A store tells of new views and primaries. */
+/** Tests watches for view and primary changes on FoundationDB and on the embedded store. */
 @FdbCluster.OrEmbedded
 class ChangeWatchOnAnyStoreTest {
   private static final Duration LONG = Duration.ofSeconds(30);
@@ -50,7 +50,7 @@ class ChangeWatchOnAnyStoreTest {
   }
 
   @Test
-  void when_view_or_primary_change_then_it_is_told_long_before_the_next_poll() throws Exception {
+  void the_watch_fires_when_the_view_or_the_primary_changes() throws Exception {
     does(n1, new NodeJoin());
     try (ChangeWatch watch = new ChangeWatch(n1.context)) {
       ChangeWatch.Seen seen = watch.poll();
@@ -68,7 +68,7 @@ class ChangeWatchOnAnyStoreTest {
   }
 
   @Test
-  void when_a_watch_is_closed_then_nobody_waits_for_it_any_more() {
+  void closing_a_watch_completes_its_future() {
     does(n1, new NodeJoin());
     ChangeWatch watch = new ChangeWatch(n1.context);
     for (int i = 0; i < 200; i++) {

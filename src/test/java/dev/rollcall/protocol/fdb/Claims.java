@@ -12,14 +12,14 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * When which process claimed to be primary, read from what processes report. The times are those of one machine's
- * monotonic clock, which its processes share here; the protocol itself never compares them.
+ * The intervals in which each process acted as primary, parsed from the processes' output. The times are comparable
+ * because the processes share one machine's monotonic clock; the protocol itself never compares them.
  */
 final class Claims {
   private static final String MADE = "claims";
   private static final String ENDED = "resigns";
 
-  /** A process in one term: no two of them may claim at once. */
+  /** A process that is primary in one term. The intervals of different claimants must not overlap. */
   private record Claimant(String node, long incarnation, long term) {}
 
   private record Claim(Claimant by, long from, long until) {}
@@ -39,7 +39,7 @@ final class Claims {
     return node + " " + state.incarnation() + " " + state.primaryTerm();
   }
 
-  /** Adds what a process reported, in its order; other lines are passed over. */
+  /** Parses one process's output in order, ignoring unrelated lines. */
   void addAll(Collection<String> lines) {
     for (String line : lines) {
       String[] word = line.split(" ");
@@ -64,7 +64,7 @@ final class Claims {
     return claims.size();
   }
 
-  /** Who was elected in which term, of those who knew of it. */
+  /** Returns the primary of each reported term, and asserts that no term has two. */
   Map<Long, String> primaries() {
     Map<Long, String> primaries = new TreeMap<>();
     claims.forEach(claim -> {
@@ -75,7 +75,7 @@ final class Claims {
     return primaries;
   }
 
-  /** Fails if two processes claimed at one moment, or a later term's claim came before an earlier one's. */
+  /** Asserts that no two primaries overlap in time, and that terms increase over time. */
   void assertOneAtATime() {
     List<Claim> inOrder = new ArrayList<>(claims);
     inOrder.sort(Comparator.comparingLong(Claim::from));

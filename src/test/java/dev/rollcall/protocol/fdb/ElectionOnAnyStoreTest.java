@@ -20,7 +20,7 @@ import java.util.concurrent.Future;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that race for the office of primary: processes on FoundationDB, and threads on the embedded store. */
+/** Tests nodes that race to become primary: as processes on FoundationDB, and as threads on the embedded store. */
 @FdbCluster.OrEmbedded
 class ElectionOnAnyStoreTest {
   private static final List<String> NODES = List.of("n1", "n2", "n3");
@@ -32,7 +32,7 @@ class ElectionOnAnyStoreTest {
     this.place = place;
   }
 
-  /** A node that takes part until enough terms are over, and then tells what it said. */
+  /** Runs a node until enough terms have passed, and returns its output. */
   private interface Candidate {
     List<String> runs(String node) throws InterruptedException;
   }
@@ -46,7 +46,7 @@ class ElectionOnAnyStoreTest {
   private static List<String> inItsOwnProcess(String node, Bytes prefix) throws InterruptedException {
     try (ChildJvm child = ChildJvm.start(ElectionRun.class,
         prefix.toUtf8(), node, Integer.toString(NODES.size()), Integer.toString(TERMS))) {
-      while (child.isAlive()) { // Its patience is for ending, not for an election.
+      while (child.isAlive()) { // The timeout of finish() is too short for the whole run.
         Thread.sleep(20);
       }
       return child.finish();
@@ -54,7 +54,7 @@ class ElectionOnAnyStoreTest {
   }
 
   @Test
-  void when_nodes_race_then_each_term_has_one_primary_and_no_term_is_lost() throws Exception {
+  void racing_nodes_elect_exactly_one_primary_in_every_term() throws Exception {
     if (place == FdbCluster.Place.EMBEDDED) {
       Store store = place.open();
       race(store, node -> inThisProcess(node, store));
@@ -82,7 +82,7 @@ class ElectionOnAnyStoreTest {
       }
       Map<Long, String> primaries = claims.primaries();
       System.out.printf(
-          "election: %d terms, %d conflicts, %d looks%n", primaries.size(), conflicts, history.observed());
+          "election: %d terms, %d conflicts, %d samples%n", primaries.size(), conflicts, history.observed());
       long last;
       try (Transaction transaction = store.begin()) {
         last = new Registry(transaction, new Keys("test")).primary().term();
@@ -90,7 +90,7 @@ class ElectionOnAnyStoreTest {
       assertThat(last).isGreaterThanOrEqualTo(TERMS);
       assertThat(primaries.keySet()).as("terms with a primary")
           .containsExactlyElementsOf(LongStream.rangeClosed(1, last).boxed().toList());
-      if (place == FdbCluster.Place.FOUNDATION_DB) { // Where steps take no time, one thread may win all terms.
+      if (place == FdbCluster.Place.FOUNDATION_DB) { // On the embedded store, one thread may win all terms.
         assertThat(new HashSet<>(primaries.values())).as("who was primary").hasSizeGreaterThan(1);
         assertThat(conflicts).as("conflicts, without which nobody raced").isPositive();
       }

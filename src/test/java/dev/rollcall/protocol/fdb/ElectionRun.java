@@ -19,9 +19,9 @@ import dev.rollcall.store.fdb.FdbStore;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** One node of several, all of which want to be primary, again and again; says which terms were its. */
+/** A node that repeatedly campaigns for the primary role and resigns, and reports the terms that it won. */
 final class ElectionRun {
-  /** A lease that ends sooner is renewed. */
+  /** The lease is renewed when less than this time remains. */
   private static final Duration MARGIN = Duration.ofSeconds(5);
 
   private final Member member;
@@ -30,16 +30,14 @@ final class ElectionRun {
   private final Keys keys = new Keys("test");
   private long conflicts;
 
-  /** @param says hears what it claims, and in the end how often it met a conflict */
+  /** @param says receives a line for each period as primary, and finally the number of conflicts */
   ElectionRun(String node, Store store, Consumer<String> says) {
     this.store = store;
     this.says = says;
     this.member = new Member(node, store, keys, MembershipConfig.DEFAULT, System::nanoTime, says);
   }
 
-  /**
-   * @param args prefix, node, nodes there will be, terms to go on for
-   */
+  /** @param args the key prefix, the node id, the number of nodes and the number of terms */
   public static void main(String[] args) {
     try (Store store = FdbStore.open(FdbCluster.at(Bytes.utf8(args[0])))) {
       new ElectionRun(args[1], store, System.out::println).run(Integer.parseInt(args[2]), Long.parseLong(args[3]));
@@ -75,18 +73,18 @@ final class ElectionRun {
     }
     if (!member.isPrimary()) {
       while (!does(new NodeJoinComplete())) {
-        // Others may join at the same time.
+        // Retry: concurrent joins may conflict.
       }
     }
   }
 
-  /** Ends an office, as far as it has one: whoever cannot reach the others has to. */
+  /** Makes this node step down, if it is primary, by briefly isolating it. */
   private void resign() {
     member.isolated(true);
     while (member.state().believesPrimary()) {
       StepOutcome outcome = answer(new PrimaryStepDown());
       if (outcome instanceof StepOutcome.Refused refused && refused.reason() != Refusal.CONFLICT) {
-        throw new AssertionError(member.id + " believes to be primary, but " + refused.reason());
+        throw new AssertionError(member.id + " believes it is primary, but " + refused.reason());
       }
     }
     member.isolated(false);

@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every action is applied once, though errors are reported at random: that others interfered, that the store cannot be
- * reached, and of commits that were applied that this is not known. FoundationDB's client does so in a process of its own.
+ * Checks that every action is applied exactly once despite random conflicts, outages and unknown outcomes. On
+ * FoundationDB, the client's fault injection produces these errors in a separate process.
  */
 @FdbCluster.OrEmbedded
 class ExactlyOnceOnAnyStoreTest {
@@ -49,7 +49,7 @@ class ExactlyOnceOnAnyStoreTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void when_outcomes_are_unknown_then_actions_are_still_applied_once(long seed) throws Exception {
+  void actions_are_applied_exactly_once_despite_unknown_outcomes(long seed) throws Exception {
     String repeat = Seeds.announce("exactlyOnce", seed);
     List<String> output = runs(seed);
     System.out.println("exactlyOnce: " + output);

@@ -32,7 +32,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Three nodes do the same on a store whose commits often end without an outcome and on an embedded one where nothing fails. Whatever was met, both must hold the same in the end, and after every step.
+ * Runs the same actions of three nodes on a faulty store and on a fault-free embedded store. Outcomes and store
+ * contents must be equal after every step.
  */
 final class ExactlyOnceRun {
   private static final int STEPS = 400;
@@ -41,7 +42,7 @@ final class ExactlyOnceRun {
       new NodeJoin(), new NodeJoinComplete(), new SendHeartbeat(), new ElectPrimary(), new PrimaryStepDown(),
       new SyncViews(), new NodeLeave(), new NodeLeaveComplete());
 
-  /** A node as it should be and as it is. */
+  /** The same node on the fault-free store and on the faulty store. */
   private record Pair(Member ideal, Member real) {}
 
   private final Keys keys = new Keys("test");
@@ -60,16 +61,14 @@ final class ExactlyOnceRun {
         .toList();
   }
 
-  /**
-   * @param args prefix and seed
-   */
+  /** @param args the key prefix and the random seed */
   public static void main(String[] args) {
     try (Store store = FdbStore.open(FdbCluster.at(Bytes.utf8(args[0])))) {
       on(store, Long.parseLong(args[1])).forEach(System.out::println);
     }
   }
 
-  /** How many actions were performed, and how many outcomes were unknown. */
+  /** Runs the comparison, and returns output lines with the numbers of performed actions and unknown outcomes. */
   static List<String> on(Store store, long seed) {
     ExactlyOnceRun run = new ExactlyOnceRun(store, new Random(seed));
     int performed = 0;
@@ -85,7 +84,7 @@ final class ExactlyOnceRun {
     Pair node = nodes.get(random.nextInt(nodes.size()));
     ProtocolAction action = ACTIONS.get(random.nextInt(ACTIONS.size()));
     if (action.actsWithoutStore() && node.ideal.leaseLeft().isZero()) {
-      // Where the store seems unavailable this would do something that the other side, where it never is, does not.
+      // Skip: with an expired lease, an injected outage would make only the node on the faulty store step down.
       return false;
     }
     boolean alone = action instanceof PrimaryStepDown && random.nextBoolean();
@@ -101,7 +100,7 @@ final class ExactlyOnceRun {
     return outcome instanceof StepOutcome.Performed;
   }
 
-  /** Until the store was reached, nobody seemed to interfere, and it is known what became of it. */
+  /** Retries the action until its result is not a conflict, an outage or an unknown outcome. */
   private static StepOutcome untilAnswered(Member member, ProtocolAction action) {
     for (int i = 0; i < TRIES; i++) {
       StepOutcome outcome = member.hasToSettle() ? member.settles() : member.tries(action, null);
@@ -114,7 +113,7 @@ final class ExactlyOnceRun {
     throw new AssertionError(action.name() + " by " + member.id + " was not answered in " + TRIES + " tries");
   }
 
-  /** What a store holds but for receipts, and with only the incarnations of heartbeats, which may be sent twice. */
+  /** Returns a store's contents without receipts and heartbeat counters, which retries may change. */
   private Map<Bytes, Object> contents(Store from) {
     return read(from, reads -> {
       Map<Bytes, Object> contents = new TreeMap<>();

@@ -23,7 +23,7 @@ import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Test;
 
-/** Members that are killed at any moment, also between a commit and its outcome, and come back as new processes. */
+/** Kills and restarts member processes at random times, including between a commit and its reply. */
 @FdbCluster.Needed
 class FdbKilledMembersTest {
   private static final int KILLS = 20;
@@ -41,7 +41,7 @@ class FdbKilledMembersTest {
   private int betweenCommitAndOutcome;
 
   @Test
-  void whatIsLeftBehindIsWholeAndNoTwoArePrimary() throws Exception {
+  void killing_members_leaves_consistent_data_and_never_two_primaries() throws Exception {
     long seed = Long.getLong("rollcall.seed", ThreadLocalRandom.current().nextInt(1 << 30));
     String repeat = Seeds.announce("killedMembers", seed);
     Random random = new Random(seed);
@@ -65,7 +65,7 @@ class FdbKilledMembersTest {
       children.values().forEach(ChildJvm::close);
     }
     System.out.printf(
-        "killedMembers: %d kills, %d between commit and outcome, %d joins, %d terms, %d claims, %d looks%n",
+        "killedMembers: %d kills, %d between commit and outcome, %d joins, %d terms, %d claims, %d samples%n",
         KILLS + Turns.NODES.size(), betweenCommitAndOutcome, joins, claims.primaries().size(), claims.count(),
         history.observed());
     claims.assertOneAtATime();
@@ -77,7 +77,7 @@ class FdbKilledMembersTest {
     children.put(node, ChildJvm.start(MemberRun.class, prefix.toUtf8(), node, Long.toString(random.nextLong())));
   }
 
-  /** Until it has just sent one; not for long, since it may be waiting to take over. */
+  /** Waits until the child has a commit in flight. Gives up soon, because the child may be waiting to take over. */
   private static void waitForACommit(ChildJvm child) {
     long end = System.nanoTime() + AIM.toNanos();
     while (!child.lastLine().equals(MemberRun.ATTEMPT) && System.nanoTime() - end < 0) {
@@ -111,7 +111,7 @@ class FdbKilledMembersTest {
     }
   }
 
-  /** Some may be leaving at any moment, so this waits for one moment at which all are there. */
+  /** Waits for a moment at which all nodes are Active and one is primary. Nodes keep leaving and rejoining. */
   private void allComeBack(Store store) throws InterruptedException {
     long end = System.nanoTime() + RECOVERY.toNanos();
     while (!allAreThere(store)) {

@@ -10,21 +10,21 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An {@link Outage} of a FoundationDB. */
+/** Runs the {@link Outage} against a FoundationDB server. */
 @FdbCluster.Needed
 class FdbOutageTest {
   @TempDir
   Path directory;
 
   @Test
-  void when_a_server_does_not_answer_then_members_wait_for_it() throws Exception {
+  void members_survive_a_frozen_database_server() throws Exception {
     try (FdbServer server = server()) {
       new Outage().run(() -> open(server), server::freeze, server::thaw);
     }
   }
 
   @Test
-  void when_a_server_is_started_again_then_members_find_it_again() throws Exception {
+  void members_reconnect_to_a_restarted_database_server() throws Exception {
     try (FdbServer server = server()) {
       new Outage().run(() -> open(server), server::kill, server::start);
     }

@@ -21,7 +21,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Heartbeats of many nodes at once do not get in each other's way. */
 @FdbCluster.OrEmbedded
 class HeartbeatsOnAnyStoreTest {
   private static final int NODES = 64;
@@ -40,7 +39,7 @@ class HeartbeatsOnAnyStoreTest {
   }
 
   @Test
-  void when_many_nodes_beat_at_once_then_no_heartbeat_conflicts() throws Exception {
+  void concurrent_heartbeats_of_many_nodes_do_not_conflict() throws Exception {
     ExecutorService executor = Executors.newFixedThreadPool(NODES);
     try (Store store = place.open()) {
       List<Member> members = new ArrayList<>();

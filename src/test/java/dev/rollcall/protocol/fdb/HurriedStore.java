@@ -5,7 +5,7 @@ import dev.rollcall.store.Transaction;
 import java.time.Duration;
 import java.util.Random;
 
-/** A store some of whose transactions have so little time that they may end without an outcome. */
+/** A store wrapper that gives random transactions a very short timeout, to provoke unknown outcomes. */
 final class HurriedStore implements Store {
   private static final int LONGEST_MILLIS = 12;
 

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The journal: in the order of commits, bounded, and in nobody's way. */
+/** Checks that the journal is ordered, bounded and conflict-free on FoundationDB and on the embedded store. */
 @FdbCluster.OrEmbedded
 class JournalOnAnyStoreTest {
   private final Keys keys = new Keys("test");
@@ -59,7 +59,7 @@ class JournalOnAnyStoreTest {
   }
 
   @Test
-  void when_members_act_then_their_events_are_in_the_order_of_commits_and_read_by_the_page() {
+  void journal_events_are_read_in_commit_order_across_pages() {
     Member n1 = member("n1", Duration.ofHours(1));
     Member n2 = member("n2", Duration.ofHours(1));
     does(n1, new NodeJoin());
@@ -75,7 +75,7 @@ class JournalOnAnyStoreTest {
   }
 
   @Test
-  void when_members_write_and_tidy_up_at_once_then_they_do_not_conflict() throws Exception {
+  void concurrent_appends_and_trims_do_not_conflict() throws Exception {
     int nodes = 16;
     List<Member> members = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
@@ -103,7 +103,7 @@ class JournalOnAnyStoreTest {
     } finally {
       executor.shutdownNow();
     }
-    // 351 events were written, and nearly all were out of date at once.
+    // 351 events were written, and nearly all expired immediately.
     assertThat(read(1_000)).hasSizeLessThan(150);
   }
 }

@@ -19,9 +19,9 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * A process of a node, driven as the protocol asks: an outcome that is unknown is settled before anything else is
- * done, and while an action is under way only that is claimed which holds either way. Every claim to be primary is
- * reported, as {@link Claims} reads it. Not thread-safe, but that anyone may look.
+ * A process that follows the protocol's calling rules: it resolves an unknown outcome before any other action, and
+ * exposes only the in-flight state during an action. It reports its periods as primary in the format of {@link Claims}.
+ * One thread drives it; any thread may read its state.
  */
 final class Member {
   private static final Settlement SETTLEMENT = new Settlement();
@@ -63,17 +63,17 @@ final class Member {
     return Duration.ofNanos(state.lease().leftNanos(context.reading()));
   }
 
-  /** From now on it reaches nobody, or everybody. */
+  /** Sets whether all peers appear unreachable to this process. */
   void isolated(boolean alone) {
     isolated = alone;
   }
 
-  /** How many outcomes were unknown so far. */
+  /** Returns the number of unknown commit outcomes so far. */
   int unknowns() {
     return unknowns;
   }
 
-  /** Whether it has to settle before it does anything else. */
+  /** Returns whether an unknown outcome must be resolved before the next action. */
   boolean hasToSettle() {
     return unsettled != null;
   }
@@ -91,7 +91,7 @@ final class Member {
     return ended(unsettled, target, SETTLEMENT.settle(unsettled, context, unknown, target));
   }
 
-  /** Its failure detector looks at the others, or at what is left of its node. */
+  /** Polls the heartbeats of other nodes or, before joining, of this node's previous incarnation. */
   void polls() {
     shows(OBSERVER.poll(context, state));
   }
@@ -106,7 +106,7 @@ final class Member {
     return outcome;
   }
 
-  /** The state is seen by others only after a new claim was reported, and not after an end was. */
+  /** Reports any join or change of the primary role, and then publishes the new state. */
   private void shows(ProcessState next) {
     ClockReading now = context.reading();
     if (next.isRunning() && next.incarnation() != state.incarnation()) {

@@ -14,7 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A member that goes on until it is killed. It says when it sends a commit and when it has its outcome. */
+/** A member process that runs until it is killed, and prints a line before and after each commit. */
 final class MemberRun {
   static final String ATTEMPT = "commits";
   static final String OUTCOME = "committed";
@@ -25,10 +25,10 @@ final class MemberRun {
   private static final int TURNS_A_LEAVE = 100;
   private static final int PAUSE_MILLIS = 5;
 
-  /** What a transaction may do without writing. */
+  /** The names of the transaction methods that do not write. */
   private static final Set<String> READS = Set.of("get", "getRange", "snapshot", "tryCommit", "close");
 
-  /** A store that says when the commit of a writing transaction begins and when it is over. */
+  /** A store wrapper that prints a line before and after the commit of each writing transaction. */
   private record AnnouncingStore(Store store) implements Store {
     @Override
     public Transaction begin() {
@@ -62,15 +62,13 @@ final class MemberRun {
 
   private MemberRun() {}
 
-  /**
-   * @param args prefix, node and seed
-   */
+  /** @param args the key prefix, the node id and the random seed */
   public static void main(String[] args) throws InterruptedException {
     Random random = new Random(Long.parseLong(args[2]));
     try (Store store = new AnnouncingStore(FdbStore.open(FdbCluster.at(Bytes.utf8(args[0]))))) {
       Member member = new Member(args[1], store, new Keys("test"), CONFIG, System::nanoTime, System.out::println);
       Turns turns = new Turns(member);
-      // Nobody is left to kill it when nobody listens any more.
+      // Exit when standard output is closed: the parent has died and cannot kill this process.
       while (!System.out.checkError()) {
         turns.turn();
         if (random.nextInt(TURNS_A_RESIGNATION) == 0) {

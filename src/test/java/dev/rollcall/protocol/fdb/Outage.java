@@ -17,11 +17,11 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** The store is gone for longer than a lease: nobody is primary meanwhile, and nobody is taken for dead afterwards. */
+/** A store outage that outlasts the lease. No node may stay primary during it, or be marked as failed after it. */
 final class Outage {
   private static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofMillis(1_500), Duration.ofMillis(2_500), 0.01, Duration.ofMillis(2_000), 1, 4);
-  /** After the outage some are back while others still sleep. */
+  /** The members' loop intervals. They differ so that some members resume long before others after the outage. */
   private static final Map<String, Integer> PAUSE_MILLIS = Map.of("n1", 10, "n2", 100, "n3", 1_000);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -35,9 +35,9 @@ final class Outage {
   }
 
   /**
-   * Has members live through it.
+   * Starts three members, begins and ends the outage, and checks the members' behaviour.
    *
-   * @param stores opens a member's way to the one store
+   * @param stores opens a new connection to the shared store
    */
   void run(Supplier<Store> stores, Step goes, Step returns) throws Exception {
     store = stores.get();
@@ -51,18 +51,18 @@ final class Outage {
       goes.run();
       long gone = System.nanoTime();
       allMeetTheOutage();
-      // A turn that began before the outage may have performed its heartbeat, and is over only now.
+      // Wait again: an iteration that began before the outage may only now have reported a successful heartbeat.
       allMeetTheOutage();
-      members.forEach(member -> assertThat(member.answers()).as("what %s met", member.getName())
+      members.forEach(member -> assertThat(member.answers()).as("heartbeats of %s", member.getName())
           .doesNotContain(RunningMember.PERFORMED));
-      await("leases from before the outage are over",
+      await("leases from before the outage have expired",
           () -> System.nanoTime() - gone > CONFIG.leaseDuration().toNanos());
       for (int i = 0; i < 100; i++) {
         assertThat(primaries()).as("primaries without a store").isZero();
         Thread.sleep(10);
       }
       returns.run();
-      waitUntil("all are heard again", () -> members.stream().allMatch(RunningMember::isHeard));
+      waitUntil("all heartbeats succeed again", () -> members.stream().allMatch(RunningMember::isHeard));
       observeFor(CONFIG.failureTimeout().plusSeconds(1));
       waitUntil("one is primary again", () -> primaries() == 1);
       assertThat(active()).as("members after the outage").isEqualTo(before);
@@ -74,10 +74,10 @@ final class Outage {
     }
   }
 
-  /** From now on: each ends a turn without having reached the store. */
+  /** Waits until every member has completed another iteration in which the store was unavailable. */
   private void allMeetTheOutage() throws InterruptedException {
     members.forEach(RunningMember::forgets);
-    await("all meet the outage",
+    await("all see the outage",
         () -> members.stream().allMatch(member -> member.answers().contains(RunningMember.UNAVAILABLE)));
   }
 
@@ -87,7 +87,7 @@ final class Outage {
       claims.addAll(member.ends());
     }
     claims.assertOneAtATime();
-    System.out.printf("outage: primaries %s, %d claims, %d looks%n",
+    System.out.printf("outage: primaries %s, %d claims, %d samples%n",
         claims.primaries(), claims.count(), history.observed());
   }
 
@@ -95,7 +95,7 @@ final class Outage {
     return members.stream().filter(RunningMember::isPrimary).count();
   }
 
-  /** The incarnations of the Active nodes, or none if the store cannot be read. */
+  /** Returns the incarnations of the Active nodes, or an empty map if the store is unavailable. */
   private Map<NodeId, Long> active() {
     Map<NodeId, Long> active = new TreeMap<>();
     try (Transaction transaction = store.begin(Duration.ofSeconds(5))) {
@@ -110,7 +110,7 @@ final class Outage {
     return active;
   }
 
-  /** Also observes the store, which must be there. */
+  /** Waits for a condition while checking the store's invariants. */
   private void waitUntil(String what, BooleanSupplier holds) throws InterruptedException {
     long end = System.nanoTime() + PATIENCE.toNanos();
     while (!holds.getAsBoolean()) {

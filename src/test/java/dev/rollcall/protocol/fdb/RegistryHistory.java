@@ -16,7 +16,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The shared state as one observer sees it over time: what must hold each time, and from one time to the next. */
+/** Samples the shared state, and checks invariants on each sample and between consecutive samples. */
 final class RegistryHistory {
   private final Keys keys;
   private final Map<NodeId, Long> incarnations = new TreeMap<>();
@@ -33,7 +33,7 @@ final class RegistryHistory {
     return observed;
   }
 
-  /** Looks once, if the store can be reached; everything there is must decode. */
+  /** Reads and checks one sample of the shared state. Every value must be decodable. */
   void observe(Store store) {
     try (Transaction transaction = store.begin()) {
       Registry registry = new Registry(transaction, keys);
@@ -44,7 +44,7 @@ final class RegistryHistory {
       check(records, registry.view(), registry.primary(), registry.incarnation());
       observed++;
     } catch (StoreUnavailableException e) {
-      // What was not seen is not judged.
+      // Skip this sample: the store is unavailable.
     }
   }
 

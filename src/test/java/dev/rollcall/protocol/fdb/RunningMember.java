@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/** A member with a thread and a store of its own, which takes its turns until it is ended. */
+/** A thread that runs a member's protocol loop on its own store connection until it is stopped. */
 final class RunningMember extends Thread {
   static final String PERFORMED = "performed";
   static final String UNAVAILABLE = "unavailable";
@@ -21,9 +21,7 @@ final class RunningMember extends Thread {
   private final List<String> answers = Collections.synchronizedList(new ArrayList<>());
   private volatile boolean ended;
 
-  /**
-   * @param pauseMillis between two turns
-   */
+  /** @param pauseMillis the pause between loop iterations */
   RunningMember(String node, Store store, Keys keys, MembershipConfig config, long pauseMillis) {
     super(node);
     this.store = store;
@@ -44,7 +42,7 @@ final class RunningMember extends Thread {
     }
   }
 
-  /** What a turn's heartbeat came to; what cannot even be settled is as unavailable as what is refused. */
+  /** Classifies a heartbeat's outcome. An unresolved outcome counts as an unavailable store. */
   private String told(StepOutcome heartbeat) {
     if (member.hasToSettle()
         || heartbeat instanceof StepOutcome.Refused refused && refused.reason() == Refusal.STORE_UNAVAILABLE) {
@@ -57,7 +55,7 @@ final class RunningMember extends Thread {
     return member.isPrimary();
   }
 
-  /** What its turns came to since it was last made to forget. */
+  /** Returns the heartbeat outcomes recorded since they were last cleared. */
   List<String> answers() {
     synchronized (answers) {
       return List.copyOf(answers);
@@ -68,13 +66,13 @@ final class RunningMember extends Thread {
     answers.clear();
   }
 
-  /** Whether its latest turn reached the store. */
+  /** Returns whether the latest heartbeat succeeded. */
   boolean isHeard() {
     List<String> told = answers();
     return !told.isEmpty() && told.get(told.size() - 1).equals(PERFORMED);
   }
 
-  /** Stops it; what it claimed. */
+  /** Stops the thread and returns the member's report of its periods as primary. */
   List<String> ends() throws InterruptedException {
     ended = true;
     join();

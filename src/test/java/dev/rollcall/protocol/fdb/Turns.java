@@ -19,7 +19,7 @@ import dev.rollcall.protocol.TakeOver;
 import java.util.List;
 import java.util.Set;
 
-/** All that a process does to be a member of its cluster, one turn after the other. Not thread-safe. */
+/** A minimal membership loop that joins, sends heartbeats, detects failures and campaigns. Not thread-safe. */
 final class Turns {
   static final List<String> NODES = List.of("n1", "n2", "n3");
 
@@ -32,7 +32,7 @@ final class Turns {
     this.member = member;
   }
 
-  /** Comes in, or stays in, whatever it takes; what the last heartbeat came to, or null if there was none. */
+  /** Runs one iteration. Returns the outcome of its heartbeat, or null if it sent none. */
   StepOutcome turn() {
     cut = false;
     if (member.hasToSettle()) {
@@ -72,21 +72,21 @@ final class Turns {
     does(new SyncViews(), null);
   }
 
-  /** Leaves, as far as it is a member. */
+  /** Leaves the cluster, if the process is a member. */
   void leaves() {
     if (does(new NodeLeave(), null)) {
       does(new NodeLeaveComplete(), null);
     }
   }
 
-  /** Resigns, if it is primary. */
+  /** Steps down, if the process is primary. */
   void resigns() {
     member.isolated(true);
     does(new PrimaryStepDown(), null);
     member.isolated(false);
   }
 
-  /** Nothing else is tried while an outcome is unknown, nor in a turn in which the store was not reached. */
+  /** Attempts an action, unless an outcome is unresolved or the store was unavailable in this iteration. */
   private boolean does(ProtocolAction action, NodeId target) {
     if (member.hasToSettle() || cut) {
       return false;

@@ -45,7 +45,7 @@ class JournalReaderTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 6, 7, 8})
-  void everyPageSizeReadsAllInOrderWithTheirVersionstamps(int page) {
+  void all_events_are_read_in_order_with_any_page_size(int page) {
     List<Versionstamp> stamps = happen(7);
     happens(new Keys("c1"), 99);
     assertThat(new JournalReader(store, keys, page).read(Versionstamp.NONE, Long.MAX_VALUE, read::add)).isEqualTo(7);
@@ -54,7 +54,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void readingGoesOnBehindAnEventUpToALimit() {
+  void reading_resumes_after_a_versionstamp_and_stops_at_the_limit() {
     List<Versionstamp> stamps = happen(7);
     assertThat(new JournalReader(store, keys, 2).read(stamps.get(2), 3, read::add)).isEqualTo(3);
     assertThat(millis()).containsExactly(3L, 4L, 5L);
@@ -64,7 +64,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void eventsThatComeWhileItReadsAreReadToo() {
+  void events_appended_during_a_read_are_included() {
     happen(2);
     new JournalReader(store, keys, 2).read(Versionstamp.NONE, Long.MAX_VALUE, entry -> {
       read.add(entry);
@@ -76,7 +76,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void aDamagedEventIsNamedWhenThoseBeforeItHaveBeenRead() {
+  void a_damaged_event_is_reported_after_the_preceding_events_are_delivered() {
     List<Versionstamp> stamps = happen(3);
     Bytes key = keys.journal().concat(stamps.get(1).toBytes()).concat(Bytes.of((byte) 0, (byte) 0));
     StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.utf8("\u0007")));
@@ -89,7 +89,7 @@ class JournalReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "short", "0123456789ab", "0123456789\0\0\0"})
-  void aKeyThatIsNoEventsIsDamage(String rest) {
+  void a_malformed_journal_key_is_reported_as_damaged(String rest) {
     Bytes key = keys.journal().concat(Bytes.utf8(rest));
     StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.EMPTY));
     assertThatThrownBy(() -> new JournalReader(store, keys).read(Versionstamp.NONE, 1, read::add))
@@ -97,7 +97,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void aKeyBehindAllVersionstampsIsDamage() {
+  void a_key_with_an_out_of_range_versionstamp_is_reported_as_damaged() {
     Bytes key = keys.journal().concat(Bytes.of((byte) 0x80)).concat(Bytes.of(new byte[11]));
     StoreFixture.commit(store, transaction -> transaction.set(key, Bytes.EMPTY));
     assertThatThrownBy(() -> new JournalReader(store, keys).read(Versionstamp.NONE, 1, read::add))
@@ -105,7 +105,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void aPageThatCannotBeReadIsTold() {
+  void an_outage_between_pages_throws_after_the_first_page_is_delivered() {
     happen(3);
     ScriptedStore failing = new ScriptedStore(store, FaultScript.inOrder(Fault.NONE, Fault.UNAVAILABLE));
     assertThatThrownBy(() -> new JournalReader(failing, keys, 2).read(Versionstamp.NONE, 9, read::add))
@@ -114,7 +114,7 @@ class JournalReaderTest {
   }
 
   @Test
-  void aPageOfNoEventsIsRefused() {
+  void a_page_size_of_zero_is_rejected() {
     assertThatThrownBy(() -> new JournalReader(store, keys, 0)).isInstanceOf(IllegalArgumentException.class);
   }
 }

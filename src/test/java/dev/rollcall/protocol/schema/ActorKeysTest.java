@@ -23,7 +23,7 @@ class ActorKeysTest {
   private final Keys membership = new Keys("c");
   private final ActorKeys keys = membership.actors();
 
-  /** Few letters and digits, so that ids are often prefixes of each other. */
+  /** Generates ids from a small alphabet, so that they are often prefixes of each other. */
   @Provide
   Arbitrary<ActorId> actors() {
     return Arbitraries.strings().withChars("a1.:-_").ofMinLength(1).ofMaxLength(4).map(ActorId::of);
@@ -36,21 +36,21 @@ class ActorKeysTest {
   }
 
   @Property
-  void aKeyTellsWhoseItIs(@ForAll("actors") ActorId actor, @ForAll("hosts") ActorHost host) {
+  void actor_and_host_can_be_decoded_from_their_keys(@ForAll("actors") ActorId actor, @ForAll("hosts") ActorHost host) {
     assertThat(ActorKeys.actorIn(keys.placed(host), keys.placed(host, actor))).isEqualTo(actor);
     assertThat(ActorKeys.actorIn(keys.arrivals(host), keys.arrival(host, actor))).isEqualTo(actor);
     assertThat(keys.hostOf(keys.host(host))).isEqualTo(host);
   }
 
   @Property
-  void whatIsAtOneProcessIsNeverTakenForWhatIsAtAnother(
+  void key_ranges_of_different_hosts_are_disjoint(
       @ForAll("hosts") ActorHost one, @ForAll("hosts") ActorHost other, @ForAll("actors") ActorId actor) {
     assertThat(keys.placed(one).contains(keys.placed(other, actor))).isEqualTo(one.equals(other));
     assertThat(keys.arrivals(one).contains(keys.arrival(other, actor))).isEqualTo(one.equals(other));
   }
 
   @Property
-  void everyKindOfKeyIsInItsOwnRangeOnly(@ForAll("hosts") ActorHost host, @ForAll("actors") ActorId actor) {
+  void ranges_of_different_key_kinds_are_disjoint(@ForAll("hosts") ActorHost host, @ForAll("actors") ActorId actor) {
     List<KeyRange> ranges = List.of(keys.placed(host), keys.arrivals(host), keys.hosts(), membership.nodes(),
         membership.heartbeats(), membership.journalRange());
     List<Bytes> all = List.of(keys.placed(host, actor), keys.arrival(host, actor), keys.host(host),
@@ -67,14 +67,14 @@ class ActorKeysTest {
   }
 
   @Property
-  void actorsOfAProcessAreInTheirOrder(@ForAll("actors") ActorId one, @ForAll("actors") ActorId other) {
+  void the_keys_of_a_host_sort_by_actor_id(@ForAll("actors") ActorId one, @ForAll("actors") ActorId other) {
     ActorHost host = new ActorHost(NodeId.of("n"), 1);
     assertThat(Integer.signum(keys.placed(host, one).compareTo(keys.placed(host, other))))
         .isEqualTo(Integer.signum(one.compareTo(other)));
   }
 
   @Example
-  void aKeyThatIsNoneIsDamage() {
+  void a_malformed_actor_or_host_key_is_reported_as_damaged() {
     ActorHost host = new ActorHost(NodeId.of("n"), 1);
     Bytes placed = keys.placed(host).begin();
     List<Bytes> wrong = List.of(

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The log of changes leads from each view to the current one, or says that it does not. */
+/** Checks that the change log brings any earlier view up to date, and that gaps are detected. */
 class ChangeLogTest {
   private static final Keys KEYS = new Keys("orders");
   private static final NodeId A = NodeId.of("a");
@@ -54,7 +54,7 @@ class ChangeLogTest {
   }
 
   @Test
-  void when_a_member_comes_or_goes_then_the_log_says_which_process_and_how() {
+  void the_log_records_each_join_leave_and_failure_with_its_incarnation() {
     Tags tags = Tags.of(java.util.Map.of("rack", "r7"));
     write((transaction, registry) -> {
       registry.putRecord(A, new NodeRecord(NodeState.JOINING, 2, "a:1", Optional.empty(),
@@ -79,7 +79,7 @@ class ChangeLogTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void when_members_come_and_go_then_the_changes_lead_from_each_view_to_the_current_one(long seed) {
+  void applying_the_log_to_any_earlier_view_yields_the_current_view(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<MembershipView> views = new ArrayList<>();
     for (int i = 2; i < 100; i++) {
@@ -100,7 +100,7 @@ class ChangeLogTest {
   }
 
   @Test
-  void when_a_change_is_missing_then_all_records_are_read() {
+  void a_gap_in_the_log_falls_back_to_reading_all_records() {
     joins(A, 2);
     MembershipView first = registry().view();
     write((transaction, registry) -> {
@@ -113,7 +113,7 @@ class ChangeLogTest {
   }
 
   @Test
-  void when_a_change_is_damaged_then_it_is_reported_and_counts_as_missing() {
+  void a_damaged_log_entry_is_reported_and_treated_as_missing() {
     joins(A, 2);
     MembershipView first = registry().view();
     joins(B, 3);
@@ -126,7 +126,7 @@ class ChangeLogTest {
   }
 
   @Test
-  void when_there_are_many_changes_then_only_the_latest_are_kept() {
+  void only_the_latest_changes_are_retained() {
     joins(A, 2);
     MembershipView first = registry().view();
     for (int i = 0; i < ChangeLog.KEPT; i++) {
@@ -153,7 +153,7 @@ class ChangeLogTest {
 
   @ParameterizedTest
   @ValueSource(longs = {1, 3})
-  void when_a_change_does_not_follow_a_view_then_it_is_refused(long number) {
+  void a_change_with_a_nonconsecutive_view_number_is_rejected(long number) {
     MembershipView first = new MembershipView(1, List.of(A));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> first.after(List.of(new MembershipChange(number, B, Kind.JOINED, 3))))

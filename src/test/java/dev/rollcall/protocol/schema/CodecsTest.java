@@ -26,11 +26,11 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import org.junit.jupiter.api.Test;
 
-/** What is written is read back; what was not written so is never taken for a value. */
+/** Checks that stored values survive a round trip and that malformed bytes are rejected. */
 class CodecsTest {
   private static final Bytes KEY = KeyTuple.of("cluster", "c", "some", "key");
 
-  /** A value, its encoding and how that is decoded; {@code flag} is where a byte of few legal values is, or 0. */
+  /** A value with its encoding and decoder. {@code flag} is the offset of a byte below {@code legal}, or 0 if none. */
   record Sample(Object value, Bytes encoded, BiFunction<Bytes, Bytes, Object> decoder, int flag, int legal) {
     Object decode(Bytes bytes) {
       return decoder.apply(KEY, bytes);
@@ -75,38 +75,38 @@ class CodecsTest {
   }
 
   @Property
-  void whatIsWrittenIsReadBack(@ForAll("samples") Sample sample) {
+  void every_value_survives_an_encoding_round_trip(@ForAll("samples") Sample sample) {
     assertThat(sample.decode(sample.encoded())).isEqualTo(sample.value());
   }
 
   @Property(tries = 200)
-  void aValueThatLostItsEndIsDamaged(@ForAll("samples") Sample sample) {
+  void a_truncated_value_is_reported_as_damaged(@ForAll("samples") Sample sample) {
     for (int length = 0; length < sample.encoded().length(); length++) {
       assertDamaged(sample, sample.encoded().slice(0, length));
     }
   }
 
   @Property(tries = 200)
-  void aValueWithMoreBehindItIsDamaged(@ForAll("samples") Sample sample, @ForAll byte first, @ForAll byte[] more) {
+  void a_value_with_trailing_bytes_is_reported_as_damaged(@ForAll("samples") Sample sample, @ForAll byte first, @ForAll byte[] more) {
     assertDamaged(sample, sample.encoded().concat(Bytes.of(first)).concat(Bytes.of(more)));
   }
 
   @Property
-  void aValueOfAnotherVersionIsDamaged(@ForAll("samples") Sample sample, @ForAll byte version) {
+  void a_value_with_an_unknown_version_is_reported_as_damaged(@ForAll("samples") Sample sample, @ForAll byte version) {
     if (version != 1 && version != sample.encoded().get(0)) {
       assertDamaged(sample, replace(sample.encoded(), 0, version));
     }
   }
 
   @Property
-  void aFlagOrStateOutOfItsRangeIsDamaged(@ForAll("samples") Sample sample, @ForAll @IntRange(max = 255) int code) {
+  void an_out_of_range_flag_or_state_is_reported_as_damaged(@ForAll("samples") Sample sample, @ForAll @IntRange(max = 255) int code) {
     if (sample.flag() > 0 && code >= sample.legal()) {
       assertDamaged(sample, replace(sample.encoded(), sample.flag(), (byte) code));
     }
   }
 
   @Property
-  void aFlippedFlagIsNeverASilentlyDifferentHolder(@ForAll("samples") Sample sample) {
+  void a_flipped_presence_flag_is_reported_as_damaged(@ForAll("samples") Sample sample) {
     if (sample.value() instanceof PlacementRecord placement) {
       int flipped = placement.host().isPresent() ? 0 : 1;
       assertDamaged(sample, replace(sample.encoded(), sample.flag(), (byte) flipped));
@@ -116,9 +116,9 @@ class CodecsTest {
     }
   }
 
-  /** As releases before this one wrote records, and journals, that are still there. */
+  /** Stores and journals may still contain node records in encoding version 1. */
   @Property
-  void aRecordOfAnEarlierReleaseIsRead(@ForAll @LongRange(min = 1) long incarnation, @ForAll byte[] more) {
+  void a_node_record_from_an_earlier_release_can_be_decoded(@ForAll @LongRange(min = 1) long incarnation, @ForAll byte[] more) {
     Bytes old = Bytes.of((byte) 1, (byte) 2).concat(Bytes.bigEndian(incarnation)).concat(Bytes.bigEndian(3))
         .concat(Bytes.utf8("h:1"));
     NodeRecord record = new NodeRecord(NodeState.ACTIVE, incarnation, "h:1", Optional.empty(), Tags.NONE);
@@ -131,7 +131,7 @@ class CodecsTest {
   }
 
   @Test
-  void tagsOutOfOrderOrTooLongAreDamage() {
+  void unsorted_or_oversized_tags_are_reported_as_damaged() {
     Bytes tagged =
         new NodeRecord(NodeState.ACTIVE, 1, "", Optional.empty(), Tags.of(Map.of("a", "1", "b", "2"))).encode();
     int nameOfLast = tagged.length() - 10;
@@ -147,14 +147,14 @@ class CodecsTest {
   }
 
   @Property
-  void aChangedByteIsDamageOrMakesWhatEncodesToIt(
+  void a_value_with_a_changed_byte_is_rejected_or_reencodes_to_the_same_bytes(
       @ForAll("samples") Sample sample, @ForAll @IntRange(max = 10_000) int index, @ForAll byte with) {
     Bytes changed = replace(sample.encoded(), index % sample.encoded().length(), with);
     assertDamagedOrEncodesToItself(sample, changed);
   }
 
   @Property
-  void bytesOfNoOriginAreDamagedOrEncodeAgainToThemselves(@ForAll("samples") Sample sample, @ForAll byte[] bytes) {
+  void random_bytes_are_rejected_or_reencode_to_the_same_bytes(@ForAll("samples") Sample sample, @ForAll byte[] bytes) {
     assertDamagedOrEncodesToItself(sample, Bytes.of(sample.encoded().get(0)).concat(Bytes.of(bytes)));
   }
 
@@ -169,7 +169,7 @@ class CodecsTest {
   }
 
   @Property(tries = 100)
-  void aHolderThatIsNoNodeIdIsDamaged(@ForAll("samples") Sample sample) {
+  void a_primary_record_with_an_invalid_node_id_is_reported_as_damaged(@ForAll("samples") Sample sample) {
     if (sample.value() instanceof PrimaryRecord record && record.holder().isPresent()) {
       assertDamaged(sample, replace(sample.encoded(), sample.encoded().length() - 1, (byte) '/'));
       assertDamaged(sample, replace(sample.encoded(), sample.encoded().length() - 1, (byte) 0xc3));

@@ -34,7 +34,7 @@ class JournalEventTest {
   }
 
   @Property
-  void theTimeIsReadFromAnyVersionWhateverFollows(@ForAll("events") JournalEvent event, @ForAll byte version) {
+  void the_timestamp_can_be_read_from_a_truncated_event_of_any_version(@ForAll("events") JournalEvent event, @ForAll byte version) {
     Bytes encoded = event.encode();
     assertThat(JournalEvent.millisOf(encoded)).hasValue(event.millis());
     Bytes cut = Bytes.of(version).concat(encoded.slice(1, 9));
@@ -42,9 +42,9 @@ class JournalEventTest {
     assertThat(JournalEvent.millisOf(cut.slice(0, 8))).isEmpty();
   }
 
-  /** What was written once is read for ever. */
+  /** The encoding must not change, because stored events must stay readable. */
   @Test
-  void theEncodingIsAsDocumented() throws IOException {
+  void the_event_encoding_matches_the_documentation() throws IOException {
     JournalEvent event = new JournalEvent(1_000, "MarkNodeFailed", A, 1, 1, Optional.of(B), List.of(
         new Change.OfRecord(B, Optional.of(new NodeRecord(NodeState.FAILED, 2, "b:1",
             Optional.of(Duration.ofSeconds(10)), Tags.of(Map.of("rack", "r7"))))),
@@ -62,7 +62,7 @@ class JournalEventTest {
 
   /** A journal outlives the release that wrote it. */
   @Test
-  void anEventOfAnEarlierReleaseIsRead() {
+  void an_event_from_an_earlier_release_can_be_decoded() {
     String old = "01 00000000000003e8" + "000000000000000e 4d61726b4e6f64654661696c6564" + "0000000000000001 61"
         + "0000000000000001 0000000000000001" + "01 0000000000000001 62" + "03"
         + "01 0000000000000001 62 01 0000000000000015 01 04 0000000000000002 0000000000000003 623a31"
@@ -75,7 +75,7 @@ class JournalEventTest {
   }
 
   @Test
-  void anUnknownKindOfChangeIsDamage() {
+  void an_unknown_change_type_is_reported_as_damaged() {
     Bytes value = new JournalEvent(1, "X", A, 1, 1, Optional.empty(), List.of(new Change.OfView(1))).encode();
     Bytes other = value.slice(0, value.length() - 9).concat(Bytes.of((byte) 99)).concat(Bytes.bigEndian(1));
     assertThatThrownBy(() -> JournalEvent.decode(Bytes.utf8("k"), other)).isInstanceOf(DamagedValueException.class)
@@ -83,7 +83,7 @@ class JournalEventTest {
   }
 
   @Test
-  void when_an_event_is_of_an_election_then_a_byte_in_front_of_its_change_says_so() {
+  void an_election_change_is_encoded_as_an_actor_change_with_a_prefix_byte() {
     Change change = new Change.OfForgotten(ActorId.of("e"), 3);
     Bytes ofActor = new JournalEvent(1, "X", A, 1, 1, Optional.empty(), List.of(change)).encode();
     Bytes ofElection =
@@ -99,7 +99,7 @@ class JournalEventTest {
   }
 
   @Test
-  void moreChangesThanACountHoldsAreRefused() {
+  void an_event_with_more_than_255_changes_is_rejected() {
     List<Change> many = Collections.nCopies(256, new Change.OfView(1));
     assertThatThrownBy(() -> new JournalEvent(1, "X", A, 1, 1, Optional.empty(), many))
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("256");

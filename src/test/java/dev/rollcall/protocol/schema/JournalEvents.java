@@ -12,9 +12,9 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Events as they may come, and more. */
+/** Generators of arbitrary journal events, including ones that the protocol never writes. */
 final class JournalEvents {
-  /** Incarnations, counters, terms, epochs: whatever counts from 1. */
+  /** Generates incarnations, counters, terms and epochs, which all start at 1. */
   static final Arbitrary<Long> POSITIVE = Arbitraries.longs().greaterOrEqual(1);
 
   private JournalEvents() {}

@@ -13,10 +13,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Keys are what FoundationDB's tuple layer makes of the same names. */
+/** Checks that key encoding matches FoundationDB's tuple layer. */
 class KeyTupleTest {
 
-  /** Without lone surrogates, which are no text, and without character 0, which no name has. */
+  /** Generates valid names: without lone surrogates or NUL characters. */
   @Provide
   Arbitrary<List<String>> names() {
     Arbitrary<String> some = Arbitraries.oneOf(Arbitraries.strings().withCharRange('\u0001', '\uD7FF'),
@@ -33,7 +33,7 @@ class KeyTupleTest {
   }
 
   @Property
-  void aKeyIsEncodedAsTheLayerEncodesIt(@ForAll("names") List<String> names) {
+  void string_encoding_matches_the_tuple_layer(@ForAll("names") List<String> names) {
     assertThat(encoded(names)).isEqualTo(packed(names));
     assertThat(KeyTuple.names(encoded(names))).contains(names);
   }
@@ -46,7 +46,7 @@ class KeyTupleTest {
     return elements.stream().map(KeyTupleTest::encoded).reduce(Bytes.EMPTY, Bytes::concat);
   }
 
-  /** Names and numbers; of these many at which the number of bytes changes. */
+  /** Generates names and numbers, favouring numbers at which the encoded length changes. */
   @Provide
   Arbitrary<List<Object>> mixed() {
     Arbitrary<Object> numbers = Arbitraries.oneOf(Arbitraries.longs().between(0, Long.MAX_VALUE),
@@ -58,19 +58,19 @@ class KeyTupleTest {
   }
 
   @Property
-  void numbersAreEncodedAsTheLayerEncodesThem(@ForAll("mixed") List<Object> elements) {
+  void number_encoding_matches_the_tuple_layer(@ForAll("mixed") List<Object> elements) {
     assertThat(encodedAll(elements)).isEqualTo(Bytes.of(Tuple.fromList(elements).pack()));
     assertThat(KeyTuple.elements(encodedAll(elements))).contains(elements);
   }
 
   @Property
-  void numbersSortAsNumbers(@ForAll("mixed") List<Object> one, @ForAll("mixed") List<Object> other) {
+  void keys_with_numbers_sort_in_tuple_order(@ForAll("mixed") List<Object> one, @ForAll("mixed") List<Object> other) {
     int inOrder = Tuple.fromList(one).compareTo(Tuple.fromList(other));
     assertThat(Integer.signum(encodedAll(one).compareTo(encodedAll(other)))).isEqualTo(Integer.signum(inOrder));
   }
 
   @Property
-  void bytesThatAreReadAsATupleAreItsEncoding(@ForAll("tuplelike") byte[] bytes) {
+  void a_decoded_tuple_reencodes_to_the_same_bytes(@ForAll("tuplelike") byte[] bytes) {
     KeyTuple.elements(Bytes.of(bytes)).filter(elements -> !elements.toString().contains("\uFFFD"))
         .ifPresent(elements -> assertThat(encodedAll(elements)).isEqualTo(Bytes.of(bytes)));
   }
@@ -83,7 +83,7 @@ class KeyTupleTest {
   }
 
   @Example
-  void aNumberThatIsNegativeOrNotTheShortestIsNone() {
+  void negative_and_zero_padded_numbers_are_rejected() {
     assertThatThrownBy(() -> KeyTuple.of(-1)).isInstanceOf(IllegalArgumentException.class);
     assertThat(KeyTuple.elements(Bytes.of((byte) 21, (byte) 0))).isEmpty();
     assertThat(KeyTuple.elements(Bytes.of(Tuple.from(-1).pack()))).isEmpty();
@@ -91,13 +91,13 @@ class KeyTupleTest {
   }
 
   @Property
-  void keysSortAsTheLayersTuplesDo(@ForAll("names") List<String> one, @ForAll("names") List<String> other) {
+  void keys_with_strings_sort_in_tuple_order(@ForAll("names") List<String> one, @ForAll("names") List<String> other) {
     int inOrder = Tuple.fromList(one).compareTo(Tuple.fromList(other));
     assertThat(Integer.signum(encoded(one).compareTo(encoded(other)))).isEqualTo(Integer.signum(inOrder));
   }
 
   @Property
-  void bytesOfNoTupleOfNamesHaveNoNames(@ForAll byte[] bytes) {
+  void decoding_arbitrary_bytes_never_throws_or_yields_a_nul_character(@ForAll byte[] bytes) {
     Bytes key = Bytes.of(bytes);
     KeyTuple.names(key).ifPresent(names -> assertThat(names).allMatch(name -> name.indexOf('\u0000') < 0));
     assertThat(KeyTuple.describe(key)).isNotNull();

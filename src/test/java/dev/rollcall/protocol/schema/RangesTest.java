@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A number that the protocol never writes is damage, wherever it is read, and the exception says what is allowed. */
+/** Checks that every out-of-range stored number is reported as damaged, with the allowed range in the message. */
 class RangesTest {
   private static final Bytes KEY = KeyTuple.of("cluster", "c", "some", "key");
   private static final Keys KEYS = new Keys("c");
@@ -31,7 +31,7 @@ class RangesTest {
   private static final ActorHost HOST = new ActorHost(N, 1);
   private static final Heartbeat BEAT = new Heartbeat(1, 1);
 
-  /** A number in a value: its encoding for each number, how that is decoded, and the least number that is legal. */
+  /** A numeric field of a stored value, with its encoder, its decoder and its minimum. */
   record Field(String what, Function<Long, Bytes> encoding, BiFunction<Bytes, Bytes, Object> decoder, long least) {
     Object decode(long number) {
       return decoder.apply(KEY, encoding.apply(number));
@@ -78,7 +78,7 @@ class RangesTest {
             n -> event(1, 1, new Change.OfPlacement(ActorId.of("a"), new PlacementRecord(n, Optional.empty()), false))
                 .encode(),
             JournalEvent::decode, 1),
-        new Field("the floor under epochs", n -> event(1, 1, new Change.OfForgotten(ActorId.of("a"), n)).encode(),
+        new Field("the epoch floor", n -> event(1, 1, new Change.OfForgotten(ActorId.of("a"), n)).encode(),
             JournalEvent::decode, 1),
         number(Keys::format, reads -> new Registry(reads, KEYS).format(), WritableRegistry.FORMAT),
         number(Keys::viewNumber, reads -> new Registry(reads, KEYS).viewNumber(), Long.MAX_VALUE),
@@ -96,7 +96,7 @@ class RangesTest {
     return Bytes.of(HexFormat.of().parseHex(hex.replace(" ", "")));
   }
 
-  /** A number under a key of its own; the largest that is read is {@code most}. */
+  /** Returns the field for a number stored under its own key. Test values are capped at {@code max}. */
   private static Field number(Function<Keys, Bytes> key, Function<ReadView, Object> read, long most) {
     return new Field("the number", n -> new ValueWriter(1).writeLong(Math.min(n, most)).toBytes(),
         (ignored, value) -> read.apply(holding(key, value)), 1);
@@ -115,7 +115,7 @@ class RangesTest {
 
   @ParameterizedTest
   @MethodSource("fields")
-  void aNumberIsReadFromItsLeastOnAndIsDamageBelow(Field field) {
+  void a_number_below_its_minimum_is_reported_as_damaged(Field field) {
     field.decode(field.least());
     field.decode(Long.MAX_VALUE);
     for (long below : new long[] {field.least() - 1, Long.MIN_VALUE}) {
@@ -126,7 +126,7 @@ class RangesTest {
   }
 
   @Test
-  void aClockBefore1970IsNoDamage() {
+  void timestamps_before_1970_are_valid() {
     for (long millis : new long[] {Long.MIN_VALUE, -1, 0, Long.MAX_VALUE}) {
       PrimaryRecord primary = new PrimaryRecord(1, Optional.of(new PrimaryRecord.Holder(N, 1, millis)));
       assertThat(PrimaryRecord.decode(KEY, primary.encode())).isEqualTo(primary);
@@ -137,7 +137,7 @@ class RangesTest {
   }
 
   @Test
-  void aCounterHasEightBytes() {
+  void a_counter_must_have_eight_bytes() {
     Keys keys = new Keys("c");
     for (int length : new int[] {0, 7, 9}) {
       Placements placements = new Placements(holding(k -> k.actors().host(HOST), Bytes.of(new byte[length])), keys);
@@ -149,7 +149,7 @@ class RangesTest {
 
   @ParameterizedTest
   @MethodSource("counts")
-  void aNumberOfTagsThatCannotBeIsDamage(long count) {
+  void an_impossible_tag_count_is_reported_as_damaged(long count) {
     Bytes value = new NodeRecord(NodeState.ACTIVE, 1, "", Optional.empty(), Tags.NONE).encode();
     Bytes damaged = value.slice(0, value.length() - Long.BYTES).concat(Bytes.bigEndian(count));
     assertThatThrownBy(() -> NodeRecord.decode(KEY, damaged)).isInstanceOf(DamagedValueException.class);
@@ -160,7 +160,7 @@ class RangesTest {
   }
 
   @Test
-  void whatIsWrongIsToldWithoutTheKeyToo() {
+  void a_damaged_value_exception_exposes_problem_and_key_separately() {
     DamagedValueException damage = Damage.outOfRange(KEY, "its term", -1, 1);
     assertThat(damage.problem()).isEqualTo("its term is -1, but must be at least 1");
     assertThat(damage.key()).isEqualTo(KEY);

@@ -47,7 +47,7 @@ class RegistryTest {
     }
   }
 
-  /** How many calls of the store it takes, {@code begin} not counted. */
+  /** Returns the number of store calls that the work makes, excluding {@code begin}. */
   private int calls(Consumer<WritableRegistry> work) {
     for (int call = 1;; call++) {
       Store failing = new ScriptedStore(store, FaultScript.always(Fault.unavailableAt(call)));
@@ -55,13 +55,13 @@ class RegistryTest {
         work.accept(Registry.writable(transaction, keys));
         return call - 1;
       } catch (StoreUnavailableException e) {
-        // One call more is needed.
+        // The work reached the injected fault. Retry with the fault one call later.
       }
     }
   }
 
   @Test
-  void what_is_asked_for_twice_is_read_once() {
+  void a_value_requested_twice_is_read_once() {
     assertThat(calls(registry -> {
       registry.record(A);
       registry.state(A);
@@ -77,7 +77,7 @@ class RegistryTest {
   }
 
   @Test
-  void a_node_that_has_none_is_asked_for_once() {
+  void a_missing_value_is_read_only_once() {
     assertThat(calls(registry -> {
       registry.record(B);
       registry.record(B);
@@ -87,7 +87,7 @@ class RegistryTest {
   }
 
   @Test
-  void whoever_has_read_all_needs_no_more() {
+  void single_lookups_after_a_range_read_are_served_from_the_cache() {
     assertThat(calls(registry -> {
       registry.records();
       registry.record(A);
@@ -99,17 +99,17 @@ class RegistryTest {
   }
 
   @Test
-  void suspicions_are_judged_by_reading_no_more_than_they_need() {
+  void validating_suspicions_makes_no_unnecessary_reads() {
     suspects(A, new Suspicion(1, new Heartbeat(1, 1)));
-    // Records, suspicions; the heartbeat without and in conflict.
+    // Four reads: the records, the suspicions, and the heartbeat with and without a read conflict.
     assertThat(calls(registry -> {
       registry.electorate(1);
       registry.voters(A);
       registry.electorate(2);
     })).isEqualTo(4);
     suspects(A, new Suspicion(1, new Heartbeat(1, 7)));
-    assertThat(calls(registry -> registry.electorate(1))).as("a void one").isEqualTo(3);
-    assertThat(calls(Registry::hasSuspicions)).as("a void one, without records").isEqualTo(2);
+    assertThat(calls(registry -> registry.electorate(1))).as("a stale vote").isEqualTo(3);
+    assertThat(calls(Registry::hasSuspicions)).as("a stale vote, without records").isEqualTo(2);
   }
 
   @Test
@@ -148,7 +148,7 @@ class RegistryTest {
   }
 
   @Test
-  void a_damaged_suspicion_is_no_vote_in_a_step_and_told_of_elsewhere() {
+  void a_damaged_suspicion_is_ignored_by_steps_and_reported_by_other_readers() {
     suspects(A, new Suspicion(1, new Heartbeat(1, 1)));
     Bytes key = keys.suspicion(A, B);
     StoreFixture.commit(store, tx -> tx.set(key, Bytes.of((byte) 99)));
@@ -162,7 +162,7 @@ class RegistryTest {
   }
 
   @Test
-  void what_was_written_of_suspicions_is_counted() {
+  void vote_counts_reflect_writes_in_the_same_transaction() {
     suspects(A, new Suspicion(1, new Heartbeat(1, 1)));
     try (Transaction transaction = store.begin()) {
       WritableRegistry registry = Registry.writable(transaction, keys);
@@ -211,7 +211,7 @@ class RegistryTest {
   }
 
   @Test
-  void members_without_a_view_number_are_damage() {
+  void a_missing_view_number_is_reported_as_damaged_if_there_are_members() {
     StoreFixture.commit(store, transaction -> transaction.clear(keys.viewNumber()));
     try (Transaction transaction = store.begin()) {
       assertThatThrownBy(new Registry(transaction, keys)::view).isInstanceOf(DamagedValueException.class)
@@ -222,7 +222,7 @@ class RegistryTest {
   }
 
   @Test
-  void whether_any_node_is_active_is_told() {
+  void a_leaving_node_does_not_count_as_active() {
     try (Transaction transaction = store.begin()) {
       WritableRegistry registry = Registry.writable(transaction, keys);
       assertThat(registry.hasActive()).isTrue();
@@ -233,7 +233,7 @@ class RegistryTest {
   }
 
   @Test
-  void all_is_read_even_if_some_are_known() {
+  void a_range_read_after_single_lookups_returns_all_nodes() {
     try (Transaction transaction = store.begin()) {
       Registry registry = new Registry(transaction, keys);
       assertThat(registry.record(B)).isNull();
@@ -244,7 +244,7 @@ class RegistryTest {
   }
 
   @Test
-  void what_was_written_is_seen_without_reading_it_again() {
+  void the_registry_reads_its_own_writes() {
     try (Transaction transaction = store.begin()) {
       WritableRegistry registry = Registry.writable(transaction, keys);
       assertThat(registry.record(B)).isNull();
@@ -271,7 +271,7 @@ class RegistryTest {
 
   @ParameterizedTest
   @MethodSource("dev.rollcall.store.Seeds#seeds")
-  void when_nodes_are_suspected_then_a_poll_finds_the_same_doomed_nodes_as_a_step(long seed) {
+  void the_partial_and_the_full_electorate_agree_on_failure_votes(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     NodeState[] states = NodeState.values();
     for (int round = 0; round < 100; round++) {

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A page of the manual, for tests that hold it to the code. */
+/** A page of the manual, for tests that check it against the code. */
 public record SchemaPage(String text) {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
@@ -16,12 +16,11 @@ public record SchemaPage(String text) {
     return read("reference/formats");
   }
 
-  /** Reads the page of this name. */
   public static SchemaPage read(String name) throws IOException {
     return new SchemaPage(Files.readString(Path.of("..", "docs", name + ".md")));
   }
 
-  /** The rows of the only table under this heading, each a list of cells. */
+  /** Returns the cells of the only table under the given heading, row by row. */
   public List<List<String>> table(String heading) {
     String section = text.substring(text.indexOf("# " + heading + "\n") + 1);
     int next = section.indexOf("\n#");
@@ -30,7 +29,7 @@ public record SchemaPage(String text) {
         .toList();
   }
 
-  /** What a cell has in code font. */
+  /** Returns the inline code spans in a table cell. */
   public static List<String> codes(String cell) {
     return CODE.matcher(cell).results().map(result -> result.group(1)).toList();
   }

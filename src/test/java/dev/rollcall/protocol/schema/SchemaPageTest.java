@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The bytes that docs/reference/formats.md shows are the bytes. A failure means that the format changed. */
+/** Checks the example bytes in docs/reference/formats.md. A failure means that the storage format changed. */
 class SchemaPageTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final NodeId N2 = NodeId.of("n2");
@@ -38,7 +38,7 @@ class SchemaPageTest {
   SchemaPageTest() throws IOException {}
 
   @Test
-  void theKeysAreThose() {
+  void key_encodings_match_the_documentation() {
     Map<String, String> shown = page.table("Keys").stream()
         .collect(
             Collectors.toMap(row -> SchemaPage.codes(row.get(0)).get(0), row -> SchemaPage.codes(row.get(1)).get(0)));
@@ -57,7 +57,7 @@ class SchemaPageTest {
   }
 
   @Test
-  void theValuesAreThose() {
+  void value_encodings_match_the_documentation() {
     Map<String, String> shown = page.table("Values").stream()
         .collect(Collectors.toMap(row -> row.get(0), row -> SchemaPage.codes(row.get(2)).get(0)));
     Map<String, String> actual = new HashMap<>();
@@ -81,7 +81,7 @@ class SchemaPageTest {
   }
 
   @Test
-  void theStatesHaveThoseNumbers() {
+  void node_state_codes_match_the_documentation() {
     String shown = List.of(NodeState.JOINING, NodeState.ACTIVE, NodeState.LEAVING, NodeState.FAILED).stream()
         .map(state -> new NodeRecord(state, 1, "").encode().get(1) + " " + state.specName())
         .collect(Collectors.joining(", ", "States: ", "."));
@@ -89,7 +89,7 @@ class SchemaPageTest {
   }
 
   @Test
-  void theLongestKeyIsSoLong() {
+  void the_maximum_key_length_matches_the_documentation() {
     NodeId longest = NodeId.of("n".repeat(128));
     Keys longestKeys = new Keys("c".repeat(128));
     int length = waiter(longestKeys.elections().actors(), ActorId.of(longest.value()),
@@ -101,7 +101,7 @@ class SchemaPageTest {
   }
 
   @Test
-  void theFormatHasThatNumber() {
+  void the_format_number_matches_the_documentation() {
     assertThat(page.text()).contains("`format` holds " + WritableRegistry.FORMAT + ".");
   }
 
