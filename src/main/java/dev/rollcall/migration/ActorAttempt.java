@@ -42,8 +42,8 @@ public final class ActorAttempt extends Attempt {
   }
 
   /** Binds this attempt to a transaction's registry and placements, which then serve all reads and writes. */
-  void read(WritableRegistry registry, WritablePlacements ofStep) {
-    read(registry);
+  void bind(WritableRegistry registry, WritablePlacements ofStep) {
+    bind(registry);
     placements = ofStep;
   }
 

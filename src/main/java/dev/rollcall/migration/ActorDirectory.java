@@ -103,9 +103,9 @@ public final class ActorDirectory {
     try (Transaction transaction = store.begin(timeout)) {
       Registry registry = new Registry(transaction.snapshot(), keys, damage);
       transaction.prefetch(reads -> DueActors.declareLoads(keys, reads));
-      Takers takers = Takers.of(registry);
-      return DueActors.loads(registry, new Placements(transaction.snapshot(), keys, damage).loads(), takers,
-          registry.active().stream().filter(takers::takesForBalance).toList());
+      Takers eligible = Takers.of(registry);
+      return DueActors.loads(registry, new Placements(transaction.snapshot(), keys, damage).loads(), eligible,
+          registry.active().stream().filter(eligible::acceptsForBalance).toList());
     }
   }
 
@@ -117,15 +117,15 @@ public final class ActorDirectory {
   public SortedMap<NodeId, NodeLoad> loads(Collection<NodeId> nodes, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
       Registry registry = new Registry(transaction.snapshot(), keys, damage);
-      Takers takers = Takers.of(registry, nodes);
-      List<ActorHost> hosts = nodes.stream().filter(takers::takesForBalance)
+      Takers eligible = Takers.of(registry, nodes);
+      List<ActorHost> hosts = nodes.stream().filter(eligible::acceptsForBalance)
           .map(node -> new ActorHost(node, registry.existingRecord(node).incarnation())).toList();
       transaction.prefetch(reads -> hosts.forEach(host -> reads.key(keys.actors().host(host))));
       Placements placements = new Placements(transaction.snapshot(), keys, damage);
       SortedMap<NodeId, NodeLoad> loads = new TreeMap<>();
       hosts.forEach(host -> registry.readable(() -> {
         loads.put(host.node(), new NodeLoad(host.node(), placements.load(host),
-            registry.existingRecord(host.node()).applicationTags(), takers.isFailing(host.node())));
+            registry.existingRecord(host.node()).applicationTags(), eligible.isFailing(host.node())));
         return true;
       }, false));
       return loads;

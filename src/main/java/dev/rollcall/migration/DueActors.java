@@ -68,18 +68,18 @@ public record DueActors(
 
   /** Returns the load of each eligible host, counting only the actors of its current incarnation. */
   static SortedMap<NodeId, NodeLoad> loads(Registry registry, SortedMap<ActorHost, Long> perHost) {
-    Takers takers = Takers.of(registry);
-    return loads(registry, perHost, takers, takers.all());
+    Takers eligible = Takers.of(registry);
+    return loads(registry, perHost, eligible, eligible.all());
   }
 
   static SortedMap<NodeId, NodeLoad> loads(
-      Registry registry, SortedMap<ActorHost, Long> perHost, Takers takers, List<NodeId> nodes) {
+      Registry registry, SortedMap<ActorHost, Long> perHost, Takers eligible, List<NodeId> nodes) {
     SortedMap<NodeId, NodeLoad> loads = new TreeMap<>();
     for (NodeId node : nodes) {
       NodeRecord record = registry.existingRecord(node);
       long load = perHost.getOrDefault(new ActorHost(node, record.incarnation()), 0L);
       if (load != Placements.UNKNOWN) {
-        loads.put(node, new NodeLoad(node, load, record.applicationTags(), takers.isFailing(node)));
+        loads.put(node, new NodeLoad(node, load, record.applicationTags(), eligible.isFailing(node)));
       }
     }
     return loads;

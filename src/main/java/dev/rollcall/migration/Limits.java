@@ -23,34 +23,34 @@ import java.util.TreeMap;
  *
  * <p>TLA+: none; a limit only refuses steps that the specification allows.
  *
- * @param most the limit of each node that has one
+ * @param maxActors the limit of each node that has one
  */
-public record Limits(Map<NodeId, Long> most) {
+public record Limits(Map<NodeId, Long> maxActors) {
   public static final Limits NONE = new Limits(Map.of());
 
   public Limits {
-    most = Map.copyOf(most);
+    maxActors = Map.copyOf(maxActors);
   }
 
   /** Asks the strategy for the limits of these nodes. */
   public static Limits of(PlacementStrategy strategy, Collection<NodeLoad> nodes) {
-    Map<NodeId, Long> most = new HashMap<>();
-    nodes.forEach(node -> strategy.limit(node).ifPresent(limit -> most.put(node.node(), Math.max(0, limit))));
-    return new Limits(most);
+    Map<NodeId, Long> maxActors = new HashMap<>();
+    nodes.forEach(node -> strategy.limit(node).ifPresent(limit -> maxActors.put(node.node(), Math.max(0, limit))));
+    return new Limits(maxActors);
   }
 
   public boolean isReached(NodeLoad load) {
-    return load.actors() >= most.getOrDefault(load.node(), Long.MAX_VALUE);
+    return load.actors() >= maxActors.getOrDefault(load.node(), Long.MAX_VALUE);
   }
 
   public boolean covers(NodeId node) {
-    return most.containsKey(node);
+    return maxActors.containsKey(node);
   }
 
   /** Drops the last choices that exceed a node's limit, which would get the whole batch refused on every retry. */
   public Map<ActorId, NodeId> fit(
       List<MigrationCandidate> candidates, Collection<NodeLoad> nodes, Map<ActorId, NodeId> chosen) {
-    Map<NodeId, Long> room = new HashMap<>(most);
+    Map<NodeId, Long> room = new HashMap<>(maxActors);
     nodes.forEach(node -> room.computeIfPresent(node.node(), (any, limit) -> limit - node.actors()));
     Map<ActorId, NodeId> fitting = new HashMap<>(chosen);
     for (MigrationCandidate candidate : candidates) {
@@ -68,21 +68,21 @@ public record Limits(Map<NodeId, Long> most) {
    * @param action an action that places actors on target nodes
    */
   public <T extends ActorAction> T on(T action) {
-    if (most.isEmpty()) {
+    if (maxActors.isEmpty()) {
       return action;
     }
     // Batches get priority: they are slower than single placements, and a stream of those would starve them.
-    boolean goesFirst = !(action instanceof PlaceActor);
+    boolean hasPriority = !(action instanceof PlaceActor);
     List<Guard<? super ActorAttempt>> guards = new ArrayList<>(action.guards());
-    guards.add(new Guard<>("room", Refusal.TARGET_NOT_ACTIVE, attempt -> reserve(attempt, goesFirst)));
+    guards.add(new Guard<>("room", Refusal.TARGET_NOT_ACTIVE, attempt -> reserve(attempt, hasPriority)));
     return GuardedAction.withGuards(action, guards);
   }
 
-  private boolean reserve(ActorAttempt attempt, boolean goesFirst) {
+  private boolean reserve(ActorAttempt attempt, boolean hasPriority) {
     Map<ActorHost, Long> arriving = new TreeMap<>();
     attempt.targets().values().stream().filter(this::covers).forEach(node -> arriving
         .merge(new ActorHost(node, attempt.registry().existingRecord(node).incarnation()), 1L, Long::sum));
     return arriving.entrySet().stream().allMatch(to -> attempt.placements()
-        .reserve(to.getKey(), to.getValue(), Objects.requireNonNull(most.get(to.getKey().node())), goesFirst));
+        .reserve(to.getKey(), to.getValue(), Objects.requireNonNull(maxActors.get(to.getKey().node())), hasPriority));
   }
 }

@@ -105,7 +105,7 @@ public final class MigrationQueue {
     SortedMap<ActorId, NodeId> moves = DueActors.moves(due.candidates(), due.loads(), chosen);
     BatchOutcome outcome = moves.isEmpty() ? BatchOutcome.NOTHING : moved(process, due, moves, limits);
     if (outcome.refusal().isEmpty()) {
-      passOver(due, moves);
+      advanceCursor(due, moves);
     }
     List<MigrationResult> results = new ArrayList<>();
     due.candidates().forEach(c -> results.add(result(c, chosen.get(c.actor()), moves, outcome)));
@@ -131,7 +131,7 @@ public final class MigrationQueue {
   }
 
   /** Advances the cursor past actors that no node accepted, so that they do not block later actors. */
-  private void passOver(DueActors due, Map<ActorId, NodeId> moves) {
+  private void advanceCursor(DueActors due, Map<ActorId, NodeId> moves) {
     if (due.isLast()) {
       after = null;
     } else if (moves.size() < due.read()) {

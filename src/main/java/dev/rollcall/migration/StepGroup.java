@@ -33,7 +33,7 @@ public final class StepGroup {
   private static final int MAX_STEPS = 500;
 
   private final NodeContext context;
-  private final List<Try> tries = new ArrayList<>();
+  private final List<StepAttempt> tries = new ArrayList<>();
   private final List<QueueVisit> visits = new ArrayList<>(0);
 
   /**
@@ -64,7 +64,7 @@ public final class StepGroup {
   StepGroup(NodeContext context, ProcessState process, List<Step> steps) {
     this.context = context;
     for (Step step : steps) {
-      tries.add(new Try(step, new ActorAttempt(context, process, step.targets, step.epoch)));
+      tries.add(new StepAttempt(step, new ActorAttempt(context, process, step.targets, step.epoch)));
       if (step.visit != null) {
         visits.add(step.visit);
       }
@@ -127,8 +127,8 @@ public final class StepGroup {
     WaitQueues queues =
         visits.isEmpty() ? null : new WaitQueues(context, tries.get(0).attempt.process(), transaction, visits);
     Work work = Work.NONE;
-    for (Try each : tries) {
-      each.attempt.read(registry, placements.forNextStep());
+    for (StepAttempt each : tries) {
+      each.attempt.bind(registry, placements.forNextStep());
       each.take(transaction, queues);
       if (each.refusal == null && work != Work.WRITES) {
         work = each.attempt.hasWrites() ? Work.WRITES : Work.READS;
@@ -142,7 +142,7 @@ public final class StepGroup {
     boolean isCommitted = commit.filter(CommitOutcome.Committed.class::isInstance).isPresent();
     boolean isUnknown = commit.filter(CommitOutcome.Unknown.class::isInstance).isPresent();
     List<ActorOutcome> outcomes = new ArrayList<>(tries.size());
-    for (Try each : tries) {
+    for (StepAttempt each : tries) {
       // Without a commit, a refusal is unreliable: it may stem from stale reads or from an uncommitted step.
       Refusal refusal = isCommitted || (isUnknown && each.refusal == null) ? each.refusal
           : commit.isPresent() ? Refusal.CONFLICT : Refusal.STORE_UNAVAILABLE;
@@ -158,14 +158,14 @@ public final class StepGroup {
   }
 
   /** A step and its result in the latest transaction. */
-  private static final class Try {
+  private static final class StepAttempt {
     private final Step step;
     private final ActorAttempt attempt;
     private ActorAction action;
     private @Nullable Refusal refusal;
     private boolean isAdmitted = true;
 
-    Try(Step step, ActorAttempt attempt) {
+    StepAttempt(Step step, ActorAttempt attempt) {
       this.step = step;
       this.attempt = attempt;
       this.action = step.action;

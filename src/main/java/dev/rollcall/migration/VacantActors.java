@@ -22,7 +22,7 @@ import java.util.function.Consumer;
  * <p>TLA+: none; each batch is a {@code ForgetActors}.
  */
 public final class VacantActors {
-  private static final ActorOutcome AWAY = new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE);
+  private static final ActorOutcome UNAVAILABLE = new ActorOutcome.Refused(Refusal.STORE_UNAVAILABLE);
 
   private final NodeContext context;
   private final ForgetActors action;
@@ -57,7 +57,7 @@ public final class VacantActors {
     }
     if (!vacant.isEmpty()) {
       ActorOutcome outcome = action.perform(context, process, vacant);
-      if (outcome instanceof ActorOutcome.OutcomeUnknown || outcome.equals(AWAY)) {
+      if (outcome instanceof ActorOutcome.OutcomeUnknown || outcome.equals(UNAVAILABLE)) {
         return false;
       }
       if (outcome instanceof ActorOutcome.Refused) {

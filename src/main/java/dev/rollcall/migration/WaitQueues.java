@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class WaitQueues {
   /** The number of entries read from the front of a queue, which makes the cost independent of the queue's length. */
   static final int FRONT = 16;
-  private static final int CLEANED_AT_ONCE = 1_000;
+  private static final int CLEANUP_BATCH = 1_000;
 
   final NodeContext context;
   final ActorKeys keys;
@@ -92,13 +92,13 @@ public final class WaitQueues {
   public static Optional<KeyRange> removeEnded(NodeContext context, KeyRange range) {
     try (Transaction transaction = context.begin()) {
       Registry registry = new Registry(transaction.snapshot(), context.keys(), damaged -> {});
-      List<KeyValue> entries = transaction.snapshot().getRange(range, CLEANED_AT_ONCE, false);
+      List<KeyValue> entries = transaction.snapshot().getRange(range, CLEANUP_BATCH, false);
       List<Waiter> waiters = decode(context.keys(), entries);
       transaction.prefetch(reads -> waiters.forEach(each -> reads.key(context.keys().node(each.process.node()))));
       waiters.stream().filter(each -> !registry.readable(() -> registry.isActive(each.process), true))
           .forEach(each -> transaction.clear(each.key));
       transaction.tryCommit();
-      return entries.size() < CLEANED_AT_ONCE ? Optional.empty()
+      return entries.size() < CLEANUP_BATCH ? Optional.empty()
           : Optional.of(new KeyRange(entries.get(entries.size() - 1).key().successor(), range.end()));
     }
   }

@@ -45,7 +45,7 @@ public class Attempt {
   }
 
   /** Binds this attempt to a transaction's registry, which then serves all reads and writes. */
-  protected final void read(WritableRegistry ofTransaction) {
+  protected final void bind(WritableRegistry ofTransaction) {
     registry = ofTransaction;
   }
 
@@ -113,7 +113,7 @@ public class Attempt {
   /** Clears the primary in the store, and returns the process without the primary role. */
   final ProcessState resign() {
     registry().putPrimary(registry().primary().vacated());
-    return process.outOfOffice();
+    return process.withoutPrimaryRole();
   }
 
   /** Returns a lease that starts at the clock reading taken before this transaction. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * {@code MembershipConfig.pollGap}. Not thread-safe.
  */
 public final class DeadNodeRemoval {
-  private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
+  private static final Duration MAX_PAUSE = Duration.ofMillis(500);
 
   private final NodeContext context;
   /** Waits for at least the failure timeout, as members do before they mark a node as failed. */
@@ -62,7 +62,7 @@ public final class DeadNodeRemoval {
   /** Returns a polling interval well below {@code pollGap}, the gap after which monitoring restarts. */
   public static Duration pause(MembershipConfig config) {
     Duration quarter = config.pollGap().dividedBy(4);
-    return quarter.compareTo(LONGEST_PAUSE) < 0 ? quarter : LONGEST_PAUSE;
+    return quarter.compareTo(MAX_PAUSE) < 0 ? quarter : MAX_PAUSE;
   }
 
   /** Polls the node's heartbeat and record, without writing to the store. */

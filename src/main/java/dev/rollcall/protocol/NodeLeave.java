@@ -26,12 +26,12 @@ public final class NodeLeave extends ProtocolAction {
     }
     attempt.registry().putRecord(attempt.self(), record.to(NodeState.LEAVING));
     attempt.registry().vacate(attempt.self());
-    return attempt.process().outOfOffice().withHistory(HeartbeatHistory.NONE);
+    return attempt.process().withoutPrimaryRole().withHistory(HeartbeatHistory.NONE);
   }
 
   /** Drops the primary role and the lease: the commit allows a new election, and deletes a Joining node's record. */
   @Override
   public ProcessState underWay(ProcessState before) {
-    return before.outOfOffice().withLease(Lease.NONE);
+    return before.withoutPrimaryRole().withLease(Lease.NONE);
   }
 }

@@ -29,13 +29,13 @@ public class PrimaryStepDown extends ProtocolAction {
   /** Drops the primary role before the commit, after which another node may be elected at once. */
   @Override
   public ProcessState underWay(ProcessState before) {
-    return before.outOfOffice();
+    return before.withoutPrimaryRole();
   }
 
   @Override
   protected StepOutcome storeUnavailable(ProcessState process, ClockReading now) {
     return stopsAlone(process, now)
-        ? new StepOutcome.Performed(process.outOfOffice())
+        ? new StepOutcome.Performed(process.withoutPrimaryRole())
         : new StepOutcome.Refused(refusalWithoutStore(), process);
   }
 

@@ -24,7 +24,7 @@ public record ProcessState(
     long incarnation, MembershipView view, boolean believesPrimary, long primaryTerm, Lease lease, long heartbeat,
     HeartbeatHistory history, long lapses) {
 
-  private static final long ANY = Long.MAX_VALUE;
+  private static final long ANY_HEARTBEAT = Long.MAX_VALUE;
 
   /** A process that has just started. */
   public static final ProcessState NEW = joined(0, Lease.NONE);
@@ -92,7 +92,7 @@ public record ProcessState(
   /** Returns a copy that accepts any stored heartbeat counter as its own, until it sends the next heartbeat. */
   public ProcessState withAnyHeartbeat() {
     return isRunning()
-        ? new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, ANY, history, lapses) : this;
+        ? new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, ANY_HEARTBEAT, history, lapses) : this;
   }
 
   ProcessState withLease(Lease lease) {
@@ -100,12 +100,12 @@ public record ProcessState(
   }
 
   /** Returns a copy that is primary in the given term. TLA+: {@code TakeOffice}. */
-  ProcessState inOffice(long term) {
+  ProcessState asPrimary(long term) {
     return new ProcessState(incarnation, view, true, term, lease, heartbeat, history, lapses);
   }
 
   /** Returns a copy without the primary role. TLA+: {@code ForgetClaims}. */
-  ProcessState outOfOffice() {
+  ProcessState withoutPrimaryRole() {
     return new ProcessState(incarnation, view, false, 0, lease, heartbeat, history, lapses);
   }
 

@@ -48,7 +48,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
   public final StepOutcome perform(
       NodeContext context, ProcessState process, @Nullable NodeId target, @Nullable Transaction open) {
     Attempt attempt = begin(context, process, target);
-    Function<Transaction, Work> step = transaction -> take(attempt, transaction, null);
+    Function<Transaction, Work> step = transaction -> execute(attempt, transaction, null);
     try {
       return outcome(attempt, open == null && writes() ? StepTransaction.speculate(context, attempt.now().nanos(), step)
           : StepTransaction.run(open != null ? open : context.begin(), step));
@@ -64,14 +64,14 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
     attempt.after = earlier.ifApplied();
     try {
       return outcome(attempt, StepTransaction.run(context.begin(),
-          transaction -> take(attempt, transaction, any -> settlement.wasApplied(any, earlier))));
+          transaction -> execute(attempt, transaction, any -> settlement.wasApplied(any, earlier))));
     } catch (StoreUnavailableException e) {
       return earlier;
     }
   }
 
   /** @param wasApplied tests whether an earlier attempt was committed; null on the first attempt */
-  private Work take(Attempt attempt, Transaction transaction, @Nullable Predicate<Attempt> wasApplied) {
+  private Work execute(Attempt attempt, Transaction transaction, @Nullable Predicate<Attempt> wasApplied) {
     Keys keys = attempt.context().keys();
     transaction.prefetch(reads -> {
       declareReads(attempt, reads);
@@ -79,7 +79,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
         reads.key(keys.receipt(attempt.self()));
       }
     });
-    attempt.read(Registry.writable(transaction, keys));
+    attempt.bind(Registry.writable(transaction, keys));
     if (wasApplied != null && wasApplied.test(attempt)) {
       return Work.NONE;
     }

@@ -18,29 +18,29 @@ import org.junit.jupiter.api.Test;
 
 class ActivateActorTest {
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n3 = cluster.member("n3");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n3 = cluster.member("n3");
 
   @AfterEach
   void assertStoreIsConsistent() {
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test
   void an_actor_without_a_host_is_activated_in_the_next_epoch() {
     n1.activates(A);
-    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(1, Optional.of(n1.place())));
+    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(1, Optional.of(n1.actorHost())));
     assertThat(n1.epoch(A)).isEqualTo(1);
     assertThat(n1.holds(A)).isTrue();
-    assertThat(cluster.placements().load(n1.place())).isEqualTo(1);
+    assertThat(cluster.placements().load(n1.actorHost())).isEqualTo(1);
   }
 
   @Test
   void the_lease_is_checked_at_the_time_before_the_transaction_begins() {
     HookedStore slow = new HookedStore(cluster.cluster.store);
-    slow.beforeNextBegin(() -> cluster.cluster.passes(cluster.cluster.config.leaseDuration()));
-    ActorOutcome outcome = n1.triesToActivate(A, n1.process.through(slow));
+    slow.beforeNextBegin(() -> cluster.cluster.advance(cluster.cluster.config.leaseDuration()));
+    ActorOutcome outcome = n1.triesToActivate(A, n1.process.contextWith(slow));
     assertThat(outcome).isInstanceOf(ActorOutcome.Performed.class);
     assertThat(n1.process.hasLiveLease()).isFalse();
   }
@@ -67,7 +67,7 @@ class ActivateActorTest {
     n3.activates(A);
     cluster.fails(n3, n2);
     n2.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
-    n3.comesBack();
+    n3.recoversAndRejoins();
     n3.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
   }
 
@@ -79,13 +79,13 @@ class ActivateActorTest {
     assertThat(cluster.arrivals(n2)).containsExactly(A);
     n2.activates(A);
     assertThat(n2.epoch(A)).isEqualTo(2);
-    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n2.place())));
+    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n2.actorHost())));
     assertThat(cluster.arrivals(n2)).isEmpty();
   }
 
   @Test
   void activation_requires_a_valid_lease() {
-    cluster.cluster.passes(cluster.cluster.config.leaseDuration());
+    cluster.cluster.advance(cluster.cluster.config.leaseDuration());
     n1.mayNotActivate(A, Refusal.NO_LIVE_LEASE);
   }
 
@@ -93,29 +93,29 @@ class ActivateActorTest {
   void activation_requires_an_active_node() {
     n2.process.does(new NodeLeave());
     n2.mayNotActivate(A, Refusal.NOT_IN_THIS_STATE);
-    Host joining = new Host(cluster, cluster.cluster.joining("n4"));
+    SteppedHost joining = new SteppedHost(cluster, cluster.cluster.joining("n4"));
     joining.mayNotActivate(A, Refusal.NOT_IN_THIS_STATE);
   }
 
   @Test
   void a_process_that_has_not_joined_or_was_superseded_is_fenced() {
-    new Host(cluster, cluster.cluster.process("n2")).mayNotActivate(A, Refusal.FENCED);
+    new SteppedHost(cluster, cluster.cluster.process("n2")).mayNotActivate(A, Refusal.FENCED);
   }
 
   @Test
   void activation_conflicts_if_the_node_is_concurrently_marked_as_failed() {
-    n3.during(() -> cluster.fails(n3, n2)).losesActivating(A);
+    n3.during(() -> cluster.fails(n3, n2)).activationConflicts(A);
     assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE);
   }
 
   @Test
   void activation_conflicts_if_the_node_leaves_concurrently() {
-    n3.during(n3::leaves).losesActivating(A);
+    n3.during(n3::leaves).activationConflicts(A);
   }
 
   @Test
   void only_one_of_two_concurrent_activations_succeeds() {
-    n1.during(() -> n2.activates(A)).losesActivating(A);
+    n1.during(() -> n2.activates(A)).activationConflicts(A);
     assertThat(n2.holds(A)).isTrue();
     n1.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
   }
@@ -123,7 +123,7 @@ class ActivateActorTest {
   @Test
   void retrying_an_activation_after_an_unknown_outcome_increments_the_epoch_once() {
     for (Fault fault : new Fault[] {Fault.UNKNOWN_COMMITTED, Fault.UNKNOWN_NOT_COMMITTED}) {
-      assertThat(n1.meeting(fault).triesToActivate(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
+      assertThat(n1.withFault(fault).triesToActivate(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
       n1.activates(A);
       assertThat(n1.holds(A)).isTrue();
       n1.deactivates(A);
@@ -134,9 +134,9 @@ class ActivateActorTest {
   @Test
   void a_store_outage_at_any_call_changes_nothing() {
     for (int call = 0; call < 6; call++) {
-      n1.meeting(Fault.unavailableAt(call)).mayNotActivate(A, Refusal.STORE_UNAVAILABLE);
+      n1.withFault(Fault.unavailableAt(call)).mayNotActivate(A, Refusal.STORE_UNAVAILABLE);
     }
-    n1.meeting(Fault.CONFLICT).mayNotActivate(A, Refusal.CONFLICT);
+    n1.withFault(Fault.CONFLICT).mayNotActivate(A, Refusal.CONFLICT);
   }
 
   @Test

@@ -37,10 +37,10 @@ final class ActorCluster {
   }
 
   /** Creates an Active member. The first member becomes primary. */
-  Host member(String id) {
+  SteppedHost member(String id) {
     TestProcess process = cluster.process(id);
     joins(process);
-    return new Host(this, process);
+    return new SteppedHost(this, process);
   }
 
   void joins(TestProcess process) {
@@ -52,7 +52,7 @@ final class ActorCluster {
   }
 
   /** Stops the heartbeats of {@code silent} until {@code by} has marked it as failed. */
-  void fails(Host silent, Host by) {
+  void fails(SteppedHost silent, SteppedHost by) {
     gone.add(silent.process);
     cluster.fallsSilent(gone.toArray(TestProcess[]::new));
     by.process.does(new DetectFailure(), silent.process);
@@ -79,12 +79,12 @@ final class ActorCluster {
     return placements().placement(actor);
   }
 
-  List<ActorId> arrivals(Host host) {
-    return placements().arrivals(host.place(), null, 0);
+  List<ActorId> arrivals(SteppedHost host) {
+    return placements().arrivals(host.actorHost(), null, 0);
   }
 
   /** Asserts that the index, the counters and the arrivals match the placements. */
-  void isConsistent() {
+  void assertConsistent() {
     Consistency.check(cluster.contents(), cluster.keys);
   }
 }

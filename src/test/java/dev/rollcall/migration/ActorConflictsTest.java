@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
-import dev.rollcall.protocol.Footprints;
+import dev.rollcall.protocol.KeyAccessLog;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.RecordingStore;
 import dev.rollcall.protocol.SendHeartbeat;
@@ -23,15 +23,15 @@ import org.junit.jupiter.api.Test;
 /** Checks that actor steps access only the keys they need, and do not conflict with unrelated steps. */
 class ActorConflictsTest {
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n3 = cluster.member("n3");
-  private final Footprints found = new Footprints("actors.txt");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n3 = cluster.member("n3");
+  private final KeyAccessLog found = new KeyAccessLog("actors.txt");
 
-  private <T> T recorded(String step, Host by, ActorHost from, ActorHost to, Function<NodeContext, T> work) {
+  private <T> T recorded(String step, SteppedHost by, ActorHost from, ActorHost to, Function<NodeContext, T> work) {
     RecordingStore recording = new RecordingStore(cluster.cluster.store);
-    T result = work.apply(by.process.through(recording));
-    found.add(step, recording, range -> name(range, by.place(), from, to));
+    T result = work.apply(by.process.contextWith(recording));
+    found.add(step, recording, range -> name(range, by.actorHost(), from, to));
     return result;
   }
 
@@ -48,7 +48,7 @@ class ActorConflictsTest {
         : name.replace("/" + host.node() + "/" + host.incarnation(), "/" + role).replace("/" + host.node(), "/" + role);
   }
 
-  private void activates(Host host) {
+  private void activates(SteppedHost host) {
     recorded("ActivateActor", host, null, null,
         context -> host.triesToActivate(A, context));
     assertThat(host.holds(A)).isTrue();
@@ -57,18 +57,18 @@ class ActorConflictsTest {
   @Test
   void actor_steps_access_exactly_the_keys_in_the_golden_file() throws IOException {
     activates(n2);
-    recorded("HandOverActors", n2, null, n3.place(),
+    recorded("HandOverActors", n2, null, n3.actorHost(),
         context -> new HandOverActors().perform(context, n2.process.state, Map.of(A, n3.id)));
     activates(n3);
     cluster.fails(n3, n2);
-    recorded("a batch is planned", n1, n3.place(), null,
+    recorded("a batch is planned", n1, n3.actorHost(), null,
         context -> Migration.queue(context, 10).read());
-    recorded("MigrateActors", n1, n3.place(), n2.place(),
+    recorded("MigrateActors", n1, n3.actorHost(), n2.actorHost(),
         context -> new MigrateActors().perform(context, n1.process.state, Map.of(A, n2.id)));
-    recorded("a batch is planned", n1, n3.place(), null,
+    recorded("a batch is planned", n1, n3.actorHost(), null,
         context -> Migration.step(Migration.queue(context, 10), n1.process.state));
     recorded("a poll of arrivals", n2, null, null,
-        context -> new Arrivals(context).poll(n2.place().incarnation(), null, 10));
+        context -> new Arrivals(context).poll(n2.actorHost().incarnation(), null, 10));
     activates(n2);
     recorded("ReleaseActor", n2, null, null,
         context -> new ReleaseActor().perform(context, n2.process.state, A, n2.epoch(A)));
@@ -76,13 +76,13 @@ class ActorConflictsTest {
     activates(n2);
     recorded("DeactivateActor", n2, null, null,
         context -> new DeactivateActor().perform(context, n2.process.state, A, n2.epoch(A)));
-    recorded("PlaceActor", n1, null, n2.place(),
+    recorded("PlaceActor", n1, null, n2.actorHost(),
         context -> new PlaceActor().perform(context, n1.process.state, A, n2.id));
     n2.activates(A);
     n2.deactivates(A);
     recorded("ForgetActors", n1, null, null,
         context -> new ForgetActors().perform(context, n1.process.state, List.of(A)));
-    cluster.cluster.passes(Duration.ofHours(1));
+    cluster.cluster.advance(Duration.ofHours(1));
     recorded("a batch to forget is found", n1, null, null,
         context -> new VacantActors(context, new ForgetActors(), damage -> {})
             .forget(n1.process.state, Duration.ZERO));
@@ -90,28 +90,28 @@ class ActorConflictsTest {
         context -> new ActorDirectory(context.store(), context.keys(), Duration.ofSeconds(1)).locate(A));
     assertThat(found.steps()).as("each action on actors must be recorded here")
         .containsAll(ActorActions.STANDARD.all().stream().map(ActorAction::name).toList());
-    found.areThoseOfTheFile();
+    found.assertMatchesGoldenFile();
   }
 
   @Test
   void overlapping_activations_of_different_actors_never_conflict() {
-    List<Host> hosts = List.of(n1, n2, n3);
-    for (Host outer : hosts) {
+    List<SteppedHost> hosts = List.of(n1, n2, n3);
+    for (SteppedHost outer : hosts) {
       outer.during(() -> hosts.forEach(inner -> {
         inner.activates(ActorId.of("inner" + outer.id + inner.id));
         inner.deactivates(ActorId.of("inner" + outer.id + inner.id));
       })).activates(ActorId.of("outer" + outer.id));
     }
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test
   void migration_does_not_conflict_with_activations_of_other_actors() {
     n3.activates(A);
     cluster.fails(n3, n2);
-    n3.comesBack();
+    n3.recoversAndRejoins();
     List<ActorOutcome> outcomes = new ArrayList<>();
-    n2.during(() -> outcomes.add(n1.triesToMigrate(Host.moves(n2, A)))).activates(B);
+    n2.during(() -> outcomes.add(n1.triesToMigrate(SteppedHost.moves(n2, A)))).activates(B);
     assertThat(outcomes).singleElement().isInstanceOf(ActorOutcome.Performed.class);
     n1.during(() -> {
       n2.activates(A);
@@ -122,7 +122,7 @@ class ActorConflictsTest {
       n1.activates(ActorId.of("more"));
       n1.process.does(new SendHeartbeat());
     }).migrates(A, n1);
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test

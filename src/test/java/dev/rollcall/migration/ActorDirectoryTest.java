@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class ActorDirectoryTest {
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
+  private final SteppedHost n1 = cluster.member("n1");
   private final ActorDirectory directory =
       new ActorDirectory(cluster.cluster.store, cluster.keys(), Duration.ofSeconds(1));
 
@@ -18,16 +18,16 @@ class ActorDirectoryTest {
   void lookups_return_the_current_placement_and_load() {
     assertThat(directory.locate(A)).isEmpty();
     n1.activates(A, B);
-    assertThat(directory.locate(A)).contains(new Placement(n1.place(), 1));
-    assertThat(directory.load(n1.place())).isEqualTo(2);
+    assertThat(directory.locate(A)).contains(new Placement(n1.actorHost(), 1));
+    assertThat(directory.load(n1.actorHost())).isEqualTo(2);
     n1.deactivates(A);
     assertThat(directory.locate(A)).isEmpty();
-    assertThat(directory.load(n1.place())).isEqualTo(1);
+    assertThat(directory.load(n1.actorHost())).isEqualTo(1);
   }
 
   @Test
   void lookups_do_not_conflict_with_activations() {
     n1.during(() -> directory.locate(A)).activates(A);
-    n1.during(() -> directory.load(n1.place())).activates(B);
+    n1.during(() -> directory.load(n1.actorHost())).activates(B);
   }
 }

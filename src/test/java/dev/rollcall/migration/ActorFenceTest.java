@@ -20,12 +20,12 @@ class ActorFenceTest {
   private static final Bytes ACCOUNT = Bytes.utf8("account");
 
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n3 = cluster.member("n3");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n3 = cluster.member("n3");
 
-  private ActorFence fence(Host host) {
-    return new ActorFence(cluster.keys(), A, host.place(), host.epoch(A));
+  private ActorFence fence(SteppedHost host) {
+    return new ActorFence(cluster.keys(), A, host.actorHost(), host.epoch(A));
   }
 
   private CommitOutcome writes(ActorFence by, Runnable betweenCheckAndCommit) {
@@ -95,13 +95,13 @@ class ActorFenceTest {
     try (Transaction transaction = recording.begin()) {
       fence(n1).check(transaction);
     }
-    assertThat(recording.readsInConflict).containsExactly(KeyRange.single(cluster.keys().actors().placement(A)));
-    assertThat(recording.readsWithout).isEmpty();
+    assertThat(recording.conflictingReads).containsExactly(KeyRange.single(cluster.keys().actors().placement(A)));
+    assertThat(recording.snapshotReads).isEmpty();
   }
 
   @Test
   void a_stale_election_fence_reports_the_current_leader() {
-    ActorFence former = new ActorFence(cluster.keys().elections(), A, n1.place(), 1);
+    ActorFence former = new ActorFence(cluster.keys().elections(), A, n1.actorHost(), 1);
     assertThatThrownBy(() -> writes(former, () -> {}))
         .hasMessage("n1 (incarnation 2) led the election a in term 1, which has ended: no member leads");
     new ActivateActor().perform(n2.process.context.forElections(), n2.process.state, A);

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 /** A host learns of actors that were moved to it. */
 class ArrivalsTest {
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n3 = cluster.member("n3");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n3 = cluster.member("n3");
   private final Arrivals arrivals = new Arrivals(n2.process.context);
 
   @BeforeEach
@@ -35,7 +35,7 @@ class ArrivalsTest {
     Arrivals.Seen before = poll(null, 10);
     assertThat(before.actors()).isEmpty();
     assertThat(before.mayBeMore()).isNotDone();
-    n1.triesToMigrate(Host.moves(n2, A, B));
+    n1.triesToMigrate(SteppedHost.moves(n2, A, B));
     assertThat(before.mayBeMore()).isCompleted();
     assertThat(poll(null, 10).actors()).containsExactly(A, B);
     n2.activates(A);
@@ -48,7 +48,7 @@ class ArrivalsTest {
 
   @Test
   void arrivals_are_read_in_batches() {
-    n1.triesToMigrate(Host.moves(n2, A, B, C));
+    n1.triesToMigrate(SteppedHost.moves(n2, A, B, C));
     assertThat(poll(null, 2).actors()).containsExactly(A, B);
     assertThat(poll(B, 2).actors()).containsExactly(C);
     assertThatThrownBy(() -> poll(null, 0)).isInstanceOf(IllegalArgumentException.class);
@@ -69,7 +69,7 @@ class ArrivalsTest {
     Arrivals.Seen second = poll(null, 10);
     assertThat(first.mayBeMore()).isCompleted();
     assertThat(second.mayBeMore()).isNotDone();
-    n2.meeting(Fault.UNAVAILABLE);
+    n2.withFault(Fault.UNAVAILABLE);
     assertThatThrownBy(() -> poll(null, 10)).isInstanceOf(StoreUnavailableException.class);
     assertThat(second.mayBeMore()).isCompleted();
     arrivals.close();

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class DeactivateActorTest {
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n3 = cluster.member("n3");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n3 = cluster.member("n3");
 
   @BeforeEach
   void activateOnN3() {
@@ -25,7 +25,7 @@ class DeactivateActorTest {
 
   @AfterEach
   void assertStoreIsConsistent() {
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test
@@ -51,7 +51,7 @@ class DeactivateActorTest {
 
   @Test
   void retrying_a_committed_deactivation_succeeds_after_the_node_starts_leaving() {
-    n3.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
+    n3.withFault(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
     n3.leaves();
     n3.deactivates(A);
   }
@@ -78,7 +78,7 @@ class DeactivateActorTest {
     cluster.fails(n3, n2);
     n1.migrates(A, n2);
     n3.mayNotDeactivate(A, Refusal.NOT_IN_THIS_STATE);
-    Host late = new Host(cluster, cluster.cluster.process("n3"));
+    SteppedHost late = new SteppedHost(cluster, cluster.cluster.process("n3"));
     late.mayNotDeactivate(A, Refusal.FENCED);
   }
 
@@ -89,13 +89,13 @@ class DeactivateActorTest {
       n1.migrates(A, n2);
     });
     assertThat(n3.triesToDeactivate(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
-    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n2.place())));
+    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n2.actorHost())));
   }
 
   @Test
   void retrying_a_committed_deactivation_succeeds_without_changes() {
     MemorySnapshot before = cluster.contents();
-    assertThat(n3.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A))
+    assertThat(n3.withFault(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A))
         .isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     MemorySnapshot after = cluster.contents();
     assertThat(after).isNotEqualTo(before);
@@ -105,7 +105,7 @@ class DeactivateActorTest {
 
   @Test
   void retrying_an_uncommitted_deactivation_clears_the_host() {
-    n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToDeactivate(A);
+    n3.withFault(Fault.UNKNOWN_NOT_COMMITTED).triesToDeactivate(A);
     assertThat(n3.holds(A)).isTrue();
     n3.deactivates(A);
     assertThat(cluster.placement(A).isVacant()).isTrue();
@@ -113,17 +113,17 @@ class DeactivateActorTest {
 
   @Test
   void an_actor_can_be_reactivated_after_a_deactivation_with_an_unknown_outcome() {
-    n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToDeactivate(A);
+    n3.withFault(Fault.UNKNOWN_NOT_COMMITTED).triesToDeactivate(A);
     n3.activates(A);
     assertThat(n3.epoch(A)).isEqualTo(1);
-    n3.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
+    n3.withFault(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
     n3.activates(A);
     assertThat(n3.epoch(A)).isEqualTo(2);
   }
 
   @Test
   void a_retried_deactivation_does_not_affect_the_new_host() {
-    n3.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
+    n3.withFault(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
     n1.activates(A);
     n3.mayNotDeactivate(A, Refusal.NOT_PLACED_HERE);
     assertThat(n1.holds(A)).isTrue();
@@ -131,16 +131,16 @@ class DeactivateActorTest {
 
   @Test
   void a_retried_deactivation_is_refused_after_the_node_is_marked_as_failed() {
-    n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToDeactivate(A);
+    n3.withFault(Fault.UNKNOWN_NOT_COMMITTED).triesToDeactivate(A);
     cluster.fails(n3, n2);
     n3.mayNotDeactivate(A, Refusal.NOT_IN_THIS_STATE);
   }
 
   @Test
   void a_refused_deactivation_keeps_the_placement() {
-    n3.meeting(Fault.CONFLICT).mayNotDeactivate(A, Refusal.CONFLICT);
+    n3.withFault(Fault.CONFLICT).mayNotDeactivate(A, Refusal.CONFLICT);
     for (int call = 0; call < 5; call++) {
-      n3.meeting(Fault.unavailableAt(call)).mayNotDeactivate(A, Refusal.STORE_UNAVAILABLE);
+      n3.withFault(Fault.unavailableAt(call)).mayNotDeactivate(A, Refusal.STORE_UNAVAILABLE);
     }
     assertThat(n3.holds(A)).isTrue();
   }

@@ -18,15 +18,15 @@ import org.junit.jupiter.api.Test;
 
 class ForgetActorsTest {
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
 
   @AfterEach
   void assertStoreIsConsistent() {
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
-  private void runsAndStops(Host host, ActorId actor, int times) {
+  private void runsAndStops(SteppedHost host, ActorId actor, int times) {
     for (int i = 0; i < times; i++) {
       host.activates(actor);
       host.deactivates(actor);
@@ -72,13 +72,13 @@ class ForgetActorsTest {
     assertThat(n1.during(() -> n2.activates(A)).triesToForget(A)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
     assertThat(n2.holds(A)).isTrue();
     n2.deactivates(A);
-    n2.during(() -> n1.forgets(A)).losesActivating(A);
+    n2.during(() -> n1.forgets(A)).activationConflicts(A);
   }
 
   @Test
   void forgetting_an_actor_is_idempotent() {
     runsAndStops(n1, A, 1);
-    assertThat(n1.meeting(Fault.UNKNOWN_COMMITTED).triesToForget(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
+    assertThat(n1.withFault(Fault.UNKNOWN_COMMITTED).triesToForget(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     n1.forgets(A);
     n1.forgets(C);
   }
@@ -86,7 +86,7 @@ class ForgetActorsTest {
   @Test
   void a_retried_deactivation_succeeds_after_the_placement_was_deleted() {
     n1.activates(A);
-    n1.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
+    n1.withFault(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
     n2.forgets(A);
     n1.deactivates(A);
     n2.mayNotDeactivate(A, Refusal.NOT_PLACED_HERE);
@@ -111,7 +111,7 @@ class ForgetActorsTest {
   @Test
   void forgetting_an_actor_without_a_placement_writes_nothing() {
     RecordingStore recording = new RecordingStore(cluster.cluster.store);
-    assertThat(new ForgetActors().perform(n1.process.through(recording), n1.process.state, List.of(A)))
+    assertThat(new ForgetActors().perform(n1.process.contextWith(recording), n1.process.state, List.of(A)))
         .isInstanceOf(ActorOutcome.Performed.class);
     assertThat(recording.writes).isEmpty();
   }

@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 
 class HandOverActorsTest {
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n3 = cluster.member("n3");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n3 = cluster.member("n3");
 
   @BeforeEach
   void activateOnN3() {
@@ -26,10 +26,10 @@ class HandOverActorsTest {
   @Test
   void a_handover_places_each_actor_on_its_target() {
     assertThat(n3.triesToHandOver(Map.of(A, n1.id, B, n2.id))).isInstanceOf(ActorOutcome.Performed.class);
-    assertThat(cluster.placement(A).isAt(n1.place())).isTrue();
+    assertThat(cluster.placement(A).isAt(n1.actorHost())).isTrue();
     assertThat(cluster.placement(A).epoch()).isEqualTo(2);
     assertThat(cluster.arrivals(n2)).containsExactly(B);
-    cluster.isConsistent();
+    cluster.assertConsistent();
     n1.activates(A);
     n2.activates(B);
     n3.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
@@ -47,7 +47,7 @@ class HandOverActorsTest {
   void a_failed_node_cannot_hand_over_its_actors() {
     cluster.fails(n3, n2);
     n3.mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
-    new Host(cluster, cluster.cluster.process("n3")).mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
+    new SteppedHost(cluster, cluster.cluster.process("n3")).mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
   }
 
   @Test
@@ -67,11 +67,11 @@ class HandOverActorsTest {
 
   @Test
   void a_retry_resolves_a_handover_with_an_unknown_outcome() {
-    assertThat(n3.meeting(Fault.UNKNOWN_COMMITTED).triesToHandOver(Map.of(A, n1.id)))
+    assertThat(n3.withFault(Fault.UNKNOWN_COMMITTED).triesToHandOver(Map.of(A, n1.id)))
         .isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     assertThat(n3.holds(A)).isFalse();
     n3.mayNotHandOver(Map.of(A, n1.id), Refusal.NOT_PLACED_HERE);
-    assertThat(n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToHandOver(Map.of(B, n2.id)))
+    assertThat(n3.withFault(Fault.UNKNOWN_NOT_COMMITTED).triesToHandOver(Map.of(B, n2.id)))
         .isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     n2.process.does(new NodeLeave());
     assertThat(n3.triesToHandOver(Map.of(B, n2.id))).isEqualTo(new ActorOutcome.Refused(Refusal.TARGET_NOT_ACTIVE));
@@ -81,8 +81,8 @@ class HandOverActorsTest {
 
   @Test
   void a_conflict_or_outage_during_a_handover_keeps_the_placements() {
-    n3.meeting(Fault.CONFLICT).mayNotHandOver(Map.of(A, n1.id), Refusal.CONFLICT);
-    n3.meeting(Fault.UNAVAILABLE).mayNotHandOver(Map.of(A, n1.id), Refusal.STORE_UNAVAILABLE);
+    n3.withFault(Fault.CONFLICT).mayNotHandOver(Map.of(A, n1.id), Refusal.CONFLICT);
+    n3.withFault(Fault.UNAVAILABLE).mayNotHandOver(Map.of(A, n1.id), Refusal.STORE_UNAVAILABLE);
     assertThat(n3.holds(A)).isTrue();
   }
 }

@@ -19,12 +19,12 @@ class LargeMigrationTest {
   private static final int ACTORS = 100_000;
 
   /** FoundationDB's transaction size limit. */
-  private static final long MOST_BYTES = 10_000_000;
+  private static final long MAX_BYTES = 10_000_000;
 
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n4 = cluster.member("n4");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n4 = cluster.member("n4");
 
   LargeMigrationTest() {
     cluster.member("n3");
@@ -40,7 +40,7 @@ class LargeMigrationTest {
       StoreFixture.commit(cluster.cluster.store, transaction -> {
         WritablePlacements placements = Placements.writable(transaction, cluster.keys());
         for (int i = first; i < Math.min(first + 1_000, actors); i++) {
-          placements.place(actor(i), n4.place());
+          placements.place(actor(i), n4.actorHost());
         }
         placements.count();
       });
@@ -56,7 +56,7 @@ class LargeMigrationTest {
     MigrationProgress progress;
     do {
       RecordingStore recording = new RecordingStore(cluster.cluster.store);
-      progress = Migration.step(Migration.queue(n1.process.through(recording), batch), n1.process.state);
+      progress = Migration.step(Migration.queue(n1.process.contextWith(recording), batch), n1.process.state);
       assertThat(progress.refusal()).isEmpty();
       assertThat(progress.moved()).isPositive();
       cost.committed().accept(recording.bytesCommitted);
@@ -69,7 +69,7 @@ class LargeMigrationTest {
     n4Hosts(actors);
     cluster.fails(n4, n2);
     Cost cost = migrates(10, MigrationQueue.BATCH);
-    cluster.isConsistent();
+    cluster.assertConsistent();
     return cost;
   }
 
@@ -78,17 +78,17 @@ class LargeMigrationTest {
     Cost few = new LargeMigrationTest().costWith(MigrationQueue.BATCH);
     Cost many = costWith(ACTORS);
     assertThat(few.committed().getCount()).isEqualTo(1);
-    assertThat(many.committed().getMax()).isLessThan(MOST_BYTES / 50)
+    assertThat(many.committed().getMax()).isLessThan(MAX_BYTES / 50)
         .isLessThan(few.committed().getMin() * 11 / 10);
     assertThat(many.read().getMax()).isLessThan(50_000).isLessThan(few.read().getMin() * 11 / 10);
     n2.activates(cluster.arrivals(n2).get(0));
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test
   void the_largest_batch_with_the_longest_names_is_far_below_the_transaction_size_limit() {
     String longest = "x".repeat(120);
-    Host host = cluster.member("h" + longest);
+    SteppedHost host = cluster.member("h" + longest);
     cluster.member("t" + longest);
     for (int i = 0; i < MigrateActors.MOST; i++) {
       host.activates(ActorId.of(longest + String.format("%08d", i)));
@@ -96,7 +96,7 @@ class LargeMigrationTest {
     cluster.fails(host, n2);
     Cost cost = migrates(2, MigrateActors.MOST);
     assertThat(cost.committed().getCount()).isEqualTo(1);
-    assertThat(cost.committed().getMax()).isLessThan(MOST_BYTES / 4);
+    assertThat(cost.committed().getMax()).isLessThan(MAX_BYTES / 4);
   }
 
   @Test
@@ -110,7 +110,7 @@ class LargeMigrationTest {
     cluster.cluster.fallsSilent(n4.process);
     n2.process.does(new DetectFailure(), n4.process);
     RecordingStore recording = new RecordingStore(cluster.cluster.store);
-    assertThat(new MarkNodeFailed().perform(n2.process.through(recording), n2.process.state, n4.id))
+    assertThat(new MarkNodeFailed().perform(n2.process.contextWith(recording), n2.process.state, n4.id))
         .isInstanceOf(StepOutcome.Performed.class);
     return List.of(recording.bytesRead, recording.bytesCommitted);
   }

@@ -36,26 +36,26 @@ class LimitsTest {
   private static final ActorOutcome FULL = new ActorOutcome.Refused(Refusal.TARGET_NOT_ACTIVE);
 
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host target = cluster.member("target");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost target = cluster.member("target");
 
   @AfterEach
   void assertStoreIsConsistent() {
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
-  private Limits limit(long most) {
-    return new Limits(Map.of(target.id, most));
+  private Limits limit(long max) {
+    return new Limits(Map.of(target.id, max));
   }
 
-  private ActorOutcome place(Host by, ActorId actor, long most) {
-    return limit(most).on(new PlaceActor()).perform(by.process.context, by.process.state, actor, target.id);
+  private ActorOutcome place(SteppedHost by, ActorId actor, long max) {
+    return limit(max).on(new PlaceActor()).perform(by.process.context, by.process.state, actor, target.id);
   }
 
-  private ActorOutcome handOver(Host by, long most, ActorId... actors) {
-    return limit(most).on(new HandOverActors()).perform(by.process.context, by.process.state,
-        Host.moves(target, actors));
+  private ActorOutcome handOver(SteppedHost by, long max, ActorId... actors) {
+    return limit(max).on(new HandOverActors()).perform(by.process.context, by.process.state,
+        SteppedHost.moves(target, actors));
   }
 
   @Test
@@ -66,7 +66,7 @@ class LimitsTest {
     assertThat(handOver(n1, 2, A, B)).isEqualTo(FULL);
     assertThat(handOver(n1, 2, A)).isInstanceOf(ActorOutcome.Performed.class);
     assertThat(place(n2, ActorId.of("d"), 2)).isEqualTo(FULL);
-    assertThat(cluster.placements().load(target.place())).isEqualTo(2);
+    assertThat(cluster.placements().load(target.actorHost())).isEqualTo(2);
   }
 
   @Test
@@ -76,7 +76,7 @@ class LimitsTest {
     n1.activates(A, C);
     assertThat(handOver(n1.during(() -> place(n2, ActorId.of("d"), 3)), 3, A, C)).isEqualTo(CONFLICT);
     assertThat(place(n2.during(() -> handOver(n1, 4, A, C)), ActorId.of("e"), 4)).isEqualTo(CONFLICT);
-    assertThat(cluster.placements().load(target.place())).isEqualTo(4);
+    assertThat(cluster.placements().load(target.actorHost())).isEqualTo(4);
   }
 
   @Test
@@ -101,13 +101,13 @@ class LimitsTest {
     n1.during(() -> action.perform(n2.process.context, n2.process.state, B, target.id));
     assertThat(action.perform(n1.process.context, n1.process.state, A, target.id))
         .isInstanceOf(ActorOutcome.Performed.class);
-    assertThat(cluster.placements().load(target.place())).isEqualTo(2);
+    assertThat(cluster.placements().load(target.actorHost())).isEqualTo(2);
   }
 
   @Test
   void strategy_choices_beyond_the_limit_are_dropped() {
     List<MigrationCandidate> candidates =
-        Stream.of(A, B, C).map(actor -> new MigrationCandidate(actor, n1.place())).toList();
+        Stream.of(A, B, C).map(actor -> new MigrationCandidate(actor, n1.actorHost())).toList();
     List<NodeLoad> nodes = List.of(new NodeLoad(target.id, 4, Tags.NONE), new NodeLoad(n2.id, 9, Tags.NONE));
 
     assertThat(limit(5).fit(candidates, nodes, Map.of(A, target.id, B, target.id, C, n2.id)))
@@ -120,10 +120,10 @@ class LimitsTest {
     Random random = new Random(seed);
     Store store = new MemoryStore();
     Keys keys = cluster.keys();
-    ActorHost host = target.place();
+    ActorHost host = target.actorHost();
     Bytes counter = keys.actors().host(host);
     List<Transaction> open = new ArrayList<>();
-    long most = 0;
+    long max = 0;
     for (int step = 0; step < 5_000; step++) {
       if (open.size() > random.nextInt(6)) {
         try (Transaction transaction = open.remove(random.nextInt(open.size()))) {
@@ -144,12 +144,12 @@ class LimitsTest {
       }
       try (Transaction transaction = store.begin()) {
         long load = new Placements(transaction.snapshot(), keys).load(host);
-        most = Math.max(most, load);
+        max = Math.max(max, load);
         transaction.add(counter, random.nextInt(10) == 0 ? -random.nextLong(load + 1) : 0);
         assertThat(transaction.tryCommit()).isInstanceOf(CommitOutcome.Committed.class);
       }
     }
     open.forEach(Transaction::close);
-    assertThat(most).isEqualTo(8);
+    assertThat(max).isEqualTo(8);
   }
 }

@@ -24,10 +24,10 @@ import org.junit.jupiter.api.Test;
 
 class MigrateActorsTest {
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n3 = cluster.member("n3");
-  private final Host n4 = cluster.member("n4");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n3 = cluster.member("n3");
+  private final SteppedHost n4 = cluster.member("n4");
 
   @BeforeEach
   void n4HostsThree() {
@@ -36,7 +36,7 @@ class MigrateActorsTest {
 
   @AfterEach
   void assertStoreIsConsistent() {
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test
@@ -44,11 +44,11 @@ class MigrateActorsTest {
     cluster.fails(n4, n2);
     Map<ActorId, NodeId> moves = Map.of(A, n1.id, B, n2.id, C, n2.id);
     assertThat(n1.triesToMigrate(moves)).isEqualTo(new ActorOutcome.Performed(new TreeMap<>(Map.of(
-        A, new PlacementRecord(2, Optional.of(n1.place())), B, new PlacementRecord(2, Optional.of(n2.place())),
-        C, new PlacementRecord(2, Optional.of(n2.place()))))));
+        A, new PlacementRecord(2, Optional.of(n1.actorHost())), B, new PlacementRecord(2, Optional.of(n2.actorHost())),
+        C, new PlacementRecord(2, Optional.of(n2.actorHost()))))));
     assertThat(cluster.arrivals(n1)).containsExactly(A);
     assertThat(cluster.arrivals(n2)).containsExactly(B, C);
-    assertThat(cluster.placements().loads()).containsEntry(n4.place(), 0L).containsEntry(n2.place(), 2L);
+    assertThat(cluster.placements().loads()).containsEntry(n4.actorHost(), 0L).containsEntry(n2.actorHost(), 2L);
   }
 
   @Test
@@ -62,17 +62,17 @@ class MigrateActorsTest {
   @Test
   void actors_can_be_migrated_to_a_new_incarnation_of_the_same_node() {
     cluster.fails(n4, n2);
-    n4.comesBack();
+    n4.recoversAndRejoins();
     n1.migrates(A, n4);
     n4.activates(A);
-    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n4.place())));
+    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n4.actorHost())));
   }
 
   @Test
   void an_actor_is_migrated_again_if_its_new_host_fails_before_activating_it() {
     cluster.fails(n4, n2);
     n1.migrates(A, n3);
-    n4.comesBack();
+    n4.recoversAndRejoins();
     cluster.fails(n3, n2);
     n1.migrates(A, n2);
     assertThat(cluster.arrivals(n3)).isEmpty();
@@ -87,7 +87,7 @@ class MigrateActorsTest {
     n2.activates(ActorId.of("live"));
     cluster.fails(n4, n2);
     MemorySnapshot before = cluster.contents();
-    assertThat(n1.triesToMigrate(Host.moves(n3, A, B, ActorId.of("live"))))
+    assertThat(n1.triesToMigrate(SteppedHost.moves(n3, A, B, ActorId.of("live"))))
         .isEqualTo(new ActorOutcome.Refused(Refusal.NOT_DUE));
     assertThat(cluster.contents()).isEqualTo(before);
   }
@@ -119,19 +119,19 @@ class MigrateActorsTest {
     cluster.fails(n4, n2);
     cluster.cluster.isolates(n1.process);
     n1.mayNotMigrate(A, n2.id, Refusal.NO_QUORUM);
-    cluster.cluster.passes(cluster.cluster.config.leaseDuration());
+    cluster.cluster.advance(cluster.cluster.config.leaseDuration());
     n1.mayNotMigrate(A, n2.id, Refusal.NO_LIVE_LEASE);
   }
 
   @Test
   void a_former_primary_cannot_migrate_actors() {
     cluster.fails(n4, n2);
-    n4.comesBack();
+    n4.recoversAndRejoins();
     cluster.fails(n1, n2);
     n3.process.does(new ElectPrimary());
     n1.mayNotMigrate(A, n2.id, Refusal.NOT_PRIMARY);
     n3.migrates(A, n2);
-    new Host(cluster, cluster.cluster.process("n1")).mayNotMigrate(B, n2.id, Refusal.NOT_PRIMARY);
+    new SteppedHost(cluster, cluster.cluster.process("n1")).mayNotMigrate(B, n2.id, Refusal.NOT_PRIMARY);
   }
 
   @Test
@@ -142,8 +142,8 @@ class MigrateActorsTest {
       n2.process.does(new ElectPrimary());
       n2.migrates(A, n2);
     });
-    assertThat(n1.triesToMigrate(Host.moves(n3, A, B))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
-    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n2.place())));
+    assertThat(n1.triesToMigrate(SteppedHost.moves(n3, A, B))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
+    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(2, Optional.of(n2.actorHost())));
     assertThat(cluster.placement(B).epoch()).isEqualTo(1);
   }
 
@@ -151,7 +151,7 @@ class MigrateActorsTest {
   void migration_conflicts_if_the_target_leaves_concurrently() {
     cluster.fails(n4, n2);
     n1.during(() -> n3.process.does(new NodeLeave()));
-    assertThat(n1.triesToMigrate(Host.moves(n3, A))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
+    assertThat(n1.triesToMigrate(SteppedHost.moves(n3, A))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
   }
 
   /** A member of an earlier release may deactivate an actor after its NodeLeave. */
@@ -160,7 +160,7 @@ class MigrateActorsTest {
     DeactivateActor earlier = GuardedAction.without(new DeactivateActor(), "placed");
     n4.process.does(new NodeLeave());
     n1.during(() -> earlier.perform(n4.process.context, n4.process.state, A, n4.epoch(A)));
-    assertThat(n1.triesToMigrate(Host.moves(n3, A, B))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
+    assertThat(n1.triesToMigrate(SteppedHost.moves(n3, A, B))).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
     n1.mayNotMigrate(A, n3.id, Refusal.NOT_DUE);
     n1.migrates(B, n3);
   }
@@ -168,11 +168,11 @@ class MigrateActorsTest {
   @Test
   void the_placements_show_whether_a_migration_with_an_unknown_outcome_committed() {
     cluster.fails(n4, n2);
-    ActorOutcome lost = n1.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToMigrate(Host.moves(n3, A));
-    PlacementRecord expected = new PlacementRecord(2, Optional.of(n3.place()));
+    ActorOutcome lost = n1.withFault(Fault.UNKNOWN_NOT_COMMITTED).triesToMigrate(SteppedHost.moves(n3, A));
+    PlacementRecord expected = new PlacementRecord(2, Optional.of(n3.actorHost()));
     assertThat(lost).isEqualTo(new ActorOutcome.OutcomeUnknown(new TreeMap<>(Map.of(A, expected))));
     assertThat(cluster.placement(A).epoch()).isEqualTo(1);
-    ActorOutcome applied = n1.meeting(Fault.UNKNOWN_COMMITTED).triesToMigrate(Host.moves(n3, A));
+    ActorOutcome applied = n1.withFault(Fault.UNKNOWN_COMMITTED).triesToMigrate(SteppedHost.moves(n3, A));
     assertThat(applied).isEqualTo(lost);
     assertThat(cluster.placement(A)).isEqualTo(expected);
   }
@@ -181,8 +181,8 @@ class MigrateActorsTest {
   void a_store_outage_at_any_call_changes_nothing() {
     cluster.fails(n4, n2);
     MemorySnapshot before = cluster.contents();
-    for (int call = 0; n1.meeting(Fault.unavailableAt(call))
-        .triesToMigrate(Host.moves(n3, A, B)) instanceof ActorOutcome.Refused refused; call++) {
+    for (int call = 0; n1.withFault(Fault.unavailableAt(call))
+        .triesToMigrate(SteppedHost.moves(n3, A, B)) instanceof ActorOutcome.Refused refused; call++) {
       assertThat(refused.reason()).isEqualTo(Refusal.STORE_UNAVAILABLE);
       assertThat(cluster.contents()).isEqualTo(before);
     }

@@ -37,21 +37,21 @@ class MigrationQueueTest {
   private static final ActorId E = ActorId.of("e");
 
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n3 = cluster.member("n3");
-  private final Host n4 = cluster.member("n4");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n3 = cluster.member("n3");
+  private final SteppedHost n4 = cluster.member("n4");
 
   @AfterEach
   void assertStoreIsConsistent() {
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
-  private static Queue queue(Host primary, int batch) {
+  private static Queue queue(SteppedHost primary, int batch) {
     return queue(primary, new LeastLoaded(), batch);
   }
 
-  private static Queue queue(Host primary, PlacementStrategy strategy, int batch) {
+  private static Queue queue(SteppedHost primary, PlacementStrategy strategy, int batch) {
     return new Queue(Migration.queue(primary.process.context, batch), strategy);
   }
 
@@ -66,8 +66,8 @@ class MigrationQueueTest {
     cluster.fails(n4, n2);
   }
 
-  private Set<ActorId> at(Host host) {
-    return Set.copyOf(cluster.placements().placedAt(host.place(), null, 0));
+  private Set<ActorId> at(SteppedHost host) {
+    return Set.copyOf(cluster.placements().placedAt(host.actorHost(), null, 0));
   }
 
   private static Map<ActorId, Class<?>> kinds(MigrationProgress progress) {
@@ -91,10 +91,10 @@ class MigrationQueueTest {
     n4FailsWith(A, B, C, D, E);
     Queue queue = queue(n1, 2);
     MigrationProgress first = queue.step(n1.process.state);
-    MigrationCandidate a = new MigrationCandidate(A, n4.place());
-    MigrationCandidate b = new MigrationCandidate(B, n4.place());
-    assertThat(first.results()).containsExactly(new MigrationResult.Moved(a, new Placement(n2.place(), 2)),
-        new MigrationResult.Moved(b, new Placement(n3.place(), 2)));
+    MigrationCandidate a = new MigrationCandidate(A, n4.actorHost());
+    MigrationCandidate b = new MigrationCandidate(B, n4.actorHost());
+    assertThat(first.results()).containsExactly(new MigrationResult.Moved(a, new Placement(n2.actorHost(), 2)),
+        new MigrationResult.Moved(b, new Placement(n3.actorHost(), 2)));
     assertThat(first.left()).hasValue(3);
     assertThat(queue.step(n1.process.state).left()).hasValue(1);
     MigrationProgress last = queue.step(n1.process.state);
@@ -111,8 +111,8 @@ class MigrationQueueTest {
     n4FailsWith(C, D);
     cluster.fails(n3, n2);
     assertThat(queue(n1, 3).step(n1.process.state).results()).extracting(MigrationResult::candidate)
-        .containsExactly(new MigrationCandidate(A, n3.place()), new MigrationCandidate(B, n3.place()),
-            new MigrationCandidate(C, n4.place()));
+        .containsExactly(new MigrationCandidate(A, n3.actorHost()), new MigrationCandidate(B, n3.actorHost()),
+            new MigrationCandidate(C, n4.actorHost()));
   }
 
   @Test
@@ -120,7 +120,7 @@ class MigrationQueueTest {
     n4FailsWith(A, B, C);
     Queue interrupted = queue(n1, (candidates, loads) -> Map.of(candidates.get(0).actor(), n2.id), 1);
     interrupted.step(n1.process.state);
-    n4.comesBack();
+    n4.recoversAndRejoins();
     cluster.fails(n1, n2);
     n3.process.does(new ElectPrimary());
     Queue successor = queue(n3, 10);
@@ -187,9 +187,9 @@ class MigrationQueueTest {
     PlacementStrategy wrong = (candidates, loads) -> Map.of(A, NodeId.of("n9"), B, n3.id);
     MigrationProgress progress = queue(n1, wrong, 10).step(n1.process.state);
     assertThat(progress.results()).containsExactly(
-        new MigrationResult.Failed(new MigrationCandidate(A, n4.place()),
+        new MigrationResult.Failed(new MigrationCandidate(A, n4.actorHost()),
             "the strategy chose n9, which accepts no actors"),
-        new MigrationResult.Moved(new MigrationCandidate(B, n4.place()), new Placement(n3.place(), 2)));
+        new MigrationResult.Moved(new MigrationCandidate(B, n4.actorHost()), new Placement(n3.actorHost(), 2)));
     assertThat(progress.left()).hasValue(1);
   }
 
@@ -197,7 +197,7 @@ class MigrationQueueTest {
   void a_conflicting_batch_moves_nothing_and_succeeds_on_retry() {
     n4FailsWith(A, B);
     PlacementStrategy conflicting = (candidates, loads) -> {
-      n1.meeting(Fault.CONFLICT);
+      n1.withFault(Fault.CONFLICT);
       return new LeastLoaded().choose(candidates, loads);
     };
     MigrationProgress progress = queue(n1, conflicting, 10).step(n1.process.state);
@@ -225,7 +225,7 @@ class MigrationQueueTest {
     assertThat(queue.step(n1.process.state).refusal()).contains(Refusal.TARGET_NOT_ACTIVE);
     MigrationProgress progress = queue.step(n1.process.state);
     assertThat(progress.results()).containsExactly(
-        new MigrationResult.Moved(new MigrationCandidate(B, n4.place()), new Placement(n2.place(), 2)));
+        new MigrationResult.Moved(new MigrationCandidate(B, n4.actorHost()), new Placement(n2.actorHost(), 2)));
     assertThat(progress.isDone()).isTrue();
   }
 
@@ -233,12 +233,12 @@ class MigrationQueueTest {
   void an_unknown_migration_outcome_is_resolved_by_reading_the_placements() {
     n4FailsWith(A, B);
     PlacementStrategy cutOff = (candidates, loads) -> {
-      n1.meeting(candidates.size() == 2 ? Fault.UNKNOWN_NOT_COMMITTED : Fault.NONE);
+      n1.withFault(candidates.size() == 2 ? Fault.UNKNOWN_NOT_COMMITTED : Fault.NONE);
       return Map.of(candidates.get(0).actor(), n3.id);
     };
     assertThat(queue(n1, cutOff, 10).step(n1.process.state).refusal()).contains(Refusal.CONFLICT);
     PlacementStrategy applied = (candidates, loads) -> {
-      n1.meeting(Fault.UNKNOWN_COMMITTED);
+      n1.withFault(Fault.UNKNOWN_COMMITTED);
       return new LeastLoaded().choose(candidates, loads);
     };
     MigrationProgress progress = queue(n1, applied, 10).step(n1.process.state);
@@ -250,7 +250,7 @@ class MigrationQueueTest {
   void migration_resumes_after_an_outage_at_any_store_call() {
     n4FailsWith(A, B);
     for (int call = 0; call < 4; call++) {
-      Queue queue = queue(n1.meeting(Fault.unavailableAt(call)), 10);
+      Queue queue = queue(n1.withFault(Fault.unavailableAt(call)), 10);
       assertThatThrownBy(() -> queue.step(n1.process.state)).as("call %s", call)
           .isInstanceOf(StoreUnavailableException.class);
     }
@@ -261,13 +261,13 @@ class MigrationQueueTest {
   void an_outcome_that_cannot_be_resolved_during_an_outage_is_reported_as_unknown() {
     n4FailsWith(A);
     PlacementStrategy lost = (candidates, loads) -> {
-      n1.meeting(Fault.UNKNOWN_COMMITTED).during(() -> n1.meeting(Fault.UNAVAILABLE));
+      n1.withFault(Fault.UNKNOWN_COMMITTED).during(() -> n1.withFault(Fault.UNAVAILABLE));
       return new LeastLoaded().choose(candidates, loads);
     };
     MigrationProgress progress = queue(n1, lost, 10).step(n1.process.state);
     assertThat(progress.refusal()).contains(Refusal.STORE_UNAVAILABLE);
     assertThat(progress.results()).containsExactly(new MigrationResult.Failed(
-        new MigrationCandidate(A, n4.place()), "it is not known whether it was moved"));
+        new MigrationCandidate(A, n4.actorHost()), "it is not known whether it was moved"));
     assertThat(queue(n1, 10).step(n1.process.state).isDone()).isTrue();
   }
 
@@ -276,9 +276,9 @@ class MigrationQueueTest {
     n4FailsWith(A);
     Queue queue = queue(n1, 10);
     queue.step(n1.process.state);
-    assertThat(cluster.placements().loads()).containsEntry(n4.place(), 0L);
+    assertThat(cluster.placements().loads()).containsEntry(n4.actorHost(), 0L);
     queue.step(n1.process.state);
-    assertThat(cluster.placements().loads()).containsOnlyKeys(n1.place());
+    assertThat(cluster.placements().loads()).containsOnlyKeys(n1.actorHost());
   }
 
   @Test
@@ -286,7 +286,7 @@ class MigrationQueueTest {
     n2.activates(A);
     n2.deactivates(A);
     queue(n1, 10).step(n1.process.state);
-    assertThat(cluster.placements().loads()).isEqualTo(Map.of(n2.place(), 0L));
+    assertThat(cluster.placements().loads()).isEqualTo(Map.of(n2.actorHost(), 0L));
   }
 
   @Test

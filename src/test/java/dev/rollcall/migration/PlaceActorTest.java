@@ -14,20 +14,20 @@ import org.junit.jupiter.api.Test;
 
 class PlaceActorTest {
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
 
   @Test
   void only_the_target_can_activate_a_placed_actor() {
     n1.places(A, n2);
-    assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE.placedAt(n2.place()));
+    assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE.placedAt(n2.actorHost()));
     assertThat(cluster.arrivals(n2)).containsExactly(A);
-    cluster.isConsistent();
+    cluster.assertConsistent();
     n1.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
     n2.activates(A);
     assertThat(n2.epoch(A)).isEqualTo(1);
     assertThat(cluster.arrivals(n2)).isEmpty();
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test
@@ -49,7 +49,7 @@ class PlaceActorTest {
     n1.forgets(A);
     n1.places(A, n2);
     assertThat(cluster.placement(A).epoch()).as("also after it was forgotten").isEqualTo(3);
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test
@@ -66,7 +66,7 @@ class PlaceActorTest {
   void placement_on_a_node_that_is_not_active_is_refused() {
     TestProcess joining = cluster.cluster.process("n3");
     joining.does(new NodeJoin());
-    Host n3 = new Host(cluster, joining);
+    SteppedHost n3 = new SteppedHost(cluster, joining);
     n1.mayNotPlace(A, n3, Refusal.TARGET_NOT_ACTIVE);
     n2.process.does(new NodeLeave());
     n1.mayNotPlace(A, n2, Refusal.TARGET_NOT_ACTIVE);
@@ -87,22 +87,22 @@ class PlaceActorTest {
     n2.leaves();
     n1.migrates(A, n1);
     assertThat(cluster.placement(A).epoch()).isEqualTo(2);
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test
   void an_unjoined_or_superseded_process_cannot_place_actors() {
-    new Host(cluster, cluster.cluster.process("n3")).mayNotPlace(A, n1, Refusal.FENCED);
+    new SteppedHost(cluster, cluster.cluster.process("n3")).mayNotPlace(A, n1, Refusal.FENCED);
     cluster.fails(n2, n1);
-    new Host(cluster, cluster.cluster.process("n2")).comesBack();
+    new SteppedHost(cluster, cluster.cluster.process("n2")).recoversAndRejoins();
     n2.mayNotPlace(A, n1, Refusal.FENCED);
   }
 
   @Test
   void reading_the_placement_resolves_an_unknown_outcome() {
-    ActorOutcome applied = n1.meeting(Fault.UNKNOWN_COMMITTED).triesToPlace(A, n2);
+    ActorOutcome applied = n1.withFault(Fault.UNKNOWN_COMMITTED).triesToPlace(A, n2);
     assertThat(((ActorOutcome.OutcomeUnknown) applied).ifApplied()).containsEntry(A, cluster.placement(A));
-    assertThat(n1.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToPlace(B, n2))
+    assertThat(n1.withFault(Fault.UNKNOWN_NOT_COMMITTED).triesToPlace(B, n2))
         .isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     assertThat(cluster.placement(B)).isEqualTo(PlacementRecord.NONE);
   }

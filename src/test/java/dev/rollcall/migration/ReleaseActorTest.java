@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 
 class ReleaseActorTest {
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n3 = cluster.member("n3");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n3 = cluster.member("n3");
 
   @BeforeEach
   void activateOnN3() {
@@ -27,15 +27,15 @@ class ReleaseActorTest {
 
   @AfterEach
   void assertStoreIsConsistent() {
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test
   void a_released_actor_keeps_its_epoch_and_awaits_migration() {
     n3.releases(A);
-    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(1, Optional.of(n3.place().released())));
+    assertThat(cluster.placement(A)).isEqualTo(new PlacementRecord(1, Optional.of(n3.actorHost().released())));
     DueActors due = Migration.queue(n1.process.context, 10).read();
-    assertThat(due.candidates()).containsExactly(new MigrationCandidate(A, n3.place().released()));
+    assertThat(due.candidates()).containsExactly(new MigrationCandidate(A, n3.actorHost().released()));
     assertThat(due.loads().get(n3.id).actors()).isZero();
   }
 
@@ -64,7 +64,7 @@ class ReleaseActorTest {
   void a_released_actor_is_migrated_only_once_if_its_node_then_leaves_or_fails() {
     n3.releases(A);
     n3.process.does(new NodeLeave());
-    assertThat(cluster.placements().load(n3.place())).isZero();
+    assertThat(cluster.placements().load(n3.actorHost())).isZero();
     n1.migrates(A, n2);
     n1.mayNotMigrate(A, n2.id, Refusal.NOT_DUE);
     n2.activates(A);
@@ -78,7 +78,7 @@ class ReleaseActorTest {
   void only_the_host_can_release_an_actor() {
     n1.mayNotRelease(A, Refusal.NOT_PLACED_HERE);
     n1.mayNotRelease(ActorCluster.B, Refusal.NOT_PLACED_HERE);
-    new Host(cluster, cluster.cluster.process("n3")).mayNotRelease(A, Refusal.NOT_IN_THIS_STATE);
+    new SteppedHost(cluster, cluster.cluster.process("n3")).mayNotRelease(A, Refusal.NOT_IN_THIS_STATE);
   }
 
   @Test
@@ -95,7 +95,7 @@ class ReleaseActorTest {
 
   @Test
   void retrying_a_committed_release_succeeds_without_changes() {
-    assertThat(n3.meeting(Fault.UNKNOWN_COMMITTED).triesToRelease(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
+    assertThat(n3.withFault(Fault.UNKNOWN_COMMITTED).triesToRelease(A)).isInstanceOf(ActorOutcome.OutcomeUnknown.class);
     MemorySnapshot once = cluster.contents();
     n3.releases(A);
     assertThat(cluster.contents()).isEqualTo(once);
@@ -103,7 +103,7 @@ class ReleaseActorTest {
 
   @Test
   void retrying_an_uncommitted_release_releases_the_actor() {
-    n3.meeting(Fault.UNKNOWN_NOT_COMMITTED).triesToRelease(A);
+    n3.withFault(Fault.UNKNOWN_NOT_COMMITTED).triesToRelease(A);
     assertThat(n3.holds(A)).isTrue();
     n3.releases(A);
     n1.migrates(A, n2);
@@ -111,7 +111,7 @@ class ReleaseActorTest {
 
   @Test
   void a_retried_release_does_not_affect_a_later_placement() {
-    n3.meeting(Fault.UNKNOWN_COMMITTED).triesToRelease(A);
+    n3.withFault(Fault.UNKNOWN_COMMITTED).triesToRelease(A);
     n1.migrates(A, n3);
     n3.mayNotRelease(A, Refusal.NOT_PLACED_HERE);
     n3.activates(A);
@@ -120,14 +120,14 @@ class ReleaseActorTest {
 
   @Test
   void a_refused_release_keeps_the_placement() {
-    n3.meeting(Fault.CONFLICT).mayNotRelease(A, Refusal.CONFLICT);
-    n3.meeting(Fault.UNAVAILABLE).mayNotRelease(A, Refusal.STORE_UNAVAILABLE);
+    n3.withFault(Fault.CONFLICT).mayNotRelease(A, Refusal.CONFLICT);
+    n3.withFault(Fault.UNAVAILABLE).mayNotRelease(A, Refusal.STORE_UNAVAILABLE);
     assertThat(n3.holds(A)).isTrue();
   }
 
   @Test
   void no_process_gets_the_incarnation_reserved_for_released_actors() {
-    assertThat(n1.place().isReleased()).as("the first process of the cluster").isFalse();
-    assertThat(n1.place().released().isReleased()).isTrue();
+    assertThat(n1.actorHost().isReleased()).as("the first process of the cluster").isFalse();
+    assertThat(n1.actorHost().released().isReleased()).isTrue();
   }
 }

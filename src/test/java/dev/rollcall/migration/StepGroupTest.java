@@ -47,19 +47,19 @@ class StepGroupTest {
   private static final List<ActorId> NAMES = IntStream.range(0, 8).mapToObj(i -> ActorId.of("name" + i)).toList();
 
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
   private final ManualTimer timer = new ManualTimer();
 
   private Store remote(Store store) {
     return new DelayedStore(store, () -> new Latency(TRIP, Duration.ZERO), timer);
   }
 
-  private static Step activate(Host host, ActorId actor) {
+  private static Step activate(SteppedHost host, ActorId actor) {
     return new Step(new ActivateActor(), Map.of(actor, host.id), 0);
   }
 
-  private static List<Result> perform(Host host, List<Step> steps) {
+  private static List<Result> perform(SteppedHost host, List<Step> steps) {
     return StepGroup.perform(host.process.context, host.process.state, steps)
         .orElseGet(() -> StepGroup.halves(steps).stream().flatMap(half -> perform(host, half).stream()).toList());
   }
@@ -79,7 +79,7 @@ class StepGroupTest {
   void random_step_batches_are_equivalent_to_sequential_execution(long seed) {
     String repeat = Seeds.announce("stepGroups", seed);
     Random random = new Random(seed);
-    Host gone = cluster.member("gone");
+    SteppedHost gone = cluster.member("gone");
     for (NodeContext context : List.of(gone.process.context, gone.process.context.forElections())) {
       NAMES.subList(0, 3).forEach(name -> gone.triesToActivate(name, context));
     }
@@ -88,10 +88,10 @@ class StepGroupTest {
     for (int run = 0; run < 40; run++) {
       MemoryStore together = new MemoryStore(cluster.contents(), () -> 0);
       MemoryStore apart = new MemoryStore(cluster.contents(), () -> 0);
-      Map<Host, Store> clients = Map.of(n1, remote(together), n2, remote(together));
+      Map<SteppedHost, Store> clients = Map.of(n1, remote(together), n2, remote(together));
       boolean ofElections = run % 3 == 0;
       for (int round = 0; round < 8; round++) {
-        Host host = random.nextBoolean() ? n1 : n2;
+        SteppedHost host = random.nextBoolean() ? n1 : n2;
         NodeContext context = ofElections ? host.process.context.forElections() : host.process.context;
         Limits limits = Limits.NONE;
         if (random.nextBoolean()) {
@@ -133,7 +133,7 @@ class StepGroupTest {
   }
 
   /** Gives each action a transaction of its own, and records whether it was performed. */
-  private static ActorOutcome alone(Step step, NodeContext context, Host host, Set<String> met) {
+  private static ActorOutcome alone(Step step, NodeContext context, SteppedHost host, Set<String> met) {
     ActorOutcome outcome = step.action().attempt(context, host.process.state, step.targets(), step.epoch());
     met.add(step.action().name() + (outcome instanceof ActorOutcome.Performed));
     return step.otherwise() != null && outcome.equals(new ActorOutcome.Refused(Refusal.PLACED_ELSEWHERE))
@@ -142,7 +142,7 @@ class StepGroupTest {
 
   @Test
   void a_batch_of_steps_takes_two_round_trips() {
-    NodeContext context = n1.process.through(remote(cluster.cluster.store));
+    NodeContext context = n1.process.contextWith(remote(cluster.cluster.store));
     n1.triesToActivate(A, context);
     assertThat(timer.time(() -> assertThat(StepGroup.perform(context, n1.process.state, activateAll()).orElseThrow())
         .map(StepGroupTest::kind).containsOnly("Performed"))).isEqualTo(TRIP.multipliedBy(2));
@@ -161,7 +161,7 @@ class StepGroupTest {
     steps.set(5, new Step(GuardedAction.withGuards(new ActivateActor(), guards), Map.of(contended, n1.id), 0));
 
     failsOnly(contended, perform(n1, steps), Refusal.CONFLICT);
-    cluster.isConsistent();
+    cluster.assertConsistent();
   }
 
   @Test
@@ -178,7 +178,7 @@ class StepGroupTest {
   private void failsOnly(ActorId name, List<Result> results, Refusal reason) {
     assertThat(results).map(StepGroupTest::kind)
         .isEqualTo(NAMES.stream().map(each -> each.equals(name) ? reason.name() : "Performed").toList());
-    assertThat(cluster.placements().placedAt(n1.place(), null, 0))
+    assertThat(cluster.placements().placedAt(n1.actorHost(), null, 0))
         .isEqualTo(NAMES.stream().filter(each -> !each.equals(name)).toList());
   }
 
@@ -187,7 +187,7 @@ class StepGroupTest {
   @ValueSource(booleans = {false, true})
   void refusals_in_a_batch_with_an_unknown_outcome_are_reported_as_conflicts(boolean isApplied) {
     n2.activates(B);
-    List<Result> results = perform(n1.meeting(isApplied ? Fault.UNKNOWN_COMMITTED : Fault.UNKNOWN_NOT_COMMITTED),
+    List<Result> results = perform(n1.withFault(isApplied ? Fault.UNKNOWN_COMMITTED : Fault.UNKNOWN_NOT_COMMITTED),
         List.of(activate(n1, A), new Step(new PlaceActor(), Map.of(A, n2.id), 0), activate(n1, B)));
 
     assertThat(results).map(StepGroupTest::kind).containsExactly("OutcomeUnknown", "CONFLICT", "CONFLICT");
@@ -198,7 +198,7 @@ class StepGroupTest {
   @Test
   void an_outage_during_a_batch_applies_none_of_its_steps() {
     MemorySnapshot before = cluster.contents();
-    assertThat(perform(n1.meeting(Fault.unavailableAt(15)), activateAll())).map(StepGroupTest::kind)
+    assertThat(perform(n1.withFault(Fault.unavailableAt(15)), activateAll())).map(StepGroupTest::kind)
         .hasSameSizeAs(NAMES).containsOnly("STORE_UNAVAILABLE");
     assertThat(cluster.contents()).isSameAs(before);
   }
@@ -206,7 +206,7 @@ class StepGroupTest {
   @Test
   void with_a_journal_each_step_has_its_own_transaction_and_event() {
     ActorCluster journaled = new ActorCluster(Journal.keeping(Duration.ofDays(1)));
-    Host host = journaled.member("n1");
+    SteppedHost host = journaled.member("n1");
     assertThat(StepGroup.capacity(n1.process.context)).isGreaterThan(1);
     assertThat(StepGroup.capacity(host.process.context)).isOne();
 

@@ -21,7 +21,7 @@ class VacantActorsTest {
   private static final Duration AFTER = Duration.ofHours(1);
 
   private final ActorCluster cluster = new ActorCluster();
-  private final Host n1 = cluster.member("n1");
+  private final SteppedHost n1 = cluster.member("n1");
   private final List<DamagedValueException> damage = new ArrayList<>();
   private final VacantActors vacant = new VacantActors(n1.process.context, new ForgetActors(), damage::add);
 
@@ -29,8 +29,8 @@ class VacantActorsTest {
     return vacant.forget(n1.process.state, AFTER);
   }
 
-  private void passes(Duration time) {
-    cluster.cluster.passes(time);
+  private void advance(Duration time) {
+    cluster.cluster.advance(time);
   }
 
   private void runsAndStops(ActorId actor) {
@@ -39,22 +39,22 @@ class VacantActorsTest {
   }
 
   /** Returns the index entries that record when actors lost their host. */
-  private List<KeyValue> remembered() {
+  private List<KeyValue> vacancyIndex() {
     return cluster.contents().getRange(cluster.keys().actors().vacatedBefore(Long.MAX_VALUE));
   }
 
   @Test
   void a_vacant_placement_is_deleted_after_the_retention_period() {
-    passes(AFTER.multipliedBy(2));
+    advance(AFTER.multipliedBy(2));
     n1.process.does(new SendHeartbeat());
     runsAndStops(A);
-    passes(AFTER);
+    advance(AFTER);
     assertThat(forgets()).isFalse();
     assertThat(cluster.placement(A).epoch()).isEqualTo(1);
-    passes(Duration.ofMillis(1));
+    advance(Duration.ofMillis(1));
     assertThat(forgets()).isTrue();
     assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE);
-    assertThat(remembered()).isEmpty();
+    assertThat(vacancyIndex()).isEmpty();
     assertThat(forgets()).isFalse();
   }
 
@@ -63,12 +63,12 @@ class VacantActorsTest {
     runsAndStops(A);
     runsAndStops(B);
     n1.activates(A);
-    passes(AFTER.multipliedBy(2));
+    advance(AFTER.multipliedBy(2));
     assertThat(forgets()).isTrue();
-    assertThat(cluster.placement(A).isAt(n1.place())).isTrue();
+    assertThat(cluster.placement(A).isAt(n1.actorHost())).isTrue();
     assertThat(cluster.placement(B)).isEqualTo(PlacementRecord.NONE);
     n1.deactivates(A);
-    passes(AFTER.multipliedBy(2));
+    advance(AFTER.multipliedBy(2));
     forgets();
     assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE);
   }
@@ -79,9 +79,9 @@ class VacantActorsTest {
     for (int i = 0; i < actors; i++) {
       runsAndStops(ActorId.of("actor" + i));
     }
-    passes(AFTER.multipliedBy(2));
+    advance(AFTER.multipliedBy(2));
     assertThat(forgets()).isTrue();
-    assertThat(remembered()).hasSize(10);
+    assertThat(vacancyIndex()).hasSize(10);
     assertThat(forgets()).isTrue();
     assertThat(forgets()).isFalse();
     assertThat(cluster.placements().epochFloor()).isEqualTo(1);
@@ -90,31 +90,31 @@ class VacantActorsTest {
   @Test
   void cleanup_resumes_after_an_outage() {
     runsAndStops(A);
-    passes(AFTER.multipliedBy(2));
-    n1.during(() -> n1.meeting(Fault.UNAVAILABLE));
+    advance(AFTER.multipliedBy(2));
+    n1.during(() -> n1.withFault(Fault.UNAVAILABLE));
     assertThatThrownBy(this::forgets).isInstanceOf(StoreUnavailableException.class);
     assertThat(cluster.placement(A)).isEqualTo(PlacementRecord.NONE);
-    assertThat(remembered()).hasSize(1);
+    assertThat(vacancyIndex()).hasSize(1);
     assertThat(forgets()).isTrue();
-    assertThat(remembered()).isEmpty();
+    assertThat(vacancyIndex()).isEmpty();
   }
 
   @Test
   void cleanup_resumes_after_a_conflict() {
     runsAndStops(A);
-    passes(AFTER.multipliedBy(2));
-    n1.during(() -> n1.meeting(Fault.CONFLICT));
+    advance(AFTER.multipliedBy(2));
+    n1.during(() -> n1.withFault(Fault.CONFLICT));
     assertThat(forgets()).isFalse();
-    assertThat(remembered()).hasSize(1);
+    assertThat(vacancyIndex()).hasSize(1);
     assertThat(forgets()).isTrue();
-    assertThat(remembered()).isEmpty();
+    assertThat(vacancyIndex()).isEmpty();
   }
 
   @Test
   void an_actor_activated_during_cleanup_keeps_its_placement() {
-    Host n2 = cluster.member("n2");
+    SteppedHost n2 = cluster.member("n2");
     runsAndStops(A);
-    passes(AFTER.multipliedBy(2));
+    advance(AFTER.multipliedBy(2));
     n2.process.does(new SendHeartbeat());
     n1.during(() -> n2.activates(A));
     assertThat(forgets()).isTrue();
@@ -124,10 +124,10 @@ class VacantActorsTest {
 
   @Test
   void a_frequently_reactivated_actor_does_not_block_the_cleanup_of_others() {
-    Host n2 = cluster.member("n2");
+    SteppedHost n2 = cluster.member("n2");
     runsAndStops(A);
     runsAndStops(B);
-    passes(AFTER.multipliedBy(2));
+    advance(AFTER.multipliedBy(2));
     n2.process.does(new SendHeartbeat());
     int tries = 0;
     while (!cluster.placement(B).equals(PlacementRecord.NONE)) {
@@ -151,7 +151,7 @@ class VacantActorsTest {
     runsAndStops(A);
     runsAndStops(B);
     cluster.cluster.damages(cluster.keys().actors().placement(A));
-    passes(AFTER.multipliedBy(2));
+    advance(AFTER.multipliedBy(2));
     forgets();
     assertThat(damage).singleElement().satisfies(
         e -> assertThat(e.key()).isEqualTo(cluster.keys().actors().placement(A)));

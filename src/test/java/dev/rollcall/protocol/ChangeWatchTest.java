@@ -58,7 +58,7 @@ class ChangeWatchTest {
   @Test
   void at_most_two_watches_are_pending_and_close_cancels_them() {
     WatchedStore counting = new WatchedStore(cluster.store);
-    ChangeWatch watch = new ChangeWatch(n1.through(counting));
+    ChangeWatch watch = new ChangeWatch(n1.contextWith(counting));
     for (int i = 0; i < 20; i++) {
       watch.poll();
       n1.does(new SyncViews());
@@ -71,9 +71,9 @@ class ChangeWatchTest {
   @Test
   void a_poll_during_an_outage_throws_and_leaves_no_watch_pending() {
     WatchedStore counting = new WatchedStore(n1.context.store());
-    ChangeWatch watch = new ChangeWatch(n1.through(counting));
+    ChangeWatch watch = new ChangeWatch(n1.contextWith(counting));
     watch.poll();
-    n1.meeting(Fault.UNAVAILABLE);
+    n1.withFault(Fault.UNAVAILABLE);
     assertThatThrownBy(watch::poll).isInstanceOf(StoreUnavailableException.class);
     assertThat(counting.pending()).isZero();
     assertThat(watch.poll().viewNumber()).isEqualTo(1);

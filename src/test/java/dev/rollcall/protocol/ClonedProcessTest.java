@@ -68,7 +68,7 @@ class ClonedProcessTest {
 
   @Test
   void only_one_copy_of_a_cloned_process_survives_a_lost_heartbeat_reply() {
-    StepOutcome unknown = n1.meeting(Fault.UNKNOWN_NOT_COMMITTED).tries(new SendHeartbeat());
+    StepOutcome unknown = n1.withFault(Fault.UNKNOWN_NOT_COMMITTED).tries(new SendHeartbeat());
     TestProcess clone = cloneOf(n1);
     clone.does(new SendHeartbeat());
     n1.state = new Settlement().settle(
@@ -86,14 +86,14 @@ class ClonedProcessTest {
   void a_process_recognizes_its_own_heartbeat_after_repeated_unknown_outcomes(Fault lost) {
     TestProcess joining = cluster.joining("n3");
     for (ProtocolAction action : List.of(new SendHeartbeat(), new NodeJoinComplete(), new SendHeartbeat())) {
-      StepOutcome outcome = joining.meeting(lost).tries(action);
+      StepOutcome outcome = joining.withFault(lost).tries(action);
       for (Fault next : List.of(Fault.UNKNOWN_NOT_COMMITTED, Fault.UNKNOWN_COMMITTED, Fault.unavailableAt(1), lost)) {
         if (outcome instanceof StepOutcome.OutcomeUnknown unknown) {
-          outcome = new Settlement().settle(action, joining.meeting(next).context, unknown, null);
+          outcome = new Settlement().settle(action, joining.withFault(next).context, unknown, null);
         }
       }
       if (outcome instanceof StepOutcome.OutcomeUnknown unknown) {
-        outcome = new Settlement().settle(action, joining.meeting(Fault.NONE).context, unknown, null);
+        outcome = new Settlement().settle(action, joining.withFault(Fault.NONE).context, unknown, null);
       }
       assertThat(outcome).isInstanceOf(StepOutcome.Performed.class);
       joining.state = outcome.process();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** Checks that membership steps access only the keys they need, and that heartbeats do not conflict. */
 class ConflictRangesTest {
 
-  private final Footprints found = new Footprints("membership.txt");
+  private final KeyAccessLog found = new KeyAccessLog("membership.txt");
 
   private void add(String step, RecordingStore recorded, Keys keys, NodeId self, NodeId target) {
     found.add(step, recorded, range -> name(range, keys, self, target));
@@ -43,7 +43,7 @@ class ConflictRangesTest {
   private void performs(SteppedCluster cluster, TestProcess process, ProtocolAction action, TestProcess target) {
     RecordingStore recording = new RecordingStore(cluster.store);
     StepOutcome outcome =
-        action.perform(process.through(recording), process.state, target == null ? null : target.id);
+        action.perform(process.contextWith(recording), process.state, target == null ? null : target.id);
     assertThat(outcome).isInstanceOf(StepOutcome.Performed.class);
     process.state = outcome.process();
     add(action.name(), recording, cluster.keys, process.id, target == null ? null : target.id);
@@ -55,15 +55,15 @@ class ConflictRangesTest {
       Ready ready = each.ready();
       performs(ready.cluster(), ready.process(), ready.action(), ready.target());
     }
-    aClusterBegins();
-    aPrimaryGoes();
-    aMachineIsCloned();
+    recordBootstrap();
+    recordFailovers();
+    recordClone();
     assertThat(found.steps()).as("each action of the protocol needs a case in OutcomeTest")
         .containsAll(Protocol.standard().actions().stream().map(ProtocolAction::name).toList());
-    found.areThoseOfTheFile();
+    found.assertMatchesGoldenFile();
   }
 
-  private void aClusterBegins() {
+  private void recordBootstrap() {
     SteppedCluster cluster = SteppedCluster.watchingOne();
     TestProcess n1 = cluster.process("n1");
     performs(cluster, n1, new NodeJoin(), null);
@@ -73,10 +73,10 @@ class ConflictRangesTest {
     polls("a poll of a member", cluster, n2, n1);
     cluster.member("n3");
     polls("a poll of a member", cluster, n2, n1);
-    n1.state = n1.state.outOfOffice();
+    n1.state = n1.state.withoutPrimaryRole();
     performs(cluster, n1, new SendHeartbeat(), null);
     TestProcess n4 = cluster.joining("n4");
-    cluster.passes(cluster.config.leaseDuration());
+    cluster.advance(cluster.config.leaseDuration());
     performs(cluster, n4, new NodeJoinComplete(), null);
     performs(cluster, n1, new SendHeartbeat(), null);
   }
@@ -84,11 +84,11 @@ class ConflictRangesTest {
   /** Records a poll, labelling the primary as target. It is the ring successor with two nodes, but not with three. */
   private void polls(String step, SteppedCluster cluster, TestProcess process, TestProcess primary) {
     RecordingStore recording = new RecordingStore(cluster.store);
-    new Observer().poll(process.through(recording), process.state);
+    new Observer().poll(process.contextWith(recording), process.state);
     add(step, recording, cluster.keys, process.id, primary == null ? null : primary.id);
   }
 
-  private void aPrimaryGoes() {
+  private void recordFailovers() {
     SteppedCluster takenOver = new SteppedCluster();
     TestProcess old = takenOver.member("n1");
     takenOver.member("n2");
@@ -116,7 +116,7 @@ class ConflictRangesTest {
     performs(suspected, holder, new SendHeartbeat(), null);
   }
 
-  private void aMachineIsCloned() {
+  private void recordClone() {
     SteppedCluster cluster = new SteppedCluster();
     TestProcess original = cluster.member("n1");
     TestProcess clone = cluster.process("n1");
@@ -176,7 +176,7 @@ class ConflictRangesTest {
     cluster.member("n3");
     cluster.fallsSilent(n1);
     n2.does(new DetectFailure(), n1);
-    n1.state = n1.state.outOfOffice();
+    n1.state = n1.state.withoutPrimaryRole();
     n1.during(() -> n2.does(new MarkNodeFailed(), n1)).conflicts(new SendHeartbeat(), null);
   }
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** A dead node is removed from whatever state it is in; a live one is not. */
 class DeadNodeRemovalTest {
-  private static final int MANY = 30;
+  private static final int MAX_POLLS = 30;
 
   private final SteppedCluster cluster = new SteppedCluster();
   private final TestProcess n1 = cluster.member("n1");
@@ -34,8 +34,8 @@ class DeadNodeRemovalTest {
   /** Advances the removal until the record is deleted or the attempts run out. */
   private Observation removes(DeadNodeRemoval removal, Runnable meanwhile) {
     Observation observation = removal.advance();
-    for (int i = 0; i < MANY && observation.record().isPresent(); i++) {
-      passes(Duration.ofSeconds(2));
+    for (int i = 0; i < MAX_POLLS && observation.record().isPresent(); i++) {
+      advanceTime(Duration.ofSeconds(2));
       meanwhile.run();
       observation = removal.advance();
     }
@@ -46,9 +46,9 @@ class DeadNodeRemovalTest {
     return removes(removal, () -> {});
   }
 
-  private void passes(Duration time) {
+  private void advanceTime(Duration time) {
     took = took.plus(time);
-    cluster.passes(time);
+    cluster.advance(time);
   }
 
   @Test
@@ -122,7 +122,7 @@ class DeadNodeRemovalTest {
     MemorySnapshot before = cluster.contents();
     Observation observation = removal.poll();
     for (int i = 0; i < 10; i++) {
-      passes(Duration.ofSeconds(2));
+      advanceTime(Duration.ofSeconds(2));
       observation = removal.poll();
     }
     assertThat(observation.isDead()).isTrue();
@@ -133,33 +133,33 @@ class DeadNodeRemovalTest {
   @Test
   void a_long_gap_between_polls_restarts_the_timeout() {
     removal.poll();
-    passes(cluster.config.pollGap().plusNanos(1));
+    advanceTime(cluster.config.pollGap().plusNanos(1));
     assertThat(removal.poll().watched()).isZero();
   }
 
-  private DeadNodeRemoval meeting(Fault fault) {
-    return new DeadNodeRemoval(operator.through(new ScriptedStore(cluster.store, FaultScript.always(fault))));
+  private DeadNodeRemoval withFault(Fault fault) {
+    return new DeadNodeRemoval(operator.contextWith(new ScriptedStore(cluster.store, FaultScript.always(fault))));
   }
 
   /** Polls until the failure timeout has passed, and then advances the removal once. */
   private Observation advances(DeadNodeRemoval removal) {
     for (int i = 0; i < 10; i++) {
       removal.poll();
-      passes(Duration.ofSeconds(2));
+      advanceTime(Duration.ofSeconds(2));
     }
     return removal.advance();
   }
 
   @Test
   void the_next_poll_resolves_an_unknown_removal_outcome() {
-    assertThat(advances(meeting(Fault.UNKNOWN_COMMITTED)).record()).isEmpty();
+    assertThat(advances(withFault(Fault.UNKNOWN_COMMITTED)).record()).isEmpty();
     assertThat(cluster.view().members()).containsExactly(n1.id);
   }
 
   @Test
   void a_removal_that_did_not_commit_reports_the_node_as_active() {
     for (Fault fault : List.of(Fault.UNKNOWN_NOT_COMMITTED, Fault.CONFLICT)) {
-      assertThat(advances(meeting(fault)).record()).map(NodeRecord::state).as("%s", fault).contains(NodeState.ACTIVE);
+      assertThat(advances(withFault(fault)).record()).map(NodeRecord::state).as("%s", fault).contains(NodeState.ACTIVE);
     }
   }
 
@@ -169,7 +169,7 @@ class DeadNodeRemovalTest {
     for (int i = 0; i < 10; i++) {
       restarted.polls();
       removal.poll();
-      passes(Duration.ofSeconds(2));
+      advanceTime(Duration.ofSeconds(2));
     }
     restarted.does(new TakeOver());
     restarted.does(new NodeRecover());
@@ -191,16 +191,16 @@ class DeadNodeRemovalTest {
   @Test
   void removal_throws_during_a_store_outage() {
     MemorySnapshot before = cluster.contents();
-    assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(meeting(Fault.UNAVAILABLE)::advance);
+    assertThatExceptionOfType(StoreUnavailableException.class).isThrownBy(withFault(Fault.UNAVAILABLE)::advance);
     assertThat(cluster.contents()).isEqualTo(before);
   }
 
   @Test
   void a_failed_poll_restarts_the_timeout() {
     removal.poll();
-    passes(Duration.ofSeconds(2));
+    advanceTime(Duration.ofSeconds(2));
     assertThat(removal.poll().watched()).isPositive();
-    operator.meeting(Fault.UNAVAILABLE);
+    operator.withFault(Fault.UNAVAILABLE);
     assertThat(removal.poll().watched()).isZero();
   }
 }

@@ -59,7 +59,7 @@ class DetectFailureTest {
   @Test
   void a_node_with_an_expired_lease_cannot_vote() {
     cluster.fallsSilent(n3);
-    cluster.passes(cluster.config.leaseDuration());
+    cluster.advance(cluster.config.leaseDuration());
     n1.isRefused(new DetectFailure(), n3, Refusal.NO_LIVE_LEASE);
   }
 

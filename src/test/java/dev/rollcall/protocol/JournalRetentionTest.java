@@ -25,7 +25,7 @@ class JournalRetentionTest {
 
   private void beats(int times, Duration apart) {
     for (int i = 0; i < times; i++) {
-      cluster.passes(apart);
+      cluster.advance(apart);
       n1.does(new SendHeartbeat());
     }
   }
@@ -51,7 +51,7 @@ class JournalRetentionTest {
   @Test
   void each_append_removes_up_to_256_expired_events() {
     beats(600, Duration.ofMillis(1));
-    cluster.passes(Duration.ofMinutes(2));
+    cluster.advance(Duration.ofMinutes(2));
     int before = TestJournal.size(cluster);
     beats(1, Duration.ofMillis(1));
     assertThat(TestJournal.size(cluster)).isEqualTo(before + 1 - 256);
@@ -63,7 +63,7 @@ class JournalRetentionTest {
   void concurrent_appends_keep_the_journal_bounded() {
     List<TestProcess> others = IntStream.range(2, 20).mapToObj(i -> cluster.member("n" + i)).toList();
     for (int round = 0; round < 50; round++) {
-      cluster.passes(Duration.ofSeconds(3));
+      cluster.advance(Duration.ofSeconds(3));
       beatAtOnce(others.iterator());
     }
     assertThat(TestJournal.size(cluster)).isLessThanOrEqualTo((1 + 60 / 3 + 1) * others.size());

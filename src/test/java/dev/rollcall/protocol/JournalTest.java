@@ -77,7 +77,7 @@ class JournalTest {
     int before = TestJournal.size(ready.cluster());
     StepOutcome outcome = ready.perform(faults[0]);
     for (int i = 1; outcome instanceof StepOutcome.OutcomeUnknown unknown; i++) {
-      ready.process().meeting(i < faults.length ? faults[i] : Fault.NONE);
+      ready.process().withFault(i < faults.length ? faults[i] : Fault.NONE);
       outcome = new Settlement().settle(ready.action(), ready.process().context, unknown,
           ready.target() == null ? null : ready.target().id);
     }
@@ -112,7 +112,7 @@ class JournalTest {
   void journal_appends_cause_no_conflicts(Case each) {
     Ready ready = each.ready(Journal.keeping(Duration.ofMillis(1)));
     TestProcess other = ready.cluster().member("n0");
-    ready.cluster().passes(Duration.ofMillis(2));
+    ready.cluster().advance(Duration.ofMillis(2));
     assertThat(TestJournal.size(ready.cluster())).isGreaterThanOrEqualTo(2);
     ready.process().during(() -> other.does(new SendHeartbeat())).does(ready.action(), ready.target());
     // Both transactions removed the same expired events, and each appended one.
@@ -127,8 +127,8 @@ class JournalTest {
     n1.does(new SyncViews());
     cluster.process("n1").does(new NodeRecover());
     n1.isRefused(new ElectPrimary(), Refusal.PRIMARY_EXISTS);
-    cluster.passes(cluster.config.leaseDuration());
-    n1.meeting(Fault.UNAVAILABLE).does(new PrimaryStepDown());
+    cluster.advance(cluster.config.leaseDuration());
+    n1.withFault(Fault.UNAVAILABLE).does(new PrimaryStepDown());
     assertThat(TestJournal.size(cluster)).isEqualTo(before);
   }
 

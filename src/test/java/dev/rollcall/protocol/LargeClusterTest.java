@@ -60,8 +60,8 @@ class LargeClusterTest {
     return recording;
   }
 
-  private NodeContext context(NodeId self, Store way) {
-    return new NodeContext(self, address(NODES), keys, way, () -> 0, () -> Instant.EPOCH,
+  private NodeContext context(NodeId self, Store connection) {
+    return new NodeContext(self, address(NODES), keys, connection, () -> 0, () -> Instant.EPOCH,
         peer -> true, MembershipConfig.DEFAULT, () -> new UUID(0, ++tokens), Journal.OFF);
   }
 
@@ -114,7 +114,7 @@ class LargeClusterTest {
           .collect(Collectors.toSet());
       watched.add(self == NODES / 2 ? id(self + 1) : id(NODES / 2));
       assertThat(read).as("heartbeats read by the node at %d", self).isEqualTo(watched);
-      assertThat(poll.readsWithout).as("what is read by the node at %d", self).hasSizeLessThanOrEqualTo(6);
+      assertThat(poll.snapshotReads).as("what is read by the node at %d", self).hasSizeLessThanOrEqualTo(6);
       assertThat(poll.bytesRead).isLessThan(1_000);
       assertThat(poll.bytesCommitted).isZero();
     }

@@ -178,7 +178,7 @@ class MarkNodeFailedTest {
   void only_a_voter_with_a_valid_lease_can_mark_others_as_failed() {
     n2Suspects(n3);
     cluster.process("n1").isRefused(new MarkNodeFailed(), n3, Refusal.FENCED);
-    cluster.passes(cluster.config.leaseDuration());
+    cluster.advance(cluster.config.leaseDuration());
     n2.isRefused(new MarkNodeFailed(), n3, Refusal.NO_LIVE_LEASE);
     n2.does(new NodeLeave());
     n2.isRefused(new MarkNodeFailed(), n3, Refusal.NOT_IN_THIS_STATE);

@@ -94,7 +94,7 @@ class NodeJoinCompleteTest {
   @Test
   void the_lease_starts_before_the_transaction() {
     ClockReading began = cluster.reading();
-    n2.during(() -> cluster.passes(Duration.ofSeconds(4))).does(new NodeJoinComplete());
+    n2.during(() -> cluster.advance(Duration.ofSeconds(4))).does(new NodeJoinComplete());
     assertThat(n2.state.lease().since()).isEqualTo(began);
   }
 }

@@ -65,7 +65,7 @@ class NodeLeaveTest {
 
   @Test
   void a_primary_drops_its_role_if_its_leave_has_an_unknown_outcome() {
-    n1.meeting(Fault.UNKNOWN_COMMITTED).tries(new NodeLeave());
+    n1.withFault(Fault.UNKNOWN_COMMITTED).tries(new NodeLeave());
     n2.does(new ElectPrimary());
     assertThat(n2.isPrimary()).isTrue();
     assertThat(n1.isPrimary()).isFalse();

@@ -60,7 +60,7 @@ class PrimaryFenceTest {
 
   @Test
   void a_fence_is_stale_after_the_same_node_is_reelected() {
-    n1.state = n1.state.outOfOffice();
+    n1.state = n1.state.withoutPrimaryRole();
     n1.does(new SendHeartbeat());
     n1.does(new ElectPrimary());
     assertThatThrownBy(() -> writes(fence, () -> {})).isInstanceOf(StaleFenceException.class)

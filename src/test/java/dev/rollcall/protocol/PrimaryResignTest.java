@@ -46,7 +46,7 @@ class PrimaryResignTest {
 
   @Test
   void a_primary_drops_its_role_if_its_resignation_has_an_unknown_outcome() {
-    n1.meeting(Fault.UNKNOWN_COMMITTED).tries(new PrimaryResign());
+    n1.withFault(Fault.UNKNOWN_COMMITTED).tries(new PrimaryResign());
     n2.does(new ElectPrimary());
     assertThat(n2.isPrimary()).isTrue();
     assertThat(n1.isPrimary()).isFalse();

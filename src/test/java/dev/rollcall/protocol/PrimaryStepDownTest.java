@@ -62,12 +62,12 @@ class PrimaryStepDownTest {
 
   @Test
   void a_primary_without_store_access_keeps_its_role_until_its_lease_expires() {
-    cluster.passes(cluster.config.leaseDuration().minus(Duration.ofNanos(1)));
-    n1.meeting(Fault.UNAVAILABLE).isRefused(new PrimaryStepDown(), Refusal.LEASE_STILL_LIVE);
+    cluster.advance(cluster.config.leaseDuration().minus(Duration.ofNanos(1)));
+    n1.withFault(Fault.UNAVAILABLE).isRefused(new PrimaryStepDown(), Refusal.LEASE_STILL_LIVE);
     assertThat(n1.isPrimary()).isTrue();
-    cluster.passes(Duration.ofNanos(1));
+    cluster.advance(Duration.ofNanos(1));
     assertThat(n1.isPrimary()).isFalse();
-    n1.meeting(Fault.UNAVAILABLE).does(new PrimaryStepDown());
+    n1.withFault(Fault.UNAVAILABLE).does(new PrimaryStepDown());
     assertThat(n1.state.believesPrimary()).isFalse();
     assertThat(cluster.primary().isHeldBy(n1.id)).isTrue();
   }
@@ -75,10 +75,10 @@ class PrimaryStepDownTest {
   @Test
   void a_suspended_primary_without_store_access_steps_down_when_its_lease_expires_by_the_wall_clock() {
     cluster.isSuspendedFor(cluster.config.leaseDuration().minusMillis(1));
-    n1.meeting(Fault.UNAVAILABLE).isRefused(new PrimaryStepDown(), Refusal.LEASE_STILL_LIVE);
+    n1.withFault(Fault.UNAVAILABLE).isRefused(new PrimaryStepDown(), Refusal.LEASE_STILL_LIVE);
     cluster.isSuspendedFor(Duration.ofMillis(1));
     assertThat(n1.isPrimary()).isFalse();
-    n1.meeting(Fault.UNAVAILABLE).does(new PrimaryStepDown());
+    n1.withFault(Fault.UNAVAILABLE).does(new PrimaryStepDown());
   }
 
   @Test
@@ -94,7 +94,7 @@ class PrimaryStepDownTest {
   @Test
   void a_primary_drops_its_role_if_stepping_down_has_an_unknown_outcome() {
     cluster.isolates(n1);
-    n1.meeting(Fault.UNKNOWN_COMMITTED).tries(new PrimaryStepDown());
+    n1.withFault(Fault.UNKNOWN_COMMITTED).tries(new PrimaryStepDown());
     n2.does(new ElectPrimary());
     assertThat(n2.isPrimary()).isTrue();
     assertThat(n1.isPrimary()).isFalse();
@@ -103,7 +103,7 @@ class PrimaryStepDownTest {
   @Test
   void the_next_heartbeat_completes_an_uncommitted_step_down() {
     cluster.isolates(n1);
-    n1.meeting(Fault.UNKNOWN_NOT_COMMITTED).tries(new PrimaryStepDown());
+    n1.withFault(Fault.UNKNOWN_NOT_COMMITTED).tries(new PrimaryStepDown());
     n2.isRefused(new ElectPrimary(), Refusal.PRIMARY_EXISTS);
     n1.does(new SendHeartbeat());
     n2.does(new ElectPrimary());

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 
 /** A store wrapper that records conflicting reads, snapshot reads and writes. Not thread-safe. */
 public final class RecordingStore implements Store {
-  public final Set<KeyRange> readsInConflict = new LinkedHashSet<>();
-  public final Set<KeyRange> readsWithout = new LinkedHashSet<>();
+  public final Set<KeyRange> conflictingReads = new LinkedHashSet<>();
+  public final Set<KeyRange> snapshotReads = new LinkedHashSet<>();
   public final Set<KeyRange> writes = new LinkedHashSet<>();
 
   /** The keys that were read and had a value. */
@@ -48,9 +48,9 @@ public final class RecordingStore implements Store {
     return proxy(Transaction.class, (self, method, args) -> {
       if (method.getName().equals("snapshot")) {
         ReadView snapshot = transaction.snapshot();
-        return proxy(ReadView.class, (view, read, arguments) -> recorded(readsWithout, snapshot, read, arguments));
+        return proxy(ReadView.class, (view, read, arguments) -> recorded(snapshotReads, snapshot, read, arguments));
       }
-      return recorded(readsInConflict, transaction, method, args);
+      return recorded(conflictingReads, transaction, method, args);
     });
   }
 
@@ -112,7 +112,7 @@ public final class RecordingStore implements Store {
   private void read(Set<KeyRange> reads, KeyRange range, Bytes value) {
     reads.add(range);
     bytesRead += range.begin().length() + (value == null ? 0 : value.length());
-    bytesCommitted += reads == readsInConflict ? ends(range) : 0;
+    bytesCommitted += reads == conflictingReads ? ends(range) : 0;
   }
 
   private void ranged(Set<KeyRange> reads, KeyRange range, List<?> entries) {

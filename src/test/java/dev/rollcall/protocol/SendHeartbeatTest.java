@@ -21,7 +21,7 @@ class SendHeartbeatTest {
   @Test
   void a_heartbeat_raises_the_counter_and_renews_the_lease() {
     Heartbeat before = cluster.registry().heartbeat(n2.id).orElseThrow();
-    cluster.passes(cluster.config.leaseDuration());
+    cluster.advance(cluster.config.leaseDuration());
     assertThat(n2.hasLiveLease()).isFalse();
     n2.does(new SendHeartbeat());
     assertThat(n2.hasLiveLease()).isTrue();
@@ -30,7 +30,7 @@ class SendHeartbeatTest {
 
   @Test
   void the_lease_starts_before_the_heartbeat_commits() {
-    n2.during(() -> cluster.passes(cluster.config.leaseDuration())).does(new SendHeartbeat());
+    n2.during(() -> cluster.advance(cluster.config.leaseDuration())).does(new SendHeartbeat());
     assertThat(n2.hasLiveLease()).isFalse();
   }
 
@@ -38,8 +38,8 @@ class SendHeartbeatTest {
   void the_lease_starts_before_the_transaction_begins() {
     ClockReading before = cluster.reading();
     HookedStore slow = new HookedStore(cluster.store);
-    slow.beforeNextBegin(() -> cluster.passes(Duration.ofSeconds(1)));
-    StepOutcome outcome = new SendHeartbeat().perform(n2.through(slow), n2.state, null);
+    slow.beforeNextBegin(() -> cluster.advance(Duration.ofSeconds(1)));
+    StepOutcome outcome = new SendHeartbeat().perform(n2.contextWith(slow), n2.state, null);
     assertThat(outcome.process().lease().since()).isEqualTo(before);
   }
 
@@ -104,8 +104,8 @@ class SendHeartbeatTest {
 
   @Test
   void a_primary_that_stepped_down_during_an_outage_resigns_with_its_next_heartbeat() {
-    cluster.passes(cluster.config.leaseDuration());
-    n1.meeting(Fault.UNAVAILABLE).does(new PrimaryStepDown());
+    cluster.advance(cluster.config.leaseDuration());
+    n1.withFault(Fault.UNAVAILABLE).does(new PrimaryStepDown());
     assertThat(cluster.primary().isHeldBy(n1.id)).isTrue();
     n1.does(new SendHeartbeat());
     assertThat(cluster.primary().holder()).isEmpty();
@@ -140,7 +140,7 @@ class SendHeartbeatTest {
       three.fallsSilent(former);
       next.does(new DetectFailure(), former);
       next.does(new ElectPrimary());
-      StepOutcome unknown = former.meeting(fault).tries(new SendHeartbeat());
+      StepOutcome unknown = former.withFault(fault).tries(new SendHeartbeat());
       assertThat(former.isPrimary()).as("%s", fault).isFalse();
       StepOutcome settled = new Settlement().settle(
           new SendHeartbeat(), former.context, (StepOutcome.OutcomeUnknown) unknown, null);
@@ -152,7 +152,7 @@ class SendHeartbeatTest {
   @Test
   void a_node_unaware_of_its_election_resigns_with_its_next_heartbeat() {
     n1.does(new NodeLeave());
-    n2.meeting(Fault.UNKNOWN_COMMITTED).tries(new ElectPrimary());
+    n2.withFault(Fault.UNKNOWN_COMMITTED).tries(new ElectPrimary());
     assertThat(cluster.primary().isHeldBy(n2.id)).isTrue();
     assertThat(n2.isPrimary()).isFalse();
     n2.does(new SendHeartbeat());
@@ -164,27 +164,27 @@ class SendHeartbeatTest {
     ClockReading began = cluster.reading();
     n1.does(new SendHeartbeat());
     n1.polls();
-    n1.during(() -> cluster.passes(cluster.config.leaseDuration())).does(new SendHeartbeat());
+    n1.during(() -> cluster.advance(cluster.config.leaseDuration())).does(new SendHeartbeat());
     assertThat(n1.state.lease().since()).isEqualTo(began);
     assertThat(n1.state.history()).isSameAs(HeartbeatHistory.NONE);
   }
 
   @Test
   void a_heartbeat_with_an_unknown_outcome_does_not_renew_the_lease() {
-    cluster.passes(cluster.config.leaseDuration().minus(Duration.ofNanos(1)));
-    n2.meeting(Fault.UNKNOWN_COMMITTED).tries(new SendHeartbeat());
-    cluster.passes(Duration.ofNanos(1));
+    cluster.advance(cluster.config.leaseDuration().minus(Duration.ofNanos(1)));
+    n2.withFault(Fault.UNKNOWN_COMMITTED).tries(new SendHeartbeat());
+    cluster.advance(Duration.ofNanos(1));
     assertThat(n2.hasLiveLease()).isFalse();
   }
 
   @Test
   void a_damaged_primary_record_does_not_block_lease_renewal_and_is_rechecked_after_repair() {
-    Bytes office = cluster.contents().get(cluster.keys.primary());
-    n1.state = n1.state.outOfOffice();
+    Bytes original = cluster.contents().get(cluster.keys.primary());
+    n1.state = n1.state.withoutPrimaryRole();
     cluster.damages(cluster.keys.primary());
     n1.does(new SendHeartbeat());
     assertThat(n1.state.lease().isLive(n1.context.reading())).isTrue();
-    StoreFixture.commit(cluster.store, transaction -> transaction.set(cluster.keys.primary(), office));
+    StoreFixture.commit(cluster.store, transaction -> transaction.set(cluster.keys.primary(), original));
     n1.does(new SendHeartbeat());
     assertThat(cluster.registry().primary().holder()).isEmpty();
   }

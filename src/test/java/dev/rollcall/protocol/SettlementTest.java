@@ -46,7 +46,7 @@ class SettlementTest {
     Ready faulted = each.ready();
     StepOutcome outcome = faulted.perform(faults[0]);
     for (int i = 1; i < faults.length; i++) {
-      faulted.process().meeting(faults[i]);
+      faulted.process().withFault(faults[i]);
       outcome = settle(faulted, outcome, SETTLEMENT);
     }
     assertThat(outcome).isInstanceOf(StepOutcome.OutcomeUnknown.class);
@@ -86,7 +86,7 @@ class SettlementTest {
     ProcessState before = ready.process().state;
     StepOutcome unknown = ready.perform(Fault.UNKNOWN_NOT_COMMITTED);
     Map<Bytes, Bytes> contents = contents(ready);
-    ready.process().meeting(Fault.CONFLICT);
+    ready.process().withFault(Fault.CONFLICT);
     assertThat(settle(ready, unknown, SETTLEMENT)).isEqualTo(new StepOutcome.Refused(Refusal.CONFLICT, before));
     assertThat(contents(ready)).isEqualTo(contents);
   }
@@ -117,7 +117,7 @@ class SettlementTest {
     SteppedCluster cluster = new SteppedCluster();
     cluster.member("n1");
     TestProcess old = cluster.member("n2");
-    old.meeting(Fault.UNKNOWN_NOT_COMMITTED);
+    old.withFault(Fault.UNKNOWN_NOT_COMMITTED);
     StepOutcome unknown = old.tries(new NodeLeave());
     TestProcess successor = cluster.process("n2");
     cluster.fallsSilent(old);

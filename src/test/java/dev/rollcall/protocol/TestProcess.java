@@ -36,8 +36,8 @@ public final class TestProcess {
   }
 
   /** Returns this process's context with a different store. */
-  public NodeContext through(Store way) {
-    return new NodeContext(id, context.address(), context.tags(), context.keys(), way, context.clock(),
+  public NodeContext contextWith(Store other) {
+    return new NodeContext(id, context.address(), context.tags(), context.keys(), other, context.clock(),
         context.wallClock(),
         context.reachability(), context.config(), context.tokens(), context.journal());
   }
@@ -49,7 +49,7 @@ public final class TestProcess {
   }
 
   /** Injects a fault into this process's next transaction. */
-  public TestProcess meeting(Fault fault) {
+  public TestProcess withFault(Fault fault) {
     nextFault = fault;
     return this;
   }

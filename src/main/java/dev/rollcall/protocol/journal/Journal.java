@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * Appends an event for each protocol transaction; {@link #OFF} records nothing. Immutable and thread-safe.
  *
  * <p>No background task removes old events. Each transaction that adds an event removes expired ones, up to
- * {@value #MOST_REMOVED}. Concurrent transactions remove the same events, so this limit must be higher than the number
+ * {@value #MAX_REMOVED}. Concurrent transactions remove the same events, so this limit must be higher than the number
  * of concurrent transactions. Adding and removing events causes no read conflicts, and the protocol reads none of the
  * written keys. So the journal never changes whether a transaction commits.
  *
@@ -30,9 +30,9 @@ public final class Journal {
   public static final Duration LONGEST = Duration.ofDays(10_000);
 
   /** The number of oldest events that each append checks for expiry. */
-  private static final int CHECKED = 2;
+  private static final int EXPIRY_SAMPLE = 2;
 
-  private static final int MOST_REMOVED = 256;
+  private static final int MAX_REMOVED = 256;
 
   private final long retentionMillis;
 
@@ -65,7 +65,7 @@ public final class Journal {
   /** Declares the range that {@link #append} reads. An append reads more only if many events have expired. */
   public void declareReads(Keys keys, ReadSet reads) {
     if (this != OFF) {
-      reads.range(keys.journalRange(), CHECKED);
+      reads.range(keys.journalRange(), EXPIRY_SAMPLE);
     }
   }
 
@@ -86,18 +86,18 @@ public final class Journal {
 
   /** Removes expired events from the start of the journal only, so that the journal never has a gap. */
   private void trim(Transaction transaction, KeyRange journal, long nowMillis) {
-    List<Bytes> outOfDate = outOfDate(transaction.snapshot().getRange(journal, CHECKED, false), nowMillis);
-    if (outOfDate.size() == CHECKED) {
-      outOfDate = outOfDate(transaction.snapshot().getRange(journal, MOST_REMOVED, false), nowMillis);
+    List<Bytes> expired = expired(transaction.snapshot().getRange(journal, EXPIRY_SAMPLE, false), nowMillis);
+    if (expired.size() == EXPIRY_SAMPLE) {
+      expired = expired(transaction.snapshot().getRange(journal, MAX_REMOVED, false), nowMillis);
     }
-    if (!outOfDate.isEmpty()) {
-      Bytes last = outOfDate.get(outOfDate.size() - 1);
+    if (!expired.isEmpty()) {
+      Bytes last = expired.get(expired.size() - 1);
       transaction.clearRange(new KeyRange(journal.begin(), last.successor()));
     }
   }
 
-  private List<Bytes> outOfDate(List<KeyValue> oldest, long nowMillis) {
-    return oldest.stream().takeWhile(entry -> isOutOfDate(JournalEvent.millisOf(entry.value()), nowMillis))
+  private List<Bytes> expired(List<KeyValue> oldest, long nowMillis) {
+    return oldest.stream().takeWhile(entry -> isExpired(JournalEvent.millisOf(entry.value()), nowMillis))
         .map(KeyValue::key).toList();
   }
 
@@ -105,7 +105,7 @@ public final class Journal {
    * Returns whether an event has expired. An event whose timestamp is missing, or further in the future than the
    * retention, counts as expired; otherwise it would block the removal of all later events.
    */
-  private boolean isOutOfDate(OptionalLong millis, long nowMillis) {
+  private boolean isExpired(OptionalLong millis, long nowMillis) {
     return millis.isEmpty() || millis.getAsLong() < nowMillis - retentionMillis
         || millis.getAsLong() > nowMillis + retentionMillis;
   }

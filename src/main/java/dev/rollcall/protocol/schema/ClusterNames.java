@@ -19,10 +19,10 @@ public final class ClusterNames {
    *
    * @throws DamagedValueException if a key with the prefix of clusters belongs to no cluster
    */
-  public static List<String> read(ReadView reads, int most) {
+  public static List<String> read(ReadView reads, int limit) {
     List<String> names = new ArrayList<>();
     KeyRange rest = KeyRange.prefix(CLUSTERS);
-    while (names.size() < most) {
+    while (names.size() < limit) {
       List<KeyValue> first = reads.getRange(rest, 1, false);
       if (first.isEmpty()) {
         break;

@@ -19,8 +19,8 @@ public final class Damage {
     return new DamagedValueException(key, KeyTuple.describe(key), problem);
   }
 
-  static DamagedValueException outOfRange(Bytes key, String what, long found, long least) {
-    return of(key, what + " is " + found + ", but must be at least " + least);
+  static DamagedValueException outOfRange(Bytes key, String what, long found, long min) {
+    return of(key, what + " is " + found + ", but must be at least " + min);
   }
 
   /** A damage handler that rethrows, for readers that must not skip damaged values. */

@@ -24,19 +24,19 @@ final class Suspicions {
   private final ReadView snapshot;
   private final Keys keys;
   /** Snapshot reads of suspected nodes' heartbeats, used to recognize stale suspicions without a read conflict. */
-  private final ReadByNode<Heartbeat> glimpsed;
+  private final NodeValueCache<Heartbeat> snapshotHeartbeats;
   private final Consumer<DamagedValueException> damage;
   private @Nullable Map<NodeId, Map<NodeId, Suspicion>> all;
   private @Nullable SortedMap<NodeId, SortedSet<NodeId>> current;
 
   /** @param damage called for damaged suspicions, which do not count */
-  Suspicions(Registry registry, ReadView reads, ReadView snapshot, ReadByNode<Heartbeat> glimpsed,
+  Suspicions(Registry registry, ReadView reads, ReadView snapshot, NodeValueCache<Heartbeat> snapshotHeartbeats,
       Consumer<DamagedValueException> damage) {
     this.registry = registry;
     this.reads = reads;
     this.snapshot = snapshot;
     this.keys = registry.keys();
-    this.glimpsed = glimpsed;
+    this.snapshotHeartbeats = snapshotHeartbeats;
     this.damage = damage;
   }
 
@@ -47,7 +47,7 @@ final class Suspicions {
   }
 
   void changed(NodeId node, @Nullable Heartbeat heartbeat) {
-    glimpsed.changed(node, heartbeat);
+    snapshotHeartbeats.changed(node, heartbeat);
   }
 
   /** Returns whether any suspicion names its target's current heartbeat. Reads all suspicions but no records. */
@@ -85,7 +85,7 @@ final class Suspicions {
    */
   private boolean isCurrent(NodeId target, Heartbeat seen) {
     return registry.readable(
-        () -> seen.equals(glimpse(target)) && registry.heartbeat(target).filter(seen::equals).isPresent(), false);
+        () -> seen.equals(snapshotHeartbeat(target)) && registry.heartbeat(target).filter(seen::equals).isPresent(), false);
   }
 
   /** Prefetches the heartbeats and records that determine which suspicions are valid and how many are needed. */
@@ -99,25 +99,25 @@ final class Suspicions {
   }
 
   /** Reads the heartbeats of all suspected nodes at once, because after an outage there may be thousands. */
-  private @Nullable Heartbeat glimpse(NodeId target) {
-    if (!glimpsed.isKnown(target)) {
+  private @Nullable Heartbeat snapshotHeartbeat(NodeId target) {
+    if (!snapshotHeartbeats.isKnown(target)) {
       prefetch();
       List<NodeId> targets = new ArrayList<>(all().keySet());
-      targets.removeIf(glimpsed::isKnown);
+      targets.removeIf(snapshotHeartbeats::isKnown);
       List<Bytes> wanted = targets.stream().map(keys::heartbeat).toList();
       List<@Nullable Bytes> values = snapshot.getAll(wanted);
       for (int i = 0; i < targets.size(); i++) {
         try {
-          glimpsed.changed(targets.get(i), Registry.decodeHeartbeat(wanted.get(i), values.get(i)));
+          snapshotHeartbeats.changed(targets.get(i), Registry.decodeHeartbeat(wanted.get(i), values.get(i)));
         } catch (DamagedValueException e) {
           if (targets.get(i).equals(target)) {
             throw e;
           }
-          registry.leaveOut(e);
+          registry.reportSkipped(e);
         }
       }
     }
-    return glimpsed.get(target);
+    return snapshotHeartbeats.get(target);
   }
 
   /** Returns all stored suspicions by target and voter, including stale ones. */

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Takers {
   private final Registry registry;
-  private final Map<NodeId, Availability> stated;
+  private final Map<NodeId, Availability> advertised;
 
-  private Takers(Registry registry, Map<NodeId, Availability> stated) {
+  private Takers(Registry registry, Map<NodeId, Availability> advertised) {
     this.registry = registry;
-    this.stated = stated;
+    this.advertised = advertised;
   }
 
   /** Reads the records and availability of all nodes. */
@@ -44,10 +44,10 @@ public final class Takers {
       reads.key(keys.node(node));
       reads.key(keys.availability(node));
     }));
-    Map<NodeId, Availability> stated = new HashMap<>();
+    Map<NodeId, Availability> advertised = new HashMap<>();
     nodes.forEach(node -> registry.readable(() -> registry.availability(node), Optional.<Availability>empty())
-        .ifPresent(availability -> stated.put(node, availability)));
-    return new Takers(registry, stated);
+        .ifPresent(availability -> advertised.put(node, availability)));
+    return new Takers(registry, advertised);
   }
 
   /**
@@ -71,7 +71,7 @@ public final class Takers {
   }
 
   /** Returns whether a running actor may be moved to the given node just to balance load. */
-  public boolean takesForBalance(NodeId node) {
+  public boolean acceptsForBalance(NodeId node) {
     return takesRunning(node) && state(node) != State.STARTING;
   }
 
@@ -86,19 +86,19 @@ public final class Takers {
   }
 
   private State state(NodeId node) {
-    Availability said = stated.get(node);
-    if (said == null || said.incarnation() != registry.existingRecord(node).incarnation()) {
+    Availability status = advertised.get(node);
+    if (status == null || status.incarnation() != registry.existingRecord(node).incarnation()) {
       return State.OPEN;
     }
     // A pending arrival uses up the trial. Otherwise more actors would be sent before the node sees the first.
-    boolean isUsed = said.state().isTrial() && registry.hasArrivals(new ActorHost(node, said.incarnation()));
-    return isUsed ? State.FAILING : said.state();
+    boolean isUsed = status.state().isTrial() && registry.hasArrivals(new ActorHost(node, status.incarnation()));
+    return isUsed ? State.FAILING : status.state();
   }
 
   /** Returns whether the cluster has or had regular hosts. Ignores first-release records, which all look like hosts. */
   private boolean expectsHosts() {
     Map<NodeId, NodeRecord> records = registry.records();
     return records.values().stream().anyMatch(record -> record.hosting() == Hosting.ANY && !record.keepsClaims())
-        || stated.entrySet().stream().anyMatch(said -> said.getValue().isHost() && !records.containsKey(said.getKey()));
+        || advertised.entrySet().stream().anyMatch(status -> status.getValue().isHost() && !records.containsKey(status.getKey()));
   }
 }

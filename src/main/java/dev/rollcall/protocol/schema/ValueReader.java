@@ -71,12 +71,12 @@ final class ValueReader {
   /**
    * Reads a number with a lower limit.
    *
-   * @param what the name of the number in an error message, for example "its term"
+   * @param field the name of the number in an error message, for example "its term"
    */
-  long readNumber(String what, long least) {
+  long readNumber(String field, long min) {
     long number = readLong();
-    if (number < least) {
-      throw Damage.outOfRange(key, what, number, least);
+    if (number < min) {
+      throw Damage.outOfRange(key, field, number, min);
     }
     return number;
   }

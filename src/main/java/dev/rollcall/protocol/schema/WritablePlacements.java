@@ -76,20 +76,20 @@ public final class WritablePlacements extends Placements {
    * either included in the load that was read, or has left room below this transaction's bound.
    *
    * @param more how many actors this step adds, at least 1
-   * @param goesFirst whether to declare the limit as the bound, instead of the resulting load. Few earlier commits then
+   * @param hasPriority whether to declare the limit as the bound, instead of the resulting load. Few earlier commits then
    *     abort this transaction, and its commit aborts all reservations in flight
    */
-  public boolean reserve(ActorHost host, long more, long limit, boolean goesFirst) {
+  public boolean reserve(ActorHost host, long more, long limit, boolean hasPriority) {
     Load load =
         loads.computeIfAbsent(host, any -> new Load(new Placements(transaction.snapshot(), allKeys).load(host), 0));
     long added = load.added + more;
     if (load.read + added > limit) {
       return false;
     }
-    long bound = goesFirst ? limit : load.read + added;
-    long mostOfOthers = bound - Math.max(added, more);
+    long bound = hasPriority ? limit : load.read + added;
+    long maxOtherBound = bound - Math.max(added, more);
     transaction.addReadConflict(
-        new KeyRange(boundKey(host, mostOfOthers + 1), boundKey(host, Long.MAX_VALUE).successor()));
+        new KeyRange(boundKey(host, maxOtherBound + 1), boundKey(host, Long.MAX_VALUE).successor()));
     transaction.addWriteConflict(boundKey(host, bound));
     return true;
   }

@@ -58,18 +58,18 @@ class MigrationOnAnyStoreTest {
   }
 
   /** A process and the actors that it has activated. */
-  private final class Host {
+  private final class HostProcess {
     final NodeContext context;
     final Set<ActorId> activated = ConcurrentHashMap.newKeySet();
     ProcessState state = ProcessState.NEW;
 
-    Host(NodeId node) {
+    HostProcess(NodeId node) {
       context = new NodeContext(node, "localhost:0", keys, store, System::nanoTime, InstantSource.system(),
           peer -> true, CONFIG, UUID::randomUUID, Journal.keeping(Duration.ofHours(1)));
       does(new NodeJoin());
     }
 
-    ActorHost place() {
+    ActorHost actorHost() {
       return new ActorHost(context.self(), state.incarnation());
     }
 
@@ -93,22 +93,22 @@ class MigrationOnAnyStoreTest {
 
   @Test
   void a_leaving_node_is_drained_while_another_node_sends_heartbeats() throws Exception {
-    List<Host> hosts = new ArrayList<>();
+    List<HostProcess> hosts = new ArrayList<>();
     for (int i = 0; i < NODES; i++) {
-      Host host = new Host(NodeId.of("n" + i));
+      HostProcess host = new HostProcess(NodeId.of("n" + i));
       if (i > 0) {
         host.does(new NodeJoinComplete());
       }
       hosts.add(host);
     }
     allActivateAtOnce(hosts);
-    Host primary = hosts.get(0);
-    Host leaving = hosts.get(NODES - 1);
+    HostProcess primary = hosts.get(0);
+    HostProcess leaving = hosts.get(NODES - 1);
     leaving.does(new NodeLeave());
     leaving.activated.clear();
 
     Future<Long> migrated = executor.submit(() -> migratesAll(primary));
-    Host other = hosts.get(1);
+    HostProcess other = hosts.get(1);
     while (!migrated.isDone()) {
       other.does(new SendHeartbeat());
     }
@@ -118,9 +118,9 @@ class MigrationOnAnyStoreTest {
     countersAreRight(hosts);
   }
 
-  private void allActivateAtOnce(List<Host> hosts) throws Exception {
+  private void allActivateAtOnce(List<HostProcess> hosts) throws Exception {
     List<Future<?>> activating = new ArrayList<>();
-    for (Host host : hosts) {
+    for (HostProcess host : hosts) {
       for (int half = 0; half < 2; half++) {
         int first = half;
         activating.add(executor.submit(() -> IntStream.range(0, ACTORS_EACH).filter(i -> i % 2 == first)
@@ -133,7 +133,7 @@ class MigrationOnAnyStoreTest {
     }
   }
 
-  private long migratesAll(Host primary) {
+  private long migratesAll(HostProcess primary) {
     long begun = System.nanoTime();
     MigrationQueue queue = Migration.queue(primary.context, MigrationQueue.BATCH);
     long moved = 0;
@@ -150,7 +150,7 @@ class MigrationOnAnyStoreTest {
     return moved;
   }
 
-  private void activatesArrivals(Host host) {
+  private void activatesArrivals(HostProcess host) {
     try (Arrivals arrivals = new Arrivals(host.context)) {
       List<ActorId> actors;
       do {
@@ -160,14 +160,14 @@ class MigrationOnAnyStoreTest {
     }
   }
 
-  private void countersAreRight(List<Host> hosts) {
+  private void countersAreRight(List<HostProcess> hosts) {
     try (Transaction transaction = store.begin()) {
       Placements placements = new Placements(transaction.snapshot(), keys);
-      for (Host host : hosts) {
-        List<ActorId> placed = placements.placedAt(host.place(), null, 0);
-        assertThat(placements.load(host.place())).isEqualTo(placed.size()).isEqualTo(host.activated.size());
+      for (HostProcess host : hosts) {
+        List<ActorId> placed = placements.placedAt(host.actorHost(), null, 0);
+        assertThat(placements.load(host.actorHost())).isEqualTo(placed.size()).isEqualTo(host.activated.size());
         placements.read(placed);
-        assertThat(placed).allMatch(actor -> placements.placement(actor).isAt(host.place()));
+        assertThat(placed).allMatch(actor -> placements.placement(actor).isAt(host.actorHost()));
       }
     }
   }

@@ -26,8 +26,8 @@ class ChangeWatchOnAnyStoreTest {
 
   private final Keys keys = new Keys("test");
   private final Store store;
-  private final Member n1;
-  private final Member n2;
+  private final ProtocolProcess n1;
+  private final ProtocolProcess n2;
 
   ChangeWatchOnAnyStoreTest(FdbCluster.Place place) {
     store = place.open();
@@ -40,11 +40,11 @@ class ChangeWatchOnAnyStoreTest {
     store.close();
   }
 
-  private Member member(String id) {
-    return new Member(id, store, keys, MembershipConfig.DEFAULT, System::nanoTime, line -> {});
+  private ProtocolProcess member(String id) {
+    return new ProtocolProcess(id, store, keys, MembershipConfig.DEFAULT, System::nanoTime, line -> {});
   }
 
-  private static void does(Member member, ProtocolAction action) {
+  private static void does(ProtocolProcess member, ProtocolAction action) {
     assertThat(member.tries(action, null)).as("%s by %s", action.name(), member.id)
         .isInstanceOf(StepOutcome.Performed.class);
   }

@@ -33,14 +33,14 @@ class ElectionOnAnyStoreTest {
   }
 
   /** Runs a node until enough terms have passed, and returns its output. */
-  private interface Candidate {
+  private interface NodeRunner {
     List<String> runs(String node) throws InterruptedException;
   }
 
   private static List<String> inThisProcess(String node, Store store) {
-    List<String> said = new ArrayList<>();
-    new ElectionRun(node, store, said::add).run(NODES.size(), TERMS);
-    return said;
+    List<String> output = new ArrayList<>();
+    new ElectionRun(node, store, output::add).run(NODES.size(), TERMS);
+    return output;
   }
 
   private static List<String> inItsOwnProcess(String node, Bytes prefix) throws InterruptedException {
@@ -64,8 +64,8 @@ class ElectionOnAnyStoreTest {
     }
   }
 
-  private void race(Store opened, Candidate candidate) throws Exception {
-    Claims claims = new Claims();
+  private void race(Store opened, NodeRunner candidate) throws Exception {
+    PrimaryIntervals claims = new PrimaryIntervals();
     RegistryHistory history = new RegistryHistory(new Keys("test"));
     ExecutorService executor = Executors.newFixedThreadPool(NODES.size());
     try (Store store = opened) {

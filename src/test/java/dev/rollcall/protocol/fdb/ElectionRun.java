@@ -24,17 +24,17 @@ final class ElectionRun {
   /** The lease is renewed when less than this time remains. */
   private static final Duration MARGIN = Duration.ofSeconds(5);
 
-  private final Member member;
+  private final ProtocolProcess member;
   private final Store store;
-  private final Consumer<String> says;
+  private final Consumer<String> output;
   private final Keys keys = new Keys("test");
   private long conflicts;
 
-  /** @param says receives a line for each period as primary, and finally the number of conflicts */
-  ElectionRun(String node, Store store, Consumer<String> says) {
+  /** @param output receives a line for each period as primary, and finally the number of conflicts */
+  ElectionRun(String node, Store store, Consumer<String> output) {
     this.store = store;
-    this.says = says;
-    this.member = new Member(node, store, keys, MembershipConfig.DEFAULT, System::nanoTime, says);
+    this.output = output;
+    this.member = new ProtocolProcess(node, store, keys, MembershipConfig.DEFAULT, System::nanoTime, output);
   }
 
   /** @param args the key prefix, the node id, the number of nodes and the number of terms */
@@ -62,7 +62,7 @@ final class ElectionRun {
       }
     }
     resign();
-    says.accept("conflicts " + conflicts);
+    output.accept("conflicts " + conflicts);
   }
 
   private void join() {

@@ -43,7 +43,7 @@ final class ExactlyOnceRun {
       new SyncViews(), new NodeLeave(), new NodeLeaveComplete());
 
   /** The same node on the fault-free store and on the faulty store. */
-  private record Pair(Member ideal, Member real) {}
+  private record Pair(ProtocolProcess ideal, ProtocolProcess real) {}
 
   private final Keys keys = new Keys("test");
   private final MemoryStore memory = new MemoryStore();
@@ -56,8 +56,8 @@ final class ExactlyOnceRun {
     this.store = store;
     this.random = random;
     this.nodes = Stream.of("n1", "n2", "n3").map(id -> new Pair(
-        new Member(id, memory, keys, MembershipConfig.DEFAULT, () -> nanos, line -> {}),
-        new Member(id, new HurriedStore(store, random), keys, MembershipConfig.DEFAULT, () -> nanos, line -> {})))
+        new ProtocolProcess(id, memory, keys, MembershipConfig.DEFAULT, () -> nanos, line -> {}),
+        new ProtocolProcess(id, new HurriedStore(store, random), keys, MembershipConfig.DEFAULT, () -> nanos, line -> {})))
         .toList();
   }
 
@@ -101,7 +101,7 @@ final class ExactlyOnceRun {
   }
 
   /** Retries the action until its result is not a conflict, an outage or an unknown outcome. */
-  private static StepOutcome untilAnswered(Member member, ProtocolAction action) {
+  private static StepOutcome untilAnswered(ProtocolProcess member, ProtocolAction action) {
     for (int i = 0; i < TRIES; i++) {
       StepOutcome outcome = member.hasToSettle() ? member.settles() : member.tries(action, null);
       boolean refused = outcome instanceof StepOutcome.Refused refusal

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 @FdbCluster.Needed
 class FdbKilledMembersTest {
   private static final int KILLS = 20;
-  private static final int SHORTEST_LIFE_MILLIS = 200;
-  private static final int LONGEST_LIFE_MILLIS = 1_200;
-  private static final Duration AIM = Duration.ofMillis(500);
+  private static final int MIN_LIFE_MILLIS = 200;
+  private static final int MAX_LIFE_MILLIS = 1_200;
+  private static final Duration COMMIT_WAIT = Duration.ofMillis(500);
   private static final Duration RECOVERY = Duration.ofSeconds(60);
 
   private final Keys keys = new Keys("test");
-  private final Claims claims = new Claims();
+  private final PrimaryIntervals claims = new PrimaryIntervals();
   private final RegistryHistory history = new RegistryHistory(keys);
   private final Map<String, ChildJvm> children = new LinkedHashMap<>();
   private final Map<String, Long> incarnations = new HashMap<>();
@@ -47,18 +47,18 @@ class FdbKilledMembersTest {
     Random random = new Random(seed);
     Bytes prefix = FdbCluster.freshPrefix();
     try (Store store = FdbStore.open(FdbCluster.at(prefix))) {
-      Turns.NODES.forEach(node -> starts(node, prefix, random));
+      ProtocolLoop.NODES.forEach(node -> starts(node, prefix, random));
       for (int i = 0; i < KILLS; i++) {
-        observeFor(SHORTEST_LIFE_MILLIS + random.nextInt(LONGEST_LIFE_MILLIS - SHORTEST_LIFE_MILLIS), store);
-        String node = Turns.NODES.get(random.nextInt(Turns.NODES.size()));
+        observeFor(MIN_LIFE_MILLIS + random.nextInt(MAX_LIFE_MILLIS - MIN_LIFE_MILLIS), store);
+        String node = ProtocolLoop.NODES.get(random.nextInt(ProtocolLoop.NODES.size()));
         if (random.nextBoolean()) {
           waitForACommit(children.get(node));
         }
         kills(node);
         starts(node, prefix, random);
       }
-      allComeBack(store);
-      for (String node : Turns.NODES) {
+      awaitRecovery(store);
+      for (String node : ProtocolLoop.NODES) {
         kills(node);
       }
     } finally {
@@ -66,11 +66,11 @@ class FdbKilledMembersTest {
     }
     System.out.printf(
         "killedMembers: %d kills, %d between commit and outcome, %d joins, %d terms, %d claims, %d samples%n",
-        KILLS + Turns.NODES.size(), betweenCommitAndOutcome, joins, claims.primaries().size(), claims.count(),
+        KILLS + ProtocolLoop.NODES.size(), betweenCommitAndOutcome, joins, claims.primaries().size(), claims.count(),
         history.observed());
     claims.assertOneAtATime();
     assertThat(betweenCommitAndOutcome).as("kills between a commit and its outcome; %s", repeat).isPositive();
-    assertThat(joins).as("joins; %s", repeat).isGreaterThan(Turns.NODES.size());
+    assertThat(joins).as("joins; %s", repeat).isGreaterThan(ProtocolLoop.NODES.size());
   }
 
   private void starts(String node, Bytes prefix, Random random) {
@@ -79,7 +79,7 @@ class FdbKilledMembersTest {
 
   /** Waits until the child has a commit in flight. Gives up soon, because the child may be waiting to take over. */
   private static void waitForACommit(ChildJvm child) {
-    long end = System.nanoTime() + AIM.toNanos();
+    long end = System.nanoTime() + COMMIT_WAIT.toNanos();
     while (!child.lastLine().equals(MemberRun.ATTEMPT) && System.nanoTime() - end < 0) {
       Thread.onSpinWait();
     }
@@ -112,15 +112,15 @@ class FdbKilledMembersTest {
   }
 
   /** Waits for a moment at which all nodes are Active and one is primary. Nodes keep leaving and rejoining. */
-  private void allComeBack(Store store) throws InterruptedException {
+  private void awaitRecovery(Store store) throws InterruptedException {
     long end = System.nanoTime() + RECOVERY.toNanos();
-    while (!allAreThere(store)) {
+    while (!hasRecovered(store)) {
       assertThat(System.nanoTime() - end).as("all are members again within %s", RECOVERY).isNegative();
       observeFor(20, store);
     }
   }
 
-  private boolean allAreThere(Store store) {
+  private boolean hasRecovered(Store store) {
     try (Transaction transaction = store.begin()) {
       Registry registry = new Registry(transaction, keys);
       List<NodeState> states = registry.records().values().stream().map(NodeRecord::state).toList();

@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the {@link Outage} against a FoundationDB server. */
+/** Runs the {@link OutageScenario} against a FoundationDB server. */
 @FdbCluster.Needed
 class FdbOutageTest {
   @TempDir
@@ -19,14 +19,14 @@ class FdbOutageTest {
   @Test
   void members_survive_a_frozen_database_server() throws Exception {
     try (FdbServer server = server()) {
-      new Outage().run(() -> open(server), server::freeze, server::thaw);
+      new OutageScenario().run(() -> open(server), server::freeze, server::thaw);
     }
   }
 
   @Test
   void members_reconnect_to_a_restarted_database_server() throws Exception {
     try (FdbServer server = server()) {
-      new Outage().run(() -> open(server), server::kill, server::start);
+      new OutageScenario().run(() -> open(server), server::kill, server::start);
     }
   }
 

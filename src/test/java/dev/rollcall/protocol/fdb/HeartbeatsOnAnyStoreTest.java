@@ -33,7 +33,7 @@ class HeartbeatsOnAnyStoreTest {
     this.place = place;
   }
 
-  private static void does(Member member, ProtocolAction action) {
+  private static void does(ProtocolProcess member, ProtocolAction action) {
     assertThat(member.tries(action, null)).as("%s by %s", action.name(), member.id)
         .isInstanceOf(StepOutcome.Performed.class);
   }
@@ -42,9 +42,9 @@ class HeartbeatsOnAnyStoreTest {
   void concurrent_heartbeats_of_many_nodes_do_not_conflict() throws Exception {
     ExecutorService executor = Executors.newFixedThreadPool(NODES);
     try (Store store = place.open()) {
-      List<Member> members = new ArrayList<>();
+      List<ProtocolProcess> members = new ArrayList<>();
       for (int i = 0; i < NODES; i++) {
-        Member member = new Member("n" + i, store, keys, MembershipConfig.DEFAULT, System::nanoTime, line -> {});
+        ProtocolProcess member = new ProtocolProcess("n" + i, store, keys, MembershipConfig.DEFAULT, System::nanoTime, line -> {});
         does(member, new NodeJoin());
         if (i > 0) {
           does(member, new NodeJoinComplete());
@@ -52,7 +52,7 @@ class HeartbeatsOnAnyStoreTest {
         members.add(member);
       }
       List<Future<?>> beating = new ArrayList<>();
-      for (Member member : members) {
+      for (ProtocolProcess member : members) {
         beating.add(executor.submit(() -> {
           for (int i = 0; i < HEARTBEATS; i++) {
             does(member, new SendHeartbeat());

@@ -7,7 +7,7 @@ import java.util.Random;
 
 /** A store wrapper that gives random transactions a very short timeout, to provoke unknown outcomes. */
 final class HurriedStore implements Store {
-  private static final int LONGEST_MILLIS = 12;
+  private static final int MAX_TIMEOUT_MILLIS = 12;
 
   private final Store store;
   private final Random random;
@@ -19,7 +19,7 @@ final class HurriedStore implements Store {
 
   @Override
   public Transaction begin() {
-    return random.nextInt(4) == 0 ? store.begin(Duration.ofMillis(1 + random.nextInt(LONGEST_MILLIS))) : store.begin();
+    return random.nextInt(4) == 0 ? store.begin(Duration.ofMillis(1 + random.nextInt(MAX_TIMEOUT_MILLIS))) : store.begin();
   }
 
   @Override

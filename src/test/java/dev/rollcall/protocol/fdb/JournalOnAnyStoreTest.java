@@ -43,11 +43,11 @@ class JournalOnAnyStoreTest {
     store.close();
   }
 
-  private Member member(String id, Duration retention) {
-    return new Member(id, store, keys, MembershipConfig.DEFAULT, nanos::get, line -> {}, Journal.keeping(retention));
+  private ProtocolProcess member(String id, Duration retention) {
+    return new ProtocolProcess(id, store, keys, MembershipConfig.DEFAULT, nanos::get, line -> {}, Journal.keeping(retention));
   }
 
-  private static void does(Member member, ProtocolAction action) {
+  private static void does(ProtocolProcess member, ProtocolAction action) {
     assertThat(member.tries(action, null)).as("%s by %s", action.name(), member.id)
         .isInstanceOf(StepOutcome.Performed.class);
   }
@@ -60,8 +60,8 @@ class JournalOnAnyStoreTest {
 
   @Test
   void journal_events_are_read_in_commit_order_across_pages() {
-    Member n1 = member("n1", Duration.ofHours(1));
-    Member n2 = member("n2", Duration.ofHours(1));
+    ProtocolProcess n1 = member("n1", Duration.ofHours(1));
+    ProtocolProcess n2 = member("n2", Duration.ofHours(1));
     does(n1, new NodeJoin());
     does(n2, new NodeJoin());
     does(n2, new NodeJoinComplete());
@@ -77,9 +77,9 @@ class JournalOnAnyStoreTest {
   @Test
   void concurrent_appends_and_trims_do_not_conflict() throws Exception {
     int nodes = 16;
-    List<Member> members = new ArrayList<>();
+    List<ProtocolProcess> members = new ArrayList<>();
     for (int i = 0; i < nodes; i++) {
-      Member member = member("n" + i, Duration.ofMillis(1));
+      ProtocolProcess member = member("n" + i, Duration.ofMillis(1));
       does(member, new NodeJoin());
       if (i > 0) {
         does(member, new NodeJoinComplete());
@@ -89,7 +89,7 @@ class JournalOnAnyStoreTest {
     ExecutorService executor = Executors.newFixedThreadPool(nodes);
     try {
       List<Future<?>> beating = new ArrayList<>();
-      for (Member member : members) {
+      for (ProtocolProcess member : members) {
         beating.add(executor.submit(() -> {
           for (int i = 0; i < 20; i++) {
             nanos.addAndGet(5_000_000);

@@ -21,8 +21,8 @@ final class MemberRun {
   static final MembershipConfig CONFIG = new MembershipConfig(
       Duration.ofMillis(300), Duration.ofMillis(500), 0.01, Duration.ofMillis(400), 1, 4);
 
-  private static final int TURNS_A_RESIGNATION = 30;
-  private static final int TURNS_A_LEAVE = 100;
+  private static final int ITERATIONS_PER_RESIGNATION = 30;
+  private static final int ITERATIONS_PER_LEAVE = 100;
   private static final int PAUSE_MILLIS = 5;
 
   /** The names of the transaction methods that do not write. */
@@ -66,16 +66,16 @@ final class MemberRun {
   public static void main(String[] args) throws InterruptedException {
     Random random = new Random(Long.parseLong(args[2]));
     try (Store store = new AnnouncingStore(FdbStore.open(FdbCluster.at(Bytes.utf8(args[0]))))) {
-      Member member = new Member(args[1], store, new Keys("test"), CONFIG, System::nanoTime, System.out::println);
-      Turns turns = new Turns(member);
+      ProtocolProcess member = new ProtocolProcess(args[1], store, new Keys("test"), CONFIG, System::nanoTime, System.out::println);
+      ProtocolLoop loop = new ProtocolLoop(member);
       // Exit when standard output is closed: the parent has died and cannot kill this process.
       while (!System.out.checkError()) {
-        turns.turn();
-        if (random.nextInt(TURNS_A_RESIGNATION) == 0) {
-          turns.resigns();
+        loop.runOnce();
+        if (random.nextInt(ITERATIONS_PER_RESIGNATION) == 0) {
+          loop.resigns();
         }
-        if (random.nextInt(TURNS_A_LEAVE) == 0) {
-          turns.leaves();
+        if (random.nextInt(ITERATIONS_PER_LEAVE) == 0) {
+          loop.leaves();
         }
         Thread.sleep(PAUSE_MILLIS);
       }

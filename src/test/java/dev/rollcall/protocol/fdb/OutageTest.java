@@ -4,11 +4,11 @@ import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.testkit.StoreLink;
 import org.junit.jupiter.api.Test;
 
-/** Runs the {@link Outage} against the embedded store. */
+/** Runs the {@link OutageScenario} against the embedded store. */
 class OutageTest {
   @Test
   void no_node_stays_primary_during_an_outage_or_is_marked_as_failed_after_it() throws Exception {
     StoreLink shared = new StoreLink(new MemoryStore());
-    new Outage().run(() -> new StoreLink(shared), shared::cutOff, shared::heal);
+    new OutageScenario().run(() -> new StoreLink(shared), shared::cutOff, shared::heal);
   }
 }

@@ -31,14 +31,14 @@ class CodecsTest {
   private static final Bytes KEY = KeyTuple.of("cluster", "c", "some", "key");
 
   /** A value with its encoding and decoder. {@code flag} is the offset of a byte below {@code legal}, or 0 if none. */
-  record Sample(Object value, Bytes encoded, BiFunction<Bytes, Bytes, Object> decoder, int flag, int legal) {
+  record EncodedValue(Object value, Bytes encoded, BiFunction<Bytes, Bytes, Object> decoder, int flag, int legal) {
     Object decode(Bytes bytes) {
       return decoder.apply(KEY, bytes);
     }
   }
 
   @Provide
-  Arbitrary<Sample> samples() {
+  Arbitrary<EncodedValue> samples() {
     Arbitrary<Long> numbers = JournalEvents.POSITIVE;
     Arbitrary<Long> any = Arbitraries.longs();
     Arbitrary<NodeId> ids =
@@ -46,67 +46,67 @@ class CodecsTest {
     Arbitrary<String> addresses = Arbitraries.oneOf(
         Arbitraries.strings().ascii(), Arbitraries.of("", "höst:1", "\u0000", "日本", "\uD83D\uDE00"));
     return Arbitraries.oneOf(
-        JournalEvents.records(numbers, addresses).map(r -> new Sample(r, r.encode(), NodeRecord::decode, 1, 5)),
+        JournalEvents.records(numbers, addresses).map(r -> new EncodedValue(r, r.encode(), NodeRecord::decode, 1, 5)),
         Combinators.combine(numbers, numbers).as(Heartbeat::new)
-            .map(h -> new Sample(h, h.encode(), Heartbeat::decode, 0, 2)),
+            .map(h -> new EncodedValue(h, h.encode(), Heartbeat::decode, 0, 2)),
         Combinators.combine(numbers, numbers, numbers).as((v, i, c) -> new Suspicion(v, new Heartbeat(i, c)))
-            .map(s -> new Sample(s, s.encode(), Suspicion::decode, 0, 2)),
+            .map(s -> new EncodedValue(s, s.encode(), Suspicion::decode, 0, 2)),
         Combinators.combine(any, any).as(UUID::new).map(Receipt::new)
-            .map(r -> new Sample(r, r.encode(), Receipt::decode, 0, 2)),
-        Combinators.combine(numbers, any).as(Failures::new).map(f -> new Sample(f, f.encode(), Failures::decode, 0, 2)),
+            .map(r -> new EncodedValue(r, r.encode(), Receipt::decode, 0, 2)),
+        Combinators.combine(numbers, any).as(Failures::new).map(f -> new EncodedValue(f, f.encode(), Failures::decode, 0, 2)),
         Combinators.combine(numbers, Combinators.combine(ids, numbers, any).as(PrimaryRecord.Holder::new).optional())
             .as(PrimaryRecord::new).map(CodecsTest::sample),
         Combinators.combine(numbers, Combinators.combine(ids, numbers).as(ActorHost::new).optional())
-            .as(PlacementRecord::new).map(p -> new Sample(p, p.encode(), PlacementRecord::decode, 9, 2)),
+            .as(PlacementRecord::new).map(p -> new EncodedValue(p, p.encode(), PlacementRecord::decode, 9, 2)),
         Combinators.combine(numbers, ids, Arbitraries.of(Kind.class), numbers, addresses).as(CodecsTest::sample),
-        JournalEvents.any().map(e -> new Sample(e, e.encode(), JournalEvent::decode, 0, 2)));
+        JournalEvents.any().map(e -> new EncodedValue(e, e.encode(), JournalEvent::decode, 0, 2)));
   }
 
-  private static Sample sample(PrimaryRecord record) {
-    return new Sample(record, record.encode(), PrimaryRecord::decode, 9, 2);
+  private static EncodedValue sample(PrimaryRecord record) {
+    return new EncodedValue(record, record.encode(), PrimaryRecord::decode, 9, 2);
   }
 
-  private static Sample sample(long viewNumber, NodeId node, Kind kind, long incarnation, String address) {
+  private static EncodedValue sample(long viewNumber, NodeId node, Kind kind, long incarnation, String address) {
     MembershipChange change = kind == Kind.JOINED
         ? new MembershipChange(viewNumber, node, kind, incarnation, address, Tags.of(Map.of("zone", address)))
         : new MembershipChange(viewNumber, node, kind, incarnation);
-    return new Sample(change, ChangeLog.encode(change),
+    return new EncodedValue(change, ChangeLog.encode(change),
         (key, value) -> ChangeLog.decode(new Keys("c"), viewNumber, new KeyValue(key, value)), 1, 4);
   }
 
   @Property
-  void every_value_survives_an_encoding_round_trip(@ForAll("samples") Sample sample) {
+  void every_value_survives_an_encoding_round_trip(@ForAll("samples") EncodedValue sample) {
     assertThat(sample.decode(sample.encoded())).isEqualTo(sample.value());
   }
 
   @Property(tries = 200)
-  void a_truncated_value_is_reported_as_damaged(@ForAll("samples") Sample sample) {
+  void a_truncated_value_is_reported_as_damaged(@ForAll("samples") EncodedValue sample) {
     for (int length = 0; length < sample.encoded().length(); length++) {
       assertDamaged(sample, sample.encoded().slice(0, length));
     }
   }
 
   @Property(tries = 200)
-  void a_value_with_trailing_bytes_is_reported_as_damaged(@ForAll("samples") Sample sample, @ForAll byte first, @ForAll byte[] more) {
+  void a_value_with_trailing_bytes_is_reported_as_damaged(@ForAll("samples") EncodedValue sample, @ForAll byte first, @ForAll byte[] more) {
     assertDamaged(sample, sample.encoded().concat(Bytes.of(first)).concat(Bytes.of(more)));
   }
 
   @Property
-  void a_value_with_an_unknown_version_is_reported_as_damaged(@ForAll("samples") Sample sample, @ForAll byte version) {
+  void a_value_with_an_unknown_version_is_reported_as_damaged(@ForAll("samples") EncodedValue sample, @ForAll byte version) {
     if (version != 1 && version != sample.encoded().get(0)) {
       assertDamaged(sample, replace(sample.encoded(), 0, version));
     }
   }
 
   @Property
-  void an_out_of_range_flag_or_state_is_reported_as_damaged(@ForAll("samples") Sample sample, @ForAll @IntRange(max = 255) int code) {
+  void an_out_of_range_flag_or_state_is_reported_as_damaged(@ForAll("samples") EncodedValue sample, @ForAll @IntRange(max = 255) int code) {
     if (sample.flag() > 0 && code >= sample.legal()) {
       assertDamaged(sample, replace(sample.encoded(), sample.flag(), (byte) code));
     }
   }
 
   @Property
-  void a_flipped_presence_flag_is_reported_as_damaged(@ForAll("samples") Sample sample) {
+  void a_flipped_presence_flag_is_reported_as_damaged(@ForAll("samples") EncodedValue sample) {
     if (sample.value() instanceof PlacementRecord placement) {
       int flipped = placement.host().isPresent() ? 0 : 1;
       assertDamaged(sample, replace(sample.encoded(), sample.flag(), (byte) flipped));
@@ -148,17 +148,17 @@ class CodecsTest {
 
   @Property
   void a_value_with_a_changed_byte_is_rejected_or_reencodes_to_the_same_bytes(
-      @ForAll("samples") Sample sample, @ForAll @IntRange(max = 10_000) int index, @ForAll byte with) {
+      @ForAll("samples") EncodedValue sample, @ForAll @IntRange(max = 10_000) int index, @ForAll byte with) {
     Bytes changed = replace(sample.encoded(), index % sample.encoded().length(), with);
     assertDamagedOrEncodesToItself(sample, changed);
   }
 
   @Property
-  void random_bytes_are_rejected_or_reencode_to_the_same_bytes(@ForAll("samples") Sample sample, @ForAll byte[] bytes) {
+  void random_bytes_are_rejected_or_reencode_to_the_same_bytes(@ForAll("samples") EncodedValue sample, @ForAll byte[] bytes) {
     assertDamagedOrEncodesToItself(sample, Bytes.of(sample.encoded().get(0)).concat(Bytes.of(bytes)));
   }
 
-  private static void assertDamagedOrEncodesToItself(Sample sample, Bytes value) {
+  private static void assertDamagedOrEncodesToItself(EncodedValue sample, Bytes value) {
     Optional<Object> decoded;
     try {
       decoded = Optional.of(sample.decode(value));
@@ -169,14 +169,14 @@ class CodecsTest {
   }
 
   @Property(tries = 100)
-  void a_primary_record_with_an_invalid_node_id_is_reported_as_damaged(@ForAll("samples") Sample sample) {
+  void a_primary_record_with_an_invalid_node_id_is_reported_as_damaged(@ForAll("samples") EncodedValue sample) {
     if (sample.value() instanceof PrimaryRecord record && record.holder().isPresent()) {
       assertDamaged(sample, replace(sample.encoded(), sample.encoded().length() - 1, (byte) '/'));
       assertDamaged(sample, replace(sample.encoded(), sample.encoded().length() - 1, (byte) 0xc3));
     }
   }
 
-  private static void assertDamaged(Sample sample, Bytes bytes) {
+  private static void assertDamaged(EncodedValue sample, Bytes bytes) {
     assertThatThrownBy(() -> sample.decode(bytes)).isInstanceOf(DamagedValueException.class)
         .hasMessageContaining("'cluster/c/some/key'")
         .satisfies(e -> assertThat(((DamagedValueException) e).key()).isEqualTo(KEY));

@@ -32,7 +32,7 @@ class RangesTest {
   private static final Heartbeat BEAT = new Heartbeat(1, 1);
 
   /** A numeric field of a stored value, with its encoder, its decoder and its minimum. */
-  record Field(String what, Function<Long, Bytes> encoding, BiFunction<Bytes, Bytes, Object> decoder, long least) {
+  record Field(String what, Function<Long, Bytes> encoding, BiFunction<Bytes, Bytes, Object> decoder, long min) {
     Object decode(long number) {
       return decoder.apply(KEY, encoding.apply(number));
     }
@@ -97,8 +97,8 @@ class RangesTest {
   }
 
   /** Returns the field for a number stored under its own key. Test values are capped at {@code max}. */
-  private static Field number(Function<Keys, Bytes> key, Function<ReadView, Object> read, long most) {
-    return new Field("the number", n -> new ValueWriter(1).writeLong(Math.min(n, most)).toBytes(),
+  private static Field number(Function<Keys, Bytes> key, Function<ReadView, Object> read, long max) {
+    return new Field("the number", n -> new ValueWriter(1).writeLong(Math.min(n, max)).toBytes(),
         (ignored, value) -> read.apply(holding(key, value)), 1);
   }
 
@@ -116,12 +116,12 @@ class RangesTest {
   @ParameterizedTest
   @MethodSource("fields")
   void a_number_below_its_minimum_is_reported_as_damaged(Field field) {
-    field.decode(field.least());
+    field.decode(field.min());
     field.decode(Long.MAX_VALUE);
-    for (long below : new long[] {field.least() - 1, Long.MIN_VALUE}) {
+    for (long below : new long[] {field.min() - 1, Long.MIN_VALUE}) {
       assertThatThrownBy(() -> field.decode(below)).isInstanceOf(DamagedValueException.class)
           .hasMessageContaining("'cluster/c/")
-          .hasMessageContaining(field.what() + " is " + below + ", but must be at least " + field.least());
+          .hasMessageContaining(field.what() + " is " + below + ", but must be at least " + field.min());
     }
   }
 

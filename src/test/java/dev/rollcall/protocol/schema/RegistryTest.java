@@ -154,9 +154,9 @@ class RegistryTest {
     StoreFixture.commit(store, tx -> tx.set(key, Bytes.of((byte) 99)));
     try (Transaction transaction = store.begin()) {
       assertThat(Registry.writable(transaction, keys).suspicions().get(A)).containsOnlyKeys(A);
-      List<DamagedValueException> told = new ArrayList<>();
-      assertThat(new Registry(transaction, keys, told::add).suspicions().get(A)).containsOnlyKeys(A);
-      assertThat(told).extracting(DamagedValueException::key).containsExactly(key);
+      List<DamagedValueException> reported = new ArrayList<>();
+      assertThat(new Registry(transaction, keys, reported::add).suspicions().get(A)).containsOnlyKeys(A);
+      assertThat(reported).extracting(DamagedValueException::key).containsExactly(key);
       assertThatThrownBy(new Registry(transaction, keys)::suspicions).isInstanceOf(DamagedValueException.class);
     }
   }

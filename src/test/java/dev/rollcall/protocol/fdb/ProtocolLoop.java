@@ -20,46 +20,46 @@ import java.util.List;
 import java.util.Set;
 
 /** A minimal membership loop that joins, sends heartbeats, detects failures and campaigns. Not thread-safe. */
-final class Turns {
+final class ProtocolLoop {
   static final List<String> NODES = List.of("n1", "n2", "n3");
 
-  private static final Set<Refusal> OVER = Set.of(Refusal.FENCED, Refusal.NOT_IN_THIS_STATE);
+  private static final Set<Refusal> SUPERSEDED = Set.of(Refusal.FENCED, Refusal.NOT_IN_THIS_STATE);
 
-  private final Member member;
-  private boolean cut;
+  private final ProtocolProcess member;
+  private boolean storeUnavailable;
 
-  Turns(Member member) {
+  ProtocolLoop(ProtocolProcess member) {
     this.member = member;
   }
 
   /** Runs one iteration. Returns the outcome of its heartbeat, or null if it sent none. */
-  StepOutcome turn() {
-    cut = false;
+  StepOutcome runOnce() {
+    storeUnavailable = false;
     if (member.hasToSettle()) {
       member.settles();
       return null;
     }
     if (!member.state().isRunning()) {
-      enters();
+      join();
       return null;
     }
     StepOutcome heartbeat = member.tries(new SendHeartbeat(), null);
     if (heartbeat instanceof StepOutcome.Performed) {
-      stays();
+      maintain();
     } else if (heartbeat instanceof StepOutcome.Refused refused) {
-      does(OVER.contains(refused.reason()) ? new NodeRecover() : new PrimaryStepDown(), null);
+      does(SUPERSEDED.contains(refused.reason()) ? new NodeRecover() : new PrimaryStepDown(), null);
     }
     return heartbeat;
   }
 
-  private void enters() {
+  private void join() {
     member.polls();
     if (!does(new NodeJoin(), null) && !does(new TakeOver(), null)) {
       does(new NodeRecover(), null);
     }
   }
 
-  private void stays() {
+  private void maintain() {
     does(new NodeJoinComplete(), null);
     member.polls();
     for (String node : NODES) {
@@ -88,11 +88,11 @@ final class Turns {
 
   /** Attempts an action, unless an outcome is unresolved or the store was unavailable in this iteration. */
   private boolean does(ProtocolAction action, NodeId target) {
-    if (member.hasToSettle() || cut) {
+    if (member.hasToSettle() || storeUnavailable) {
       return false;
     }
     StepOutcome outcome = member.tries(action, target);
-    cut = outcome instanceof StepOutcome.Refused refused && refused.reason() == Refusal.STORE_UNAVAILABLE;
+    storeUnavailable = outcome instanceof StepOutcome.Refused refused && refused.reason() == Refusal.STORE_UNAVAILABLE;
     return outcome instanceof StepOutcome.Performed;
   }
 }

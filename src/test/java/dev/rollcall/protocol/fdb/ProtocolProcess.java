@@ -20,10 +20,10 @@ import java.util.function.LongSupplier;
 
 /**
  * A process that follows the protocol's calling rules: it resolves an unknown outcome before any other action, and
- * exposes only the in-flight state during an action. It reports its periods as primary in the format of {@link Claims}.
+ * exposes only the in-flight state during an action. It reports its periods as primary in the format of {@link PrimaryIntervals}.
  * One thread drives it; any thread may read its state.
  */
-final class Member {
+final class ProtocolProcess {
   private static final Settlement SETTLEMENT = new Settlement();
   private static final Observer OBSERVER = new Observer();
 
@@ -37,11 +37,11 @@ final class Member {
   private StepOutcome.OutcomeUnknown unknown;
   private int unknowns;
 
-  Member(String id, Store store, Keys keys, MembershipConfig config, LongSupplier clock, Consumer<String> report) {
+  ProtocolProcess(String id, Store store, Keys keys, MembershipConfig config, LongSupplier clock, Consumer<String> report) {
     this(id, store, keys, config, clock, report, Journal.OFF);
   }
 
-  Member(
+  ProtocolProcess(
       String id, Store store, Keys keys, MembershipConfig config, LongSupplier clock, Consumer<String> report,
       Journal journal) {
     this.id = NodeId.of(id);
@@ -83,7 +83,7 @@ final class Member {
       throw new IllegalStateException(id + " has to settle " + unsettled.name() + " before " + action.name());
     }
     ProcessState before = state;
-    shows(action.underWay(before));
+    publish(action.underWay(before));
     return ended(action, about, action.perform(context, before, about));
   }
 
@@ -93,7 +93,7 @@ final class Member {
 
   /** Polls the heartbeats of other nodes or, before joining, of this node's previous incarnation. */
   void polls() {
-    shows(OBSERVER.poll(context, state));
+    publish(OBSERVER.poll(context, state));
   }
 
   private StepOutcome ended(ProtocolAction action, NodeId about, StepOutcome outcome) {
@@ -102,20 +102,20 @@ final class Member {
     target = known ? null : about;
     unknown = known ? null : (StepOutcome.OutcomeUnknown) outcome;
     unknowns += known ? 0 : 1;
-    shows(outcome.process());
+    publish(outcome.process());
     return outcome;
   }
 
   /** Reports any join or change of the primary role, and then publishes the new state. */
-  private void shows(ProcessState next) {
+  private void publish(ProcessState next) {
     ClockReading now = context.reading();
     if (next.isRunning() && next.incarnation() != state.incarnation()) {
       report.accept("joined " + id + " " + next.incarnation());
     }
     if (state.believesPrimary() && !next.believesPrimary()) {
-      report.accept(Claims.ended(id, state, now.nanos()));
+      report.accept(PrimaryIntervals.ended(id, state, now.nanos()));
     } else if (next.isPrimary(now)) {
-      report.accept(Claims.made(id, next, now.nanos()));
+      report.accept(PrimaryIntervals.made(id, next, now.nanos()));
     }
     state = next;
   }

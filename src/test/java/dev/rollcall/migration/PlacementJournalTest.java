@@ -26,11 +26,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the journal records every transaction that changes a placement. */
-class ActorJournalTest {
+class PlacementJournalTest {
   private final ActorCluster cluster = new ActorCluster(Journal.keeping(Duration.ofDays(1)));
-  private final Host n1 = cluster.member("n1");
-  private final Host n2 = cluster.member("n2");
-  private final Host n3 = cluster.member("n3");
+  private final SteppedHost n1 = cluster.member("n1");
+  private final SteppedHost n2 = cluster.member("n2");
+  private final SteppedHost n3 = cluster.member("n3");
 
   private List<JournalEvent> events() {
     List<JournalEntry> entries = new ArrayList<>();
@@ -38,12 +38,12 @@ class ActorJournalTest {
     return entries.stream().map(JournalEntry::event).filter(event -> event.action().contains("Actor")).toList();
   }
 
-  private static Change placement(ActorId actor, long epoch, Host host, boolean arriving) {
+  private static Change placement(ActorId actor, long epoch, SteppedHost host, boolean arriving) {
     return new Change.OfPlacement(
-        actor, new PlacementRecord(epoch, Optional.ofNullable(host).map(Host::place)), arriving);
+        actor, new PlacementRecord(epoch, Optional.ofNullable(host).map(SteppedHost::actorHost)), arriving);
   }
 
-  private JournalEvent event(String action, Host by, Change... changes) {
+  private JournalEvent event(String action, SteppedHost by, Change... changes) {
     long incarnation = by.process.state.incarnation();
     return new JournalEvent(cluster.reading().wallMillis(), action, by.id, incarnation, incarnation,
         Optional.empty(), List.of(changes));
@@ -73,7 +73,7 @@ class ActorJournalTest {
     n3.activates(A);
     n2.mayNotActivate(A, Refusal.PLACED_ELSEWHERE);
     n1.mayNotMigrate(A, n2.id, Refusal.NOT_DUE);
-    n3.meeting(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
+    n3.withFault(Fault.UNKNOWN_COMMITTED).triesToDeactivate(A);
     n3.deactivates(A);
     n1.forgets(B);
     assertThat(events()).extracting(JournalEvent::action).containsExactly("ActivateActor", "DeactivateActor");

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * The intervals in which each process acted as primary, parsed from the processes' output. The times are comparable
  * because the processes share one machine's monotonic clock; the protocol itself never compares them.
  */
-final class Claims {
+final class PrimaryIntervals {
   private static final String MADE = "claims";
   private static final String ENDED = "resigns";
 

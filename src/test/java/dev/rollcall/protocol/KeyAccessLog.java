@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
  * Collects the keys that steps read and write, and compares them with a golden file. An additional read matters because
  * it can cause new conflicts. {@code -Drollcall.footprints.write} updates the file.
  */
-public final class Footprints {
+public final class KeyAccessLog {
   private final Path file;
-  private final SortedMap<String, Footprint> steps = new TreeMap<>();
+  private final SortedMap<String, KeyAccess> steps = new TreeMap<>();
 
-  private record Footprint(Set<String> conflicting, Set<String> without, Set<String> writes) {
+  private record KeyAccess(Set<String> conflicting, Set<String> without, Set<String> writes) {
     @Override
     public String toString() {
       return line("reads in conflict:", conflicting) + line("reads without:", without) + line("writes:", writes);
@@ -33,16 +33,16 @@ public final class Footprints {
   }
 
   /** @param file the name of the golden file in {@code src/test/resources/footprints} */
-  public Footprints(String file) {
+  public KeyAccessLog(String file) {
     this.file = Path.of("test", "resources", "footprints", file);
   }
 
   /** @param name names a key or range by its role, such as {@code nodes/self} */
   public void add(String step, RecordingStore recorded, Function<KeyRange, String> name) {
-    Footprint footprint =
-        steps.computeIfAbsent(step, s -> new Footprint(new TreeSet<>(), new TreeSet<>(), new TreeSet<>()));
-    recorded.readsInConflict.forEach(range -> footprint.conflicting.add(name.apply(range)));
-    recorded.readsWithout.forEach(range -> footprint.without.add(name.apply(range)));
+    KeyAccess footprint =
+        steps.computeIfAbsent(step, s -> new KeyAccess(new TreeSet<>(), new TreeSet<>(), new TreeSet<>()));
+    recorded.conflictingReads.forEach(range -> footprint.conflicting.add(name.apply(range)));
+    recorded.snapshotReads.forEach(range -> footprint.without.add(name.apply(range)));
     recorded.writes.forEach(range -> footprint.writes.add(name.apply(range)));
     // Omit single keys that a range read already covers.
     Set<String> whole = footprint.conflicting.stream().filter(key -> key.endsWith("/*"))
@@ -54,7 +54,7 @@ public final class Footprints {
     return steps.keySet();
   }
 
-  public void areThoseOfTheFile() throws IOException {
+  public void assertMatchesGoldenFile() throws IOException {
     String found = steps.entrySet().stream().map(step -> step.getKey() + "\n" + step.getValue())
         .collect(Collectors.joining("\n"));
     if (System.getProperty("rollcall.footprints.write") != null) {

@@ -7,11 +7,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A per-transaction cache of one value per node, loaded individually or all at once. Not thread-safe. */
-final class ReadByNode<T> {
+final class NodeValueCache<T> {
   private final ReadOne<T> one;
-  private final Supplier<Map<NodeId, T>> everyOne;
+  private final Supplier<Map<NodeId, T>> readAll;
   /** The values that were read for single nodes; null for a node without a value. */
-  private final Map<NodeId, @Nullable T> asked = new TreeMap<>();
+  private final Map<NodeId, @Nullable T> individual = new TreeMap<>();
   /** The values of all nodes, or null until they are bulk-loaded. Takes precedence over individually read values. */
   private @Nullable Map<NodeId, T> all;
 
@@ -21,9 +21,9 @@ final class ReadByNode<T> {
     T read(NodeId node);
   }
 
-  ReadByNode(ReadOne<T> one, Supplier<Map<NodeId, T>> everyOne) {
+  NodeValueCache(ReadOne<T> one, Supplier<Map<NodeId, T>> readAll) {
     this.one = one;
-    this.everyOne = everyOne;
+    this.readAll = readAll;
   }
 
   /** Returns the node's value; null if it has none. */
@@ -32,21 +32,21 @@ final class ReadByNode<T> {
     if (all != null) {
       return all.get(node);
     }
-    T value = asked.get(node);
-    if (value == null && !asked.containsKey(node)) {
+    T value = individual.get(node);
+    if (value == null && !individual.containsKey(node)) {
       value = one.read(node);
-      asked.put(node, value);
+      individual.put(node, value);
     }
     return value;
   }
 
   boolean isKnown(NodeId node) {
-    return all != null || asked.containsKey(node);
+    return all != null || individual.containsKey(node);
   }
 
   Map<NodeId, T> all() {
     if (all == null) {
-      all = everyOne.get();
+      all = readAll.get();
     }
     return all;
   }
@@ -54,7 +54,7 @@ final class ReadByNode<T> {
   /** Caches a value that the transaction has written or read by other means. Null means that the node has none. */
   void changed(NodeId node, @Nullable T value) {
     if (all == null) {
-      asked.put(node, value);
+      individual.put(node, value);
     } else if (value == null) {
       all.remove(node);
     } else {

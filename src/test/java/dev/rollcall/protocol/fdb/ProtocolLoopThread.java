@@ -10,30 +10,30 @@ import java.util.Collections;
 import java.util.List;
 
 /** A thread that runs a member's protocol loop on its own store connection until it is stopped. */
-final class RunningMember extends Thread {
+final class ProtocolLoopThread extends Thread {
   static final String PERFORMED = "performed";
   static final String UNAVAILABLE = "unavailable";
 
   private final Store store;
   private final long pauseMillis;
-  private final Member member;
+  private final ProtocolProcess member;
   private final List<String> report = Collections.synchronizedList(new ArrayList<>());
-  private final List<String> answers = Collections.synchronizedList(new ArrayList<>());
+  private final List<String> outcomes = Collections.synchronizedList(new ArrayList<>());
   private volatile boolean ended;
 
   /** @param pauseMillis the pause between loop iterations */
-  RunningMember(String node, Store store, Keys keys, MembershipConfig config, long pauseMillis) {
+  ProtocolLoopThread(String node, Store store, Keys keys, MembershipConfig config, long pauseMillis) {
     super(node);
     this.store = store;
     this.pauseMillis = pauseMillis;
-    this.member = new Member(node, store, keys, config, System::nanoTime, report::add);
+    this.member = new ProtocolProcess(node, store, keys, config, System::nanoTime, report::add);
   }
 
   @Override
   public void run() {
-    Turns turns = new Turns(member);
+    ProtocolLoop loop = new ProtocolLoop(member);
     while (!ended) {
-      answers.add(told(turns.turn()));
+      outcomes.add(classify(loop.runOnce()));
       try {
         Thread.sleep(pauseMillis);
       } catch (InterruptedException e) {
@@ -43,7 +43,7 @@ final class RunningMember extends Thread {
   }
 
   /** Classifies a heartbeat's outcome. An unresolved outcome counts as an unavailable store. */
-  private String told(StepOutcome heartbeat) {
+  private String classify(StepOutcome heartbeat) {
     if (member.hasToSettle()
         || heartbeat instanceof StepOutcome.Refused refused && refused.reason() == Refusal.STORE_UNAVAILABLE) {
       return UNAVAILABLE;
@@ -56,24 +56,24 @@ final class RunningMember extends Thread {
   }
 
   /** Returns the heartbeat outcomes recorded since they were last cleared. */
-  List<String> answers() {
-    synchronized (answers) {
-      return List.copyOf(answers);
+  List<String> outcomes() {
+    synchronized (outcomes) {
+      return List.copyOf(outcomes);
     }
   }
 
-  void forgets() {
-    answers.clear();
+  void clearOutcomes() {
+    outcomes.clear();
   }
 
   /** Returns whether the latest heartbeat succeeded. */
-  boolean isHeard() {
-    List<String> told = answers();
-    return !told.isEmpty() && told.get(told.size() - 1).equals(PERFORMED);
+  boolean lastHeartbeatSucceeded() {
+    List<String> all = outcomes();
+    return !all.isEmpty() && all.get(all.size() - 1).equals(PERFORMED);
   }
 
   /** Stops the thread and returns the member's report of its periods as primary. */
-  List<String> ends() throws InterruptedException {
+  List<String> finish() throws InterruptedException {
     ended = true;
     join();
     store.close();

@@ -18,31 +18,31 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** A process of an {@link ActorCluster} that tracks its actors' epochs, and asserts that refusals write nothing. */
-final class Host {
+final class SteppedHost {
   final TestProcess process;
   final NodeId id;
 
   private final ActorCluster cluster;
   private final Map<ActorId, Long> epochs = new HashMap<>();
 
-  Host(ActorCluster cluster, TestProcess process) {
+  SteppedHost(ActorCluster cluster, TestProcess process) {
     this.cluster = cluster;
     this.process = process;
     this.id = process.id;
   }
 
-  ActorHost place() {
+  ActorHost actorHost() {
     return new ActorHost(id, process.state.incarnation());
   }
 
   /** Injects a fault into this host's next transaction. */
-  Host meeting(Fault fault) {
-    process.meeting(fault);
+  SteppedHost withFault(Fault fault) {
+    process.withFault(fault);
     return this;
   }
 
   /** Runs the event between the reads and the commit of this host's next transaction. */
-  Host during(Runnable event) {
+  SteppedHost during(Runnable event) {
     process.during(event);
     return this;
   }
@@ -71,7 +71,7 @@ final class Host {
     return new HandOverActors().perform(process.context, process.state, moves);
   }
 
-  ActorOutcome triesToPlace(ActorId actor, Host at) {
+  ActorOutcome triesToPlace(ActorId actor, SteppedHost at) {
     return new PlaceActor().perform(process.context, process.state, actor, at.id);
   }
 
@@ -93,7 +93,7 @@ final class Host {
     performed(triesToDeactivate(actor));
   }
 
-  void places(ActorId actor, Host at) {
+  void places(ActorId actor, SteppedHost at) {
     performed(triesToPlace(actor, at));
   }
 
@@ -105,7 +105,7 @@ final class Host {
     performed(triesToForget(actors));
   }
 
-  void migrates(ActorId actor, Host to) {
+  void migrates(ActorId actor, SteppedHost to) {
     performed(triesToMigrate(Map.of(actor, to.id)));
   }
 
@@ -118,7 +118,7 @@ final class Host {
   }
 
   /** Attempts an activation and asserts that it conflicts. */
-  void losesActivating(ActorId actor) {
+  void activationConflicts(ActorId actor) {
     assertThat(triesToActivate(actor)).isEqualTo(new ActorOutcome.Refused(Refusal.CONFLICT));
   }
 
@@ -134,7 +134,7 @@ final class Host {
     refused(cluster.contents(), triesToHandOver(moves), reason);
   }
 
-  void mayNotPlace(ActorId actor, Host at, Refusal reason) {
+  void mayNotPlace(ActorId actor, SteppedHost at, Refusal reason) {
     refused(cluster.contents(), triesToPlace(actor, at), reason);
   }
 
@@ -158,7 +158,7 @@ final class Host {
 
   /** Returns whether the actor is still placed on this host, in the epoch in which the host last activated it. */
   boolean holds(ActorId actor) {
-    return cluster.placement(actor).isAt(place()) && cluster.placement(actor).epoch() == epoch(actor);
+    return cluster.placement(actor).isAt(actorHost()) && cluster.placement(actor).epoch() == epoch(actor);
   }
 
   void leaves() {
@@ -166,17 +166,17 @@ final class Host {
   }
 
   /** Recovers from being marked as failed, and rejoins with a new incarnation. */
-  void comesBack() {
+  void recoversAndRejoins() {
     process.does(new NodeRecover());
-    joinsAnew();
+    rejoins();
   }
 
-  void joinsAnew() {
+  void rejoins() {
     cluster.joins(process);
     epochs.clear();
   }
 
-  static Map<ActorId, NodeId> moves(Host to, ActorId... actors) {
+  static Map<ActorId, NodeId> moves(SteppedHost to, ActorId... actors) {
     Map<ActorId, NodeId> moves = new TreeMap<>();
     for (ActorId actor : actors) {
       moves.put(actor, to.id);
