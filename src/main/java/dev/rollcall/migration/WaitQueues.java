@@ -140,7 +140,7 @@ public final class WaitQueues {
     return isDoomed(waiter) || (!isInView(waiter) && !registry.readable(() -> registry.isActive(waiter), true));
   }
 
-  boolean isDoomed(ActorHost process) {
+  private boolean isDoomed(ActorHost process) {
     if (doomed == null) {
       doomed = registry.hasSuspicions() ? Set.copyOf(registry.accusers(context.config().votes()).doomed()) : Set.of();
     }
