@@ -26,8 +26,8 @@ public final class DeadNodeRemoval {
   private final Observer observer = new Observer() {
     @Override
     protected Duration timeout(@Nullable NodeRecord record, MembershipConfig config) {
-      Duration leaseOver = super.timeout(record, config);
-      return leaseOver.compareTo(config.failureTimeout()) > 0 ? leaseOver : config.failureTimeout();
+      Duration leaseTimeout = super.timeout(record, config);
+      return leaseTimeout.compareTo(config.failureTimeout()) > 0 ? leaseTimeout : config.failureTimeout();
     }
   };
   private ProcessState process = ProcessState.NEW;

@@ -92,7 +92,8 @@ public record ProcessState(
   /** Returns a copy that accepts any stored heartbeat counter as its own, until it sends the next heartbeat. */
   public ProcessState withAnyHeartbeat() {
     return isRunning()
-        ? new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, ANY_HEARTBEAT, history, lapses) : this;
+        ? new ProcessState(incarnation, view, believesPrimary, primaryTerm, lease, ANY_HEARTBEAT, history, lapses)
+            : this;
   }
 
   ProcessState withLease(Lease lease) {

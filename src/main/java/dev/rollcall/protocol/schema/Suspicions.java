@@ -85,7 +85,8 @@ final class Suspicions {
    */
   private boolean isCurrent(NodeId target, Heartbeat seen) {
     return registry.readable(
-        () -> seen.equals(snapshotHeartbeat(target)) && registry.heartbeat(target).filter(seen::equals).isPresent(), false);
+        () -> seen.equals(snapshotHeartbeat(target)) && registry.heartbeat(target).filter(seen::equals).isPresent(),
+        false);
   }
 
   /** Prefetches the heartbeats and records that determine which suspicions are valid and how many are needed. */

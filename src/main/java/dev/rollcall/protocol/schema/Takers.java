@@ -99,6 +99,7 @@ public final class Takers {
   private boolean expectsHosts() {
     Map<NodeId, NodeRecord> records = registry.records();
     return records.values().stream().anyMatch(record -> record.hosting() == Hosting.ANY && !record.keepsClaims())
-        || advertised.entrySet().stream().anyMatch(status -> status.getValue().isHost() && !records.containsKey(status.getKey()));
+        || advertised.entrySet().stream()
+            .anyMatch(status -> status.getValue().isHost() && !records.containsKey(status.getKey()));
   }
 }

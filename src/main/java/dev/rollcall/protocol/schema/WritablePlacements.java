@@ -76,7 +76,7 @@ public final class WritablePlacements extends Placements {
    * either included in the load that was read, or has left room below this transaction's bound.
    *
    * @param more how many actors this step adds, at least 1
-   * @param hasPriority whether to declare the limit as the bound, instead of the resulting load. Few earlier commits then
+   * @param hasPriority whether to declare the limit as the bound, instead of the resulting load. Few prior commits then
    *     abort this transaction, and its commit aborts all reservations in flight
    */
   public boolean reserve(ActorHost host, long more, long limit, boolean hasPriority) {

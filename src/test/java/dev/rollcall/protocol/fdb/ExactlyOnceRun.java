@@ -57,7 +57,8 @@ final class ExactlyOnceRun {
     this.random = random;
     this.nodes = Stream.of("n1", "n2", "n3").map(id -> new Pair(
         new ProtocolProcess(id, memory, keys, MembershipConfig.DEFAULT, () -> nanos, line -> {}),
-        new ProtocolProcess(id, new HurriedStore(store, random), keys, MembershipConfig.DEFAULT, () -> nanos, line -> {})))
+        new ProtocolProcess(
+            id, new HurriedStore(store, random), keys, MembershipConfig.DEFAULT, () -> nanos, line -> {})))
         .toList();
   }
 

@@ -44,7 +44,8 @@ class HeartbeatsOnAnyStoreTest {
     try (Store store = place.open()) {
       List<ProtocolProcess> members = new ArrayList<>();
       for (int i = 0; i < NODES; i++) {
-        ProtocolProcess member = new ProtocolProcess("n" + i, store, keys, MembershipConfig.DEFAULT, System::nanoTime, line -> {});
+        ProtocolProcess member =
+            new ProtocolProcess("n" + i, store, keys, MembershipConfig.DEFAULT, System::nanoTime, line -> {});
         does(member, new NodeJoin());
         if (i > 0) {
           does(member, new NodeJoinComplete());

@@ -19,7 +19,8 @@ final class HurriedStore implements Store {
 
   @Override
   public Transaction begin() {
-    return random.nextInt(4) == 0 ? store.begin(Duration.ofMillis(1 + random.nextInt(MAX_TIMEOUT_MILLIS))) : store.begin();
+    return random.nextInt(4) == 0 ? store.begin(Duration.ofMillis(1 + random.nextInt(MAX_TIMEOUT_MILLIS)))
+        : store.begin();
   }
 
   @Override

@@ -44,7 +44,8 @@ class JournalOnAnyStoreTest {
   }
 
   private ProtocolProcess member(String id, Duration retention) {
-    return new ProtocolProcess(id, store, keys, MembershipConfig.DEFAULT, nanos::get, line -> {}, Journal.keeping(retention));
+    return new ProtocolProcess(
+        id, store, keys, MembershipConfig.DEFAULT, nanos::get, line -> {}, Journal.keeping(retention));
   }
 
   private static void does(ProtocolProcess member, ProtocolAction action) {

@@ -66,7 +66,8 @@ final class MemberRun {
   public static void main(String[] args) throws InterruptedException {
     Random random = new Random(Long.parseLong(args[2]));
     try (Store store = new AnnouncingStore(FdbStore.open(FdbCluster.at(Bytes.utf8(args[0]))))) {
-      ProtocolProcess member = new ProtocolProcess(args[1], store, new Keys("test"), CONFIG, System::nanoTime, System.out::println);
+      ProtocolProcess member =
+          new ProtocolProcess(args[1], store, new Keys("test"), CONFIG, System::nanoTime, System.out::println);
       ProtocolLoop loop = new ProtocolLoop(member);
       // Exit when standard output is closed: the parent has died and cannot kill this process.
       while (!System.out.checkError()) {

@@ -62,7 +62,8 @@ final class OutageScenario {
         Thread.sleep(10);
       }
       endOutage.run();
-      waitUntil("all heartbeats succeed again", () -> members.stream().allMatch(ProtocolLoopThread::lastHeartbeatSucceeded));
+      waitUntil(
+          "all heartbeats succeed again", () -> members.stream().allMatch(ProtocolLoopThread::lastHeartbeatSucceeded));
       observeFor(CONFIG.failureTimeout().plusSeconds(1));
       waitUntil("one is primary again", () -> primaries() == 1);
       assertThat(active()).as("members after the outage").isEqualTo(before);

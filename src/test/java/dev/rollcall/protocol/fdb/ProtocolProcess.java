@@ -20,7 +20,7 @@ import java.util.function.LongSupplier;
 
 /**
  * A process that follows the protocol's calling rules: it resolves an unknown outcome before any other action, and
- * exposes only the in-flight state during an action. It reports its periods as primary in the format of {@link PrimaryIntervals}.
+ * exposes only the in-flight state during an action. It reports its periods as primary for {@link PrimaryIntervals}.
  * One thread drives it; any thread may read its state.
  */
 final class ProtocolProcess {
@@ -37,7 +37,8 @@ final class ProtocolProcess {
   private StepOutcome.OutcomeUnknown unknown;
   private int unknowns;
 
-  ProtocolProcess(String id, Store store, Keys keys, MembershipConfig config, LongSupplier clock, Consumer<String> report) {
+  ProtocolProcess(
+      String id, Store store, Keys keys, MembershipConfig config, LongSupplier clock, Consumer<String> report) {
     this(id, store, keys, config, clock, report, Journal.OFF);
   }
 

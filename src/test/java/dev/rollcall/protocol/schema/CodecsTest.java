@@ -53,7 +53,8 @@ class CodecsTest {
             .map(s -> new EncodedValue(s, s.encode(), Suspicion::decode, 0, 2)),
         Combinators.combine(any, any).as(UUID::new).map(Receipt::new)
             .map(r -> new EncodedValue(r, r.encode(), Receipt::decode, 0, 2)),
-        Combinators.combine(numbers, any).as(Failures::new).map(f -> new EncodedValue(f, f.encode(), Failures::decode, 0, 2)),
+        Combinators.combine(numbers, any).as(Failures::new)
+            .map(f -> new EncodedValue(f, f.encode(), Failures::decode, 0, 2)),
         Combinators.combine(numbers, Combinators.combine(ids, numbers, any).as(PrimaryRecord.Holder::new).optional())
             .as(PrimaryRecord::new).map(CodecsTest::sample),
         Combinators.combine(numbers, Combinators.combine(ids, numbers).as(ActorHost::new).optional())
@@ -87,19 +88,22 @@ class CodecsTest {
   }
 
   @Property(tries = 200)
-  void a_value_with_trailing_bytes_is_reported_as_damaged(@ForAll("samples") EncodedValue sample, @ForAll byte first, @ForAll byte[] more) {
+  void a_value_with_trailing_bytes_is_reported_as_damaged(
+      @ForAll("samples") EncodedValue sample, @ForAll byte first, @ForAll byte[] more) {
     assertDamaged(sample, sample.encoded().concat(Bytes.of(first)).concat(Bytes.of(more)));
   }
 
   @Property
-  void a_value_with_an_unknown_version_is_reported_as_damaged(@ForAll("samples") EncodedValue sample, @ForAll byte version) {
+  void a_value_with_an_unknown_version_is_reported_as_damaged(
+      @ForAll("samples") EncodedValue sample, @ForAll byte version) {
     if (version != 1 && version != sample.encoded().get(0)) {
       assertDamaged(sample, replace(sample.encoded(), 0, version));
     }
   }
 
   @Property
-  void an_out_of_range_flag_or_state_is_reported_as_damaged(@ForAll("samples") EncodedValue sample, @ForAll @IntRange(max = 255) int code) {
+  void an_out_of_range_flag_or_state_is_reported_as_damaged(@ForAll("samples") EncodedValue sample, @ForAll @IntRange(max =
+      255) int code) {
     if (sample.flag() > 0 && code >= sample.legal()) {
       assertDamaged(sample, replace(sample.encoded(), sample.flag(), (byte) code));
     }
@@ -118,7 +122,8 @@ class CodecsTest {
 
   /** Stores and journals may still contain node records in encoding version 1. */
   @Property
-  void a_node_record_from_an_earlier_release_can_be_decoded(@ForAll @LongRange(min = 1) long incarnation, @ForAll byte[] more) {
+  void a_node_record_from_an_earlier_release_can_be_decoded(@ForAll @LongRange(min =
+      1) long incarnation, @ForAll byte[] more) {
     Bytes old = Bytes.of((byte) 1, (byte) 2).concat(Bytes.bigEndian(incarnation)).concat(Bytes.bigEndian(3))
         .concat(Bytes.utf8("h:1"));
     NodeRecord record = new NodeRecord(NodeState.ACTIVE, incarnation, "h:1", Optional.empty(), Tags.NONE);
@@ -154,7 +159,8 @@ class CodecsTest {
   }
 
   @Property
-  void random_bytes_are_rejected_or_reencode_to_the_same_bytes(@ForAll("samples") EncodedValue sample, @ForAll byte[] bytes) {
+  void random_bytes_are_rejected_or_reencode_to_the_same_bytes(
+      @ForAll("samples") EncodedValue sample, @ForAll byte[] bytes) {
     assertDamagedOrEncodesToItself(sample, Bytes.of(sample.encoded().get(0)).concat(Bytes.of(bytes)));
   }
 

@@ -34,7 +34,8 @@ class JournalEventTest {
   }
 
   @Property
-  void the_timestamp_can_be_read_from_a_truncated_event_of_any_version(@ForAll("events") JournalEvent event, @ForAll byte version) {
+  void the_timestamp_can_be_read_from_a_truncated_event_of_any_version(
+      @ForAll("events") JournalEvent event, @ForAll byte version) {
     Bytes encoded = event.encode();
     assertThat(JournalEvent.millisOf(encoded)).hasValue(event.millis());
     Bytes cut = Bytes.of(version).concat(encoded.slice(1, 9));
