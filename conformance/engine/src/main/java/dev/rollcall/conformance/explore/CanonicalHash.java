@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Hashes states to 128 bits, all permutations of a state under the model's symmetry to the same. A state's hash is the
- * sum of those of its variables, least over all permutations; the hash of a value is kept under each permutation, since a
- * model has few values and each is met many million times. Not thread-safe.
+ * Hashes states to 128 bits, so that states that are equal under the model's symmetry have the same hash. A state's
+ * hash is the sum of its variables' hashes, minimized over all permutations. The hashes of values are cached, because a
+ * model has few distinct values and each occurs millions of times. Not thread-safe.
  */
 final class CanonicalHash {
   private static final long HIGH = 0x9E3779B97F4A7C15L;
@@ -30,20 +30,20 @@ final class CanonicalHash {
   private VariableMap.Names variables;
   private VariableHashes[] byVariable;
 
-  // The state that was hashed last.
+  // The result of the latest call to state().
   private long[][] hashes;
   private long high;
   private long low;
   private long plain;
   private int permutation;
 
-  /** Two sums at once, which are as good as one of 128 bits and cheaper. */
+  /** Two independent 64-bit sums, which are as good as one 128-bit sum and cheaper. */
   private record Hash(long high, long low) {
     Hash plus(Hash other) {
       return new Hash(high + other.high, low + other.low);
     }
 
-    /** Depends on the order, unlike a sum. */
+    /** Combines two hashes so that their order matters, unlike {@link #plus}. */
     Hash then(Hash next) {
       return new Hash(mix(high * HIGH + next.high), mix(low * LOW + next.low));
     }
@@ -51,15 +51,13 @@ final class CanonicalHash {
 
   private record Step(String action, Map<String, Value> params) {}
 
-  /**
-   * @param symmetry the model's permutations without the identity
-   */
+  /** Creates a hasher for the model's symmetry permutations, given without the identity. */
   CanonicalHash(List<Map<Value, Value>> symmetry) {
     permutations.add(Map.of());
     permutations.addAll(symmetry);
   }
 
-  /** Hashes a state; {@link #high}, {@link #low} and {@link #permutation} tell the result until the next call. */
+  /** Hashes a state. {@link #high}, {@link #low} and {@link #permutation} return the result until the next call. */
   void state(VariableMap state) {
     if (state.names() != variables) {
       variables = state.names();
@@ -86,7 +84,7 @@ final class CanonicalHash {
     }
   }
 
-  /** The first half of the last state's hash, enough to tell some million states apart. */
+  /** Returns the upper 64 bits of the latest state's hash, enough to distinguish a few million states. */
   long high() {
     return high;
   }
@@ -95,33 +93,33 @@ final class CanonicalHash {
     return low;
   }
 
-  /** The first half of the last state's hash as it is, which a permutation of the state does not share. */
+  /** Returns the upper 64 bits of the latest state's hash without symmetry reduction. */
   long plain() {
     return plain;
   }
 
-  /** The permutation under which the last state's hash is the least. */
+  /** Returns the index of the permutation that minimizes the latest state's hash. */
   int permutation() {
     return permutation;
   }
 
-  /** The hashes of a step under each permutation, high and low in turn; not to be changed. */
+  /** Returns a step's hash under each permutation, as (high, low) pairs. The caller must not modify the array. */
   long[] step(String action, Map<String, Value> params) {
     return steps.computeIfAbsent(new Step(action, Map.copyOf(params)), step -> underEach(
         permuted -> name(action).then(fields(params, permuted))));
   }
 
-  /** Returns the hash of a transition, from those of its source, its step {@code under} the source's permutation, its target. */
+  /** Hashes a transition from its source, step and target. {@code under} is the source's minimizing permutation. */
   GraphDigest transition(long fromHigh, long fromLow, long[] step, int under, long toHigh, long toLow) {
     return new GraphDigest(mix(mix(fromHigh * HIGH + step[2 * under]) * HIGH + toHigh),
         mix(mix(fromLow * LOW + step[2 * under + 1]) * LOW + toLow));
   }
 
-  /** What the values of one variable add to the hash of their states. */
+  /** Caches the hashes of one variable's values under each permutation. */
   private final class VariableHashes {
     private final Hash name;
     private final Map<Value, long[]> byValue = new HashMap<>();
-    /** Most values are objects that were met before. */
+    /** A fast path by identity, because most values are objects that were hashed before. */
     private final IdentityHashMap<Value, long[]> byObject = new IdentityHashMap<>();
 
     VariableHashes(String variable) {
@@ -142,7 +140,7 @@ final class CanonicalHash {
     }
   }
 
-  /** @param hashed returns the hash under a permutation */
+  /** Evaluates a hash function under each permutation, and returns the results as (high, low) pairs. */
   private long[] underEach(Function<Map<Value, Value>, Hash> hashed) {
     long[] hashes = new long[2 * permutations.size()];
     for (int p = 0; p < permutations.size(); p++) {
@@ -153,7 +151,7 @@ final class CanonicalHash {
     return hashes;
   }
 
-  /** Equal values have equal hashes, whatever kind they were made as. */
+  /** Hashes a value. Equal values have equal hashes, whether represented as function, record or sequence. */
   private Hash hash(Value value, Map<Value, Value> permuted) {
     if (value instanceof Value.Set set) {
       return set.elements().stream().map(element -> name("{}").then(hash(element, permuted)))

@@ -1,20 +1,20 @@
 package dev.rollcall.conformance.explore;
 
-/** What exploration can check a system for. */
+/** The checks that exploration can run on an implementation. */
 public enum Check {
-  /** Each step that the spec allows is performed and leads where the spec says. */
+  /** Each step that the spec enables is performed, and leads to a state that the spec allows. */
   TRANSITION("transitions"),
   /** Each step that the spec disables is refused and changes nothing. */
   REFUSAL("refusals"),
-  /** What the system remembers does not depend on the way it came. */
+  /** The implementation's state outside the spec's variables does not depend on the path taken. */
   HIDDEN_STATE("hidden state"),
-  /** A step whose outcome was unknown takes effect once, whether or not it had been applied. */
+  /** A step with an unknown commit outcome takes effect exactly once, whether or not the commit was applied. */
   UNKNOWN_OUTCOME("unknown outcomes"),
-  /** A step whose outcome was unknown takes effect once, also if others went on before that was found out. */
+  /** A step with an unknown commit outcome takes effect exactly once, even if others run before it is resolved. */
   LATE_SETTLEMENT("late settlements"),
-  /** An object that is never copied or restored takes the same steps in long walks, and still does as the spec says. */
+  /** An object that is never copied or restored still matches the spec on long walks through the state graph. */
   LIVE_WALK("live walks"),
-  /** A step that fails at any of its store calls changes nothing: none is torn, as a write may be on a disk. */
+  /** A step changes nothing if a store failure is injected at any of its store calls. */
   TORN_STEP("torn steps");
 
   private final String title;

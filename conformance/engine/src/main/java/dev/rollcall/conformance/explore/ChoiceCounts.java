@@ -9,16 +9,16 @@ import java.util.Collection;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What a system made of the choices that the spec leaves to it, by action. Not thread-safe. */
+/** Counts, by action, how many of the spec's nondeterministic outcomes a system produced. Not thread-safe. */
 public final class ChoiceCounts {
   private final SortedMap<String, Choice> counts = new TreeMap<>();
 
   /**
-   * The steps of one action that may lead to several states.
+   * The counts for those steps of one action that have several successors.
    *
-   * @param allowed transitions that the spec allows in the states that the system reached
-   * @param produced of these, the ones that the system took
-   * @param missed an example of one that it never took; empty if there is none
+   * @param allowed the number of transitions that the spec allows in the states that the system reached
+   * @param produced how many of those transitions the system took
+   * @param missed an example of a transition that it never took, or an empty string
    */
   public record Choice(long allowed, long produced, String missed) {
     private Choice plus(Choice other) {
@@ -33,7 +33,7 @@ public final class ChoiceCounts {
     add(step.action(), new Choice(allowed.size(), produced.size(), missed));
   }
 
-  /** Initial states that the spec allows, and those in which the system could be started. */
+  /** Records how many initial states the spec allows, and in how many of them the system could start. */
   void countInitial(int allowed, int started) {
     add(TraceState.INIT, new Choice(allowed, started,
         allowed == started ? "" : "it starts in " + started + " of " + allowed + " initial states"));
@@ -52,7 +52,7 @@ public final class ChoiceCounts {
     return counts.values().stream().allMatch(choice -> choice.produced == choice.allowed);
   }
 
-  /** Sorted by action; a copy. */
+  /** Returns a copy of the counts, sorted by action. */
   public SortedMap<String, Choice> counts() {
     return new TreeMap<>(counts);
   }

@@ -28,20 +28,19 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /**
- * Explores a closed system without TLC: breadth first, by several threads, each with a system of its own. It takes every
- * step in every state, from the snapshot that execution left there, and counts what is performed and what is refused.
- * The {@linkplain GraphDigest digest} shows whether that is what the spec allows.
+ * Explores a {@link ClosedSystem} breadth first without TLC, with one system per thread. Every step is tried in every
+ * state, starting from that state's snapshot. The resulting {@linkplain GraphDigest digest} must equal the spec's.
  *
- * <p>A state is known by 64 bits of its hash: of n states one is missed with a chance of about n²/2⁶⁵, which is 3 in a
- * million for ten million states. When the heap is full, waiting states are reached again by their steps. When
- * that does not help, the search ends.
+ * <p>States are identified by 64 bits of their hash. The probability of missing one of n states is about n²/2⁶⁵, or 3
+ * in a million for ten million states. When the heap fills up, snapshots are dropped and queued states are rebuilt by
+ * replay. If it fills up again, the search ends.
  */
 public final class ClosedExplorer implements AutoCloseable {
-  /** The checks that it does by itself; the others need {@link Explorer}. */
+  /** The checks that this class runs itself. The others need {@link Explorer}. */
   public static final Set<Check> CHECKS =
       Collections.unmodifiableSet(EnumSet.of(Check.TRANSITION, Check.REFUSAL, Check.HIDDEN_STATE));
 
-  /** The fewest checks with which a digest shows whether a system conforms. */
+  /** The minimum set of checks for which equal digests imply conformance. */
   public static final Set<Check> STEPS = Set.of(Check.TRANSITION, Check.REFUSAL);
 
   private static final int BATCH = 16;
@@ -58,22 +57,22 @@ public final class ClosedExplorer implements AutoCloseable {
   private long reported = begin;
 
   /**
-   * How to explore.
+   * The settings and limits of an exploration without TLC.
    *
    * @param threads at least 1
-   * @param properties the {@linkplain ClosedSystem#violatedByStep action properties} that no step may break; where TLC
-   *     checks the same graph, this finds copies that are too strict
-   * @param progress called about once a second
-   * @param cancelled asked every few states; true ends the search
-   * @param time after which the search ends, if present
-   * @param states the search ends soon after it has found more; a system without a guard may have infinitely many
+   * @param properties the {@linkplain ClosedSystem#violatedByStep action properties} to check on each step; if TLC
+   *     checks the same graph, this finds Java versions that are stricter than the spec's
+   * @param progress invoked about once a second
+   * @param cancelled polled every few states; true ends the search
+   * @param time the time limit, if any
+   * @param states the approximate state limit; a system with a missing guard may have infinitely many states
    */
   public record Options(
       int threads, Set<String> properties, ProgressListener progress, BooleanSupplier cancelled,
       Optional<Duration> time,
       long states) {
 
-    /** One thread, no limit, no display. */
+    /** One thread, no limits and no progress reports. */
     public static final Options DEFAULT =
         new Options(1, Set.of(), shown -> {}, () -> false, Optional.empty(), Long.MAX_VALUE);
 
@@ -102,9 +101,7 @@ public final class ClosedExplorer implements AutoCloseable {
     }
   }
 
-  /**
-   * @param listener gets the system's transitions in the place of the spec's, if present
-   */
+  /** Creates an explorer. The listener receives the system's transitions as it would otherwise receive TLC's. */
   ClosedExplorer(ClosedModel model, ExplorableSystem.Factory factory, ExploreOptions checks, Options options,
       Optional<TransitionListener> listener) {
     this.model = model;
@@ -118,7 +115,7 @@ public final class ClosedExplorer implements AutoCloseable {
     }
   }
 
-  /** Explores a model until its end, a limit, or the first place where the system breaks a property by itself. */
+  /** Explores a model until it is exhausted, a limit is reached, or a check fails. */
   static Exploration run(
       ClosedModel model, ExplorableSystem.Factory factory, ExploreOptions checks, Options options) {
     try (ClosedExplorer explorer = new ClosedExplorer(model, factory, checks, options, Optional.empty())) {
@@ -126,7 +123,7 @@ public final class ClosedExplorer implements AutoCloseable {
     }
   }
 
-  /** Explores once. Throws what the listener throws. */
+  /** Runs the search, and propagates the listener's exceptions. Must be called only once. */
   Exploration explore() {
     int depth = 0;
     Outcome outcome = new Outcome.Passed();
@@ -145,7 +142,7 @@ public final class ClosedExplorer implements AutoCloseable {
     workers.forEach(ClosedWorker::close);
   }
 
-  /** Takes all steps from the states that are so many steps away from the start. */
+  /** Expands all states of one breadth-first level in parallel. */
   private Outcome expand(long[] level, int depth) {
     AtomicInteger next = new AtomicInteger();
     AtomicReference<Outcome> outcome = new AtomicReference<>(new Outcome.Passed());
@@ -167,7 +164,7 @@ public final class ClosedExplorer implements AutoCloseable {
     return finding.get() == null ? outcome.get() : new Outcome.Cancelled();
   }
 
-  /** Returns why the search has to end, if it has to, and reports progress. One worker at a time calls the options. */
+  /** Reports progress, and returns an outcome if a limit is reached. Synchronized to serialize the callbacks. */
   private synchronized Optional<Outcome> cut(int queued, int depth) {
     if (System.nanoTime() - reported > REPORT_NANOS) {
       reported = System.nanoTime();

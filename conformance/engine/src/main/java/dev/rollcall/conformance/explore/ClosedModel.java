@@ -15,18 +15,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a closed system needs to know of a model before it is explored. TLC reads it, and explores nothing. Immutable.
+ * The parts of a model needed to explore a closed system. TLC reads them without model checking. Immutable.
  *
- * @param header with the constants
+ * @param header the trace header, with the model's constants
  * @param first the initial state
- * @param actions their names
+ * @param actions the names of the spec's actions
  * @param constraints the names under CONSTRAINT
- * @param symmetry the permutations of the SYMMETRY, each from value to value, without the identity
+ * @param symmetry the SYMMETRY permutations, without the identity
  */
 public record ClosedModel(
     TraceHeader header, TraceState first, List<String> actions, List<String> constraints,
     List<Map<Value, Value>> symmetry) {
-  // Keywords of configurations, which no constant can be called.
+  // These keys are keywords of TLC configurations, so they cannot clash with the name of a constant.
   private static final String ACTIONS = "NEXT";
   private static final String CONSTRAINTS = "CONSTRAINT";
   private static final String SYMMETRY = "SYMMETRY";
@@ -40,11 +40,10 @@ public record ClosedModel(
   /**
    * Reads a model.
    *
-   * @param name what the model is called in traces
-   * @param sets the {@linkplain ExplorableSystem.Factory#sets sets} that the system asks for
-   * @return empty if the model can only be explored beside TLC, as it has a VIEW or several initial states
-   * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if the spec cannot be loaded, or an ASSUME is
-   *     false
+   * @param name the model's name in traces
+   * @param sets the {@linkplain ExplorableSystem.Factory#sets sets} that the system needs
+   * @return empty if exploring the model needs TLC, because it has a VIEW or several initial states
+   * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if the spec does not load or an ASSUME is false
    */
   public static Optional<ClosedModel> read(TlcRun run, String name, Set<String> sets) {
     return Tlc.evaluate(run.withSets(sets), evaluator -> {
@@ -70,7 +69,7 @@ public record ClosedModel(
         trace.header().withConstants(constants), trace.states().get(0), actions, constraints, symmetry);
   }
 
-  /** The model as a trace of its initial state, to be written to a file. */
+  /** Encodes the model as a one-state trace, so that it can be written to a file. */
   public Trace toTrace() {
     Map<String, Value> constants = new LinkedHashMap<>(header.constants());
     constants.put(ACTIONS, Value.seqOf(actions.stream().map(Value::of).toList()));
@@ -83,7 +82,7 @@ public record ClosedModel(
     return ((Value.Seq) names).elements().stream().map(Value::toString).toList();
   }
 
-  /** Returns whether the system can be explored without TLC: it is closed, and knows each CONSTRAINT. */
+  /** Returns whether the system can be explored without TLC: it is closed, and implements every CONSTRAINT. */
   public boolean fits(ExplorableSystem.Factory factory) {
     try (ExplorableSystem system = factory.start(header, first)) {
       return system instanceof ClosedSystem closed && closed.constraints().containsAll(constraints);
@@ -94,7 +93,6 @@ public record ClosedModel(
     return (ClosedSystem) factory.start(header, first);
   }
 
-  /** The model in the terms of TLC's results. */
   SpecInfo spec() {
     return new SpecInfo(header.constants(), header.vars(),
         actions.stream().map(action -> new ActionInfo(action, "", Map.of())).toList(), List.of(), constraints, symmetry,

@@ -9,39 +9,32 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A system with its environment: it knows which steps of the environment the spec allows, and the bounds of its models. So
- * its whole state graph is found by asking it, without TLC. Each step leads to one state.
+ * A system that also models its environment and the model's bounds, so that its whole state graph can be explored
+ * without TLC. Each step must have a single successor.
  */
 public interface ClosedSystem extends ExplorableSystem {
 
   @Override
   VariableMap project();
 
-  /**
-   * The steps that the environment may ever take, as the spec's next-state relation has them. Together with {@link
-   * #instances()} these are all steps of the spec.
-   */
+  /** Returns all environment steps. Together with {@link #instances()}, they are all the steps of the spec. */
   List<ActionInstance> environment();
 
   /** Returns whether the spec allows the environment to take this step now. */
   boolean isPossible(ActionInstance ofEnvironment);
 
-  /** The CONSTRAINTs that {@link #satisfies} can decide. */
+  /** Returns the names of the CONSTRAINTs that {@link #satisfies} can evaluate. */
   List<String> constraints();
 
-  /** Returns whether the present state satisfies one of the {@link #constraints()}. */
+  /** Returns whether the current state satisfies the named CONSTRAINT. */
   boolean satisfies(String constraint);
 
-  /** The names of the spec's properties that {@link #violatedInvariants} and {@link #violatedByStep} check. */
+  /** Returns the names of the properties that {@link #violatedInvariants} and {@link #violatedByStep} check. */
   default Set<String> properties() {
     return Set.of();
   }
 
-  /**
-   * The spec's action properties that the last step breaks.
-   *
-   * @param before the spec's variables before the step
-   */
+  /** Returns the action properties that the latest step violated, given the spec's variables before that step. */
   default List<InvariantViolation> violatedByStep(Map<String, Value> before) {
     return List.of();
   }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
 
-/** One thread's closed system, asked for every step in one state after the other. Not thread-safe. */
+/** One thread of an exploration without TLC: tries every step in each state, and sums the digest. Not thread-safe. */
 final class ClosedWorker {
   private final ClosedModel model;
   private final ClosedSystem system;
@@ -62,7 +62,7 @@ final class ClosedWorker {
     this.system = system;
     this.frontier = frontier;
     this.audit = audit;
-    // Saves evaluating copies of which this model checks none.
+    // Skip the evaluation of action properties if the model checks none that the system implements.
     this.properties = system.properties().isEmpty() || system.properties().stream().anyMatch(properties::contains)
         ? properties : Set.of();
     this.listener = listener;
@@ -92,7 +92,7 @@ final class ClosedWorker {
     return initial;
   }
 
-  /** Takes every step from a state, and stops at the first that breaks a property. */
+  /** Tries every step in a state, and returns the first failed check. */
   Optional<StepFinding> expand(long state) {
     Object kept = frontier.take(state);
     Object snapshot = kept == null ? pathReplayer.reach(state) : kept;
@@ -179,7 +179,7 @@ final class ClosedWorker {
     return Optional.empty();
   }
 
-  /** Counts a step to the state that was hashed last, and returns whether that is a new one within the bounds. */
+  /** Records a step to the most recently hashed state. Returns whether that state is new and within the bounds. */
   private boolean arrive(Step step, boolean isInBounds) {
     step.performed++;
     if (!isInBounds) {
@@ -215,12 +215,12 @@ final class ClosedWorker {
     return true;
   }
 
-  /** The system's present state, which was hashed last. */
+  /** Returns a handle for the system's current state, which must be the most recently hashed one. */
   private Reached reached(VariableMap values) {
     return new Reached(hash.high(), values, system.snapshot());
   }
 
-  /** A state of the system in the place of one of TLC's. */
+  /** A state of the implementation, presented through the same interface as a TLC state. */
   private final class Reached implements Driver.Expanded {
     private final long fingerprint;
     private final VariableMap values;
@@ -248,7 +248,7 @@ final class ClosedWorker {
       return values;
     }
 
-    /** Asked only after the search, to show the way to a finding. */
+    /** Recomputes this state's transitions. Called only after the search, to build a counterexample. */
     @Override
     public List<Transition> steps() {
       List<Transition> allowed = new ArrayList<>();
@@ -264,7 +264,7 @@ final class ClosedWorker {
     }
   }
 
-  /** A step that crashes is none that the state enables. */
+  /** Tries a step and returns whether it was performed. A step that throws counts as disabled. */
   private boolean isPerformed(Step step) {
     if (step.isOfEnvironment && !system.isPossible(step.instance)) {
       return false;
@@ -280,7 +280,7 @@ final class ClosedWorker {
     return steps.get(id).label;
   }
 
-  /** The states found since the last call, by their hashes. */
+  /** Returns the hashes of the states discovered since the previous call. */
   LongStream takeFound() {
     long[] taken = found.stream().mapToLong(Long::longValue).toArray();
     found.clear();
@@ -291,19 +291,19 @@ final class ClosedWorker {
     return digest;
   }
 
-  /** Steps performed, those out of bounds included. */
+  /** Returns the number of steps performed, including those that leave the model's bounds. */
   long performed() {
     return steps.stream().mapToLong(step -> step.performed).sum();
   }
 
-  /** Steps of an action within the bounds, and how many of them were the first to reach their target. */
+  /** Returns how many steps of an action stayed within the bounds, and how many of them found a new state. */
   ActionCount count(String action) {
     List<Step> named = steps.stream().filter(step -> step.instance.action().equals(action)).toList();
     return new ActionCount(action, named.stream().mapToLong(step -> step.performed - step.excluded).sum(),
         named.stream().mapToLong(step -> step.newStates).sum(), false);
   }
 
-  /** Returns what was counted. Call it once, when the search has ended. */
+  /** Returns this worker's counts. Must be called only once, after the search has ended. */
   StepCounts counts() {
     for (Step step : steps) {
       if (step.performed > 0) {

@@ -7,26 +7,25 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Walks from initial states that together take every edge of a graph. Immutable, and the same for the same graph and options.
+ * A set of walks from initial states that together cover every edge of a graph. Immutable and deterministic.
  *
- * <p>The walks are found greedily: take an edge that is not covered yet, rather one that leads on to others. Where there is
- * none, go the shortest way to the nearest one if that is no longer than starting again; else begin another walk. They are not
- * the fewest or shortest possible, which is the directed rural postman problem; {@link #leastSteps} bounds the difference.
+ * <p>The search is greedy. It takes an uncovered edge, preferring one that leads to more. If there is none, it takes a
+ * shortest path to the nearest one, or starts a new walk if that is shorter. The result is not optimal (that is the
+ * directed rural postman problem); {@link #leastSteps} gives a lower bound.
  */
 public final class CoveringSuite {
   private final TransitionGraph graph;
   private final List<Walk> walks;
 
   /**
-   * Bounds on the search.
+   * The limits of the search for walks.
    *
-   * @param maxWalkLength steps after which a walk ends; a walk is longer only where the shortest way
-   *     to an edge is
-   * @param maxDetour covered steps taken in a row to reach an uncovered edge
-   * @param maxVisited states looked at for one detour, which bounds the time spent
+   * @param maxWalkLength the maximum steps in a walk, exceeded only if the shortest path to an edge is longer
+   * @param maxDetour the maximum number of consecutive covered edges taken to reach an uncovered one
+   * @param maxVisited the maximum number of states searched for one detour, which bounds the running time
    */
   public record Options(int maxWalkLength, int maxDetour, int maxVisited) {
-    /** Traces short enough to read, found in seconds for some 500,000 edges. */
+    /** Limits that keep traces short enough to read, and cover about 500,000 edges in seconds. */
     public static final Options DEFAULT = new Options(500, 12, 400);
 
     public Options {
@@ -49,7 +48,7 @@ public final class CoveringSuite {
     return graph;
   }
 
-  /** The walks; none only if the graph has no edge. */
+  /** Returns the walks. The list is empty only if the graph has no edges. */
   public List<Walk> walks() {
     return walks;
   }
@@ -59,8 +58,8 @@ public final class CoveringSuite {
   }
 
   /**
-   * Returns a number of steps that no covering suite goes below; maybe none has as few. A suite arrives at a state as often as
-   * the state has edges in, and, but for initial states, as often as it has edges out.
+   * Returns a lower bound on the steps of any covering suite. A suite must enter each state at least as often as its
+   * in-degree and, unless the state is initial, as its out-degree.
    */
   public long leastSteps() {
     int[] arrivals = new int[graph.states()];
@@ -86,7 +85,7 @@ public final class CoveringSuite {
         walks.size(), steps(), graph.edges(), stepsPerEdge, leastSteps());
   }
 
-  /** Edges that follow each other, the first leaving an initial state. Immutable. */
+  /** A sequence of consecutive edges that starts at an initial state. Immutable. */
   public static final class Walk {
     private final int start;
     private final int[] edges;
@@ -100,12 +99,12 @@ public final class CoveringSuite {
       return start;
     }
 
-    /** The number of steps, at least 1. */
+    /** Returns the number of steps, which is at least 1. */
     public int length() {
       return edges.length;
     }
 
-    /** The edge taken at a step, counted from 0. */
+    /** Returns the edge taken at a zero-based step. */
     public int edge(int step) {
       return edges[step];
     }
@@ -113,7 +112,7 @@ public final class CoveringSuite {
 
   /** The greedy search for a suite. Used once, by one thread. */
   private static final class Search {
-    /** Uncovered edges compared at a state before one is taken; bounds the time at large states. */
+    /** The maximum number of uncovered edges compared in one state. Bounds the time at a high out-degree. */
     private static final int LOOKED_AT = 16;
 
     private final TransitionGraph graph;
@@ -121,16 +120,16 @@ public final class CoveringSuite {
     private final PathSearch fromStart;
     private final PathSearch nearby;
 
-    /** Each state's edges, the uncovered ones in front: open[state] of them from firstEdge on. */
+    /** The edges grouped by source state. The first {@code open[state]} edges of each group are uncovered. */
     private final int[] edges;
 
     private final int[] positionOf;
     private final int[] open;
 
-    /** All states by their distance from the start. */
+    /** All states, sorted by their distance from an initial state. */
     private final int[] order;
 
-    /** States before this place in that order have no uncovered edge left. */
+    /** An index into {@link #order}: all edges of the states before it are covered. */
     private int nearestOpen;
 
     private int[] walk = new int[64];
@@ -191,7 +190,7 @@ public final class CoveringSuite {
       int most = -1;
       for (int i = first; i < first + Math.min(open[state], LOOKED_AT); i++) {
         int target = graph.target(edges[i]);
-        // An edge back to this very state leaves one fewer behind than it seems.
+        // A self-loop is itself one of its target's uncovered edges, so subtract it.
         int onward = target == state ? open[state] - 1 : open[target];
         if (onward > most) {
           most = onward;
@@ -219,7 +218,7 @@ public final class CoveringSuite {
       }
     }
 
-    /** Goes to the nearest state with an uncovered edge and returns it; -1 if it is not worth it. */
+    /** Walks to the nearest state with an uncovered edge and returns it, or returns -1 if it is too far away. */
     private int detour(int from) {
       if (!advanceToNearestOpen()) {
         return -1;

@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntSupplier;
 
-/** One worker's system, which takes all steps of one state after the other. Used by one thread. */
+/** One thread of an exploration: runs all selected checks on the transitions of each state. Not thread-safe. */
 final class Driver {
   private final Explorer explorer;
   private final ExplorableSystem system;
@@ -34,7 +34,7 @@ final class Driver {
   private final LateSettlementCheck late;
   private final List<VariantDriver> variants;
   private final Map<String, List<VariantDriver>> byAction = new HashMap<>();
-  /** Present where mutants are tried on a system that has effects. */
+  /** Present only if mutants are tested and the system implements {@link StoreEffects}. */
   private final Optional<EffectCheck> effects;
   private final Optional<EqualSteps> equalSteps;
   private final List<ActionInstance> instances;
@@ -44,14 +44,14 @@ final class Driver {
   private final CanonicalHash hash = new CanonicalHash(List.of());
   private final PathReplayer pathReplayer;
 
-  // The state whose steps are being taken.
+  // The state that is being expanded.
   private StateHandle state;
   private long fingerprint;
   private Object snapshot;
   private final BitSet enabled = new BitSet();
   private final List<ActionInstance> taken = new ArrayList<>();
   private final List<ActionInstance> requested = new ArrayList<>();
-  /** The step that is tried, for errors of the adapter. */
+  /** The step in progress, which is named in the message of an adapter error. */
   private ActionInstance current;
 
   Driver(Explorer explorer, ExplorableSystem system, Map<String, Value> initial, List<VariantDriver> variants) {
@@ -75,18 +75,18 @@ final class Driver {
     }
   }
 
-  /** A state in which the system has just tried all steps by itself, so that its refusals need not be tried again. */
+  /** A state in which {@link ClosedWorker} has already tried every step, so refusals need not be repeated. */
   interface Expanded extends StateHandle {
-    /** Returns why it refused the step at this place among its instances, and changed nothing; null if it took it. */
+    /** Returns the refusal reason for the action instance with this index, or null if it was performed. */
     String refusal(int instance);
   }
 
-  /** Steps by the number of their label, each with what it costs something to find. */
+  /** Caches the request for each of TLC's action labels, by label id. */
   private final class Steps {
-    /** A step as the system is asked for it. Labels that differ only in what the system chooses share one. */
+    /** A step as requested from the system. Labels that differ only in system-chosen parameters share one. */
     private static final class Known {
       final ActionInstance instance;
-      /** Among the system's instances; -1 for a step of the environment. */
+      /** The index in the system's action instances, or -1 for an environment step. */
       final int place;
       long performed;
 
@@ -127,7 +127,7 @@ final class Driver {
     fingerprint = from.fingerprint();
     snapshot = explorer.frontier.take(fingerprint);
     if (snapshot == null && !explorer.frontier.isReached(fingerprint)) {
-      return; // The system has not come here. If it ever does, the state is explored then.
+      return; // The system has not reached this state. If it does later, the state is explored then.
     }
     if (snapshot == null) {
       snapshot = reachAgain();
@@ -181,7 +181,7 @@ final class Driver {
     return grouped;
   }
 
-  /** Takes a step as often as the spec has successors for it. */
+  /** Performs a step once for each of its successors in the spec. */
   private void take(Steps.Known step, List<Transition> allowed) {
     Map<Map<String, Value>, Transition> states = allowed.size() == 1 ? Map.of() : Successors.byState(allowed);
     if (states.size() <= 1) {
@@ -202,7 +202,7 @@ final class Driver {
         .map(request -> take(step, request, allowed, successors)).toList();
   }
 
-  /** Takes a step once, and returns where it has led. */
+  /** Performs and checks a step once, and returns the transition that the system took. */
   private Transition take(Steps.Known step, ActionInstance instance, List<Transition> allowed, Successors successors) {
     current = instance;
     requested.add(instance);
@@ -307,7 +307,7 @@ final class Driver {
     }
   }
 
-  /** A system has to refuse a disabled choice, or else ignore it and reach a successor of the step. */
+  /** Checks that the system refuses a disabled choice, or ignores it and reaches a valid successor of the step. */
   private void tryChoice(Move offer, List<Transition> allowed) {
     current = offer.request();
     system.restore(snapshot);
@@ -318,7 +318,7 @@ final class Driver {
                     && to.to().values().equals(system.project()))));
   }
 
-  /** Tries the offered steps that the system does not list, and records the guards of all refusals. */
+  /** Tries the spec's steps that the system does not list, and records which guards caused each refusal. */
   private void readGuards() {
     Map<ActionInstance, List<ActionLabel>> offered = counts.guards.offered(system, state);
     if (!explorer.options.has(Check.REFUSAL)) {
@@ -337,7 +337,7 @@ final class Driver {
     });
   }
 
-  /** @param reason for which the system has refused the step in this state already; null if it has not been tried */
+  /** Checks a disabled step. A non-null {@code reason} means that the system has already refused it here. */
   private void refuse(ActionInstance step, String reason) {
     current = step;
     if (reason == null) {
@@ -365,7 +365,7 @@ final class Driver {
     return explorer.found(new StepFinding(by, state, Optional.of(step), to, mismatch));
   }
 
-  /** Returns what was counted. Call it once, when the thread has ended. */
+  /** Returns this worker's counts. Must be called only once, after its thread has ended. */
   StepCounts counts() {
     steps.byStep.values().stream().filter(step -> step.performed > 0)
         .forEach(step -> counts.coverage.count(step.instance.action(), step.performed));

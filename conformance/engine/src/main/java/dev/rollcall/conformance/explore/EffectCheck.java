@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Records the situations in which a system takes each action, and tries its effect mutants. Belongs to one worker. */
+/** Collects one worker's {@link EffectCoverage}, and tests mutants that drop or add a write. Not thread-safe. */
 final class EffectCheck {
   private final StoreEffects system;
   private final Map<String, Value> initial;
@@ -20,7 +20,7 @@ final class EffectCheck {
   private final Map<String, Seen> actions = new HashMap<>();
   private final IdentityHashMap<StoreEffects.Mutant, String> mutants = new IdentityHashMap<>();
 
-  /** What the steps of one action have met. */
+  /** The situations in which one action has been taken. */
   private static final class Seen {
     boolean hadAnotherNode;
     /** Stored variables that some step left unchanged. */
@@ -37,12 +37,12 @@ final class EffectCheck {
     this.system = system;
     this.initial = initial;
     this.check = new StepCheck(system, new KnownEquals());
-    // An action that is never taken must not go without its row.
+    // Register every action now, so that one that is never taken is reported too.
     system.instances().forEach(
         step -> actions.computeIfAbsent(step.action(), action -> new Seen(system.storedVariables(action))));
   }
 
-  /** Examines the step that the system has just taken. It leaves the system in any state. */
+  /** Records coverage and tests mutants for the step just taken. Leaves the system in an arbitrary state. */
   void examine(ActionInstance step, Object from, Map<String, Value> before, Successors successors) {
     if (system.isOwn(step.action())) {
       for (StoreEffects.Mutant mutant : system.mutantsOf(step)) {

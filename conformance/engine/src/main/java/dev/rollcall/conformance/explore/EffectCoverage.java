@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What exploration showed of the {@linkplain StoreEffects effects} of actions. Immutable.
+ * How well an exploration tested the {@linkplain StoreEffects store writes} of each action. Immutable.
  *
- * @param situations each situation that an action must be taken in, and whether it was
- * @param mutants each effect mutant that was tried, with the step that killed it; empty if it survived
+ * @param situations each situation in which an action must be taken, and whether it occurred
+ * @param mutants each effect mutant that was tested, with the step that killed it; an empty string if it survived
  */
 public record EffectCoverage(Map<String, Boolean> situations, Map<String, String> mutants) {
   public static final EffectCoverage NONE = new EffectCoverage(Map.of(), Map.of());
@@ -28,7 +28,7 @@ public record EffectCoverage(Map<String, Boolean> situations, Map<String, String
     return action + " preserving a non-initial " + variable;
   }
 
-  /** Returns what this and another exploration show together. The first kill of a mutant is the one that is kept. */
+  /** Merges the coverage of two explorations, keeping the first kill of each mutant. */
   public EffectCoverage plus(EffectCoverage other) {
     Map<String, Boolean> met = new TreeMap<>(situations);
     other.situations.forEach((situation, isMet) -> met.merge(situation, isMet, Boolean::logicalOr));

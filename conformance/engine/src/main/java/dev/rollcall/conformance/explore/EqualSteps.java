@@ -6,13 +6,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Skips the store failures of a step where they have been injected in an equal one. Belongs to one worker.
+ * Skips failure injection for a step if it has already passed in a state with the same footprint. Not thread-safe.
  *
- * <p>Why that is sound: a footprint is remembered only if it covered everything that each execution touched, and if
- * each settled execution left it exactly as the undisturbed one did. In another state with that footprint, each
- * execution reads the same values, so it writes the same values and touches nothing else. So a failed one changes
- * nothing there either, and a settled one ends in the same state as the undisturbed one, which is compared with the
- * spec in every state.
+ * <p>This is sound because a footprint is recorded only if it covers everything that each execution touched, and each
+ * execution with an unknown outcome left it as the fault-free one did. In another state with that footprint, each
+ * execution reads the same values, so it writes the same values and touches nothing else. A failed execution therefore
+ * changes nothing there either, and a resolved one ends like the fault-free one, which is checked in every state.
  */
 final class EqualSteps {
   private static final List<StoreFault> UNKNOWN =
@@ -25,11 +24,7 @@ final class EqualSteps {
     this.system = system;
   }
 
-  /**
-   * Runs the check of a step under store failures, unless it has passed for an equal step.
-   *
-   * @param check throws if it fails
-   */
+  /** Runs {@code check}, which throws on failure, unless it has already passed for the same step and footprint. */
   void unlessDone(ActionInstance step, Object from, Runnable check) {
     system.restore(from);
     Object before = system.footprint(step);

@@ -40,20 +40,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Has an implementation take every transition of a model while TLC finds them. For each transition the snapshot that
- * execution left in its source is restored, the step is taken, and the result is compared with the spec. In each state, all
- * that the spec disables is tried too. Nothing is put into the system but steps and snapshots of its own. With SYMMETRY, too,
- * each state that TLC explores was reached by executing.
+ * Runs every transition of a model on an implementation as TLC finds it: restores the snapshot of the source state,
+ * performs the step, and compares the result with the spec. All disabled steps are tried in each state too. The system
+ * receives only steps and its own snapshots, so every explored state was reached by execution, even with SYMMETRY.
  */
 public final class Explorer implements TransitionListener {
-  // What the workers share.
   final ExplorableSystem.Factory factory;
   final ExploreOptions options;
   final Frontier frontier;
   final Optional<HiddenAudit> audit;
-  /** Whether the spec's guards are read. Not for a verification, whose mutants show that each guard is tried. */
+  /** Whether to record guard coverage. Off in a verification, where mutants show that each guard is tested. */
   final boolean readsGuards;
-  /** What TLC checks in this run. Empty without TLC, where {@link ClosedWorker} evaluates the copies. */
+  /** The properties that TLC checks. Empty without TLC, where the closed explorer checks their Java versions. */
   volatile List<String> properties = List.of();
   private final VariantKills kills;
   private final Map<Integer, ActionLabel> labels = new ConcurrentHashMap<>();
@@ -63,7 +61,7 @@ public final class Explorer implements TransitionListener {
   private final AtomicReference<Throwable> broken = new AtomicReference<>();
   private final Queue<Driver> drivers = new ConcurrentLinkedQueue<>();
   private final Queue<ExplorableSystem> open = new ConcurrentLinkedQueue<>();
-  @SuppressWarnings("ThreadLocalUsage") // One driver a thread and run.
+  @SuppressWarnings("ThreadLocalUsage") // One worker per thread and run.
   private final ThreadLocal<Driver> mine = ThreadLocal.withInitial(this::newDriver);
 
   private final String module;
@@ -72,7 +70,7 @@ public final class Explorer implements TransitionListener {
   private final StepCounts counts = new StepCounts();
   private volatile TraceHeader header;
   private volatile Optional<LiveWalks> walks = Optional.empty();
-  /** An initial state that the system can be in. */
+  /** An initial state in which the system can start. */
   private volatile StateHandle first;
   private volatile boolean lacksStates;
 
@@ -92,30 +90,30 @@ public final class Explorer implements TransitionListener {
   }
 
   /**
-   * Explores a model until its end or the first place where system and spec part. The way there is a shortest
-   * one, or else its report says that this is not known.
+   * Explores a model to its end or its first divergence. A counterexample is a shortest one, unless its report says
+   * that this is not known.
    *
-   * @param run the model, which is called like its configuration; its own listener of transitions is not called
-   * @throws dev.rollcall.conformance.replay.UnreplayableTraceException if spec and adapter do not fit together
+   * @param run the model, which is named after its configuration; its own transition listener is not invoked
+   * @throws UnreplayableTraceException if the spec does not match the adapter
    * @throws OutOfMemoryException if the heap is too small even without snapshots
    */
   public static Exploration run(TlcRun run, ExplorableSystem.Factory factory, ExploreOptions options) {
     Exploration found = new Explorer(run.rootModule(), run.model(), factory, options, List.of(), true).run(run, true);
     if (run.workers() > 1 && found.unobserved().isEmpty()
         && found.divergence().filter(first -> first.check() != Check.LIVE_WALK).isPresent()) {
-      // Several workers do not go strictly breadth first.
+      // A parallel search is not strictly breadth first, so repeat with one worker for a shortest trace.
       Exploration again = run(run.withWorkers(1), factory, options);
       return again.divergence().isPresent() ? again : found;
     }
     return found;
   }
 
-  /** Does the same under another name of the model, and only once, whatever the number of workers. */
+  /** Explores a model under the given name, and does not repeat a parallel run to shorten its counterexample. */
   public static Exploration run(TlcRun run, String model, ExplorableSystem.Factory factory, ExploreOptions options) {
     return new Explorer(run.rootModule(), model, factory, options, List.of(), true).run(run);
   }
 
-  /** Does the same, but tries variants of the system on the way, and does not read the spec's guards. */
+  /** Explores a model under the given name and tests the variants. Does not record guard coverage. */
   public static Exploration run(
       TlcRun run, String model, ExplorableSystem.Factory factory, ExploreOptions options, List<Variant> variants) {
     return new Explorer(run.rootModule(), model, factory, options, variants, false).run(run);
@@ -129,7 +127,7 @@ public final class Explorer implements TransitionListener {
     return factory.impossibleChecks().containsKey(Check.HIDDEN_STATE);
   }
 
-  /** @param searches whether other paths are searched for a shorter counterexample even if no walk has found it */
+  /** Runs the exploration. If {@code searches} is false, only counterexamples from live walks are shortened. */
   private Exploration run(TlcRun run, boolean searches) {
     try {
       return Tlc.check(run.withSets(factory.sets()).withTransitions(this), result -> {
@@ -161,7 +159,7 @@ public final class Explorer implements TransitionListener {
   }
 
   private Divergence shorten(TlcRun run, Divergence found, int length) {
-    // What a walk finds is what hidden state does not show.
+    // A fault that only a live walk finds is invisible in hidden state, so paths must not be merged by that state.
     boolean mergesPaths = audit.isPresent() && found.check() != Check.LIVE_WALK;
     return new ShortestPath(tracker(), mergesPaths, run.cancelled()).shorten(found, length);
   }
@@ -171,7 +169,7 @@ public final class Explorer implements TransitionListener {
         readsGuards ? Optional.of(counts.guards) : Optional.empty());
   }
 
-  /** Takes the steps of a system that leaves variables unobserved, once TLC has checked the model. */
+  /** Explores a system with unobserved variables, after TLC has checked the model. */
   private Exploration trackPossibleStates(TlcRun run, CheckResult result) {
     if (broken.get() != null) {
       throw failure(broken.get(), result.spec());
@@ -207,10 +205,8 @@ public final class Explorer implements TransitionListener {
   }
 
   /**
-   * Does the same without TLC: a closed system's own transitions stand for the spec's. The {@linkplain Exploration#digest
-   * digest} tells whether they are the spec's.
-   *
-   * @param variants tried on the way
+   * Explores a closed system without TLC, running the checks and variants on the system's own transitions. The caller
+   * must compare the {@linkplain Exploration#digest digest} with the spec's.
    */
   public static Exploration run(
       ClosedModel model, ExplorableSystem.Factory factory, ExploreOptions options, List<Variant> variants,
@@ -228,7 +224,7 @@ public final class Explorer implements TransitionListener {
     }
   }
 
-  /** While the closed system can still show the way to a finding. */
+  /** Explores and builds the result before {@code closed} is closed, because a counterexample needs its system. */
   private Exploration run(ClosedExplorer closed, ClosedModel model) {
     try {
       Exploration found = closed.explore();
@@ -239,7 +235,7 @@ public final class Explorer implements TransitionListener {
     }
   }
 
-  /** Explores what the system reached only by its own choice. Returns why it ended too early, if it did. */
+  /** Explores the states that the system reached outside TLC's order. Returns an outcome if a limit is reached. */
   private Optional<Outcome> goOn(TlcRun run, double seconds) {
     Supplier<Optional<Outcome>> limits = limits(run, seconds);
     try {
@@ -251,12 +247,12 @@ public final class Explorer implements TransitionListener {
         mine.get().explore(state, state.steps());
       }
     } catch (Stop e) {
-      // The finding is kept.
+      // The finding has been recorded, and is reported with the result.
     }
     return Optional.empty();
   }
 
-  /** Tells why work that follows TLC's, which took so many seconds, has to end now, if it has to. */
+  /** Returns a check for cancellation and for the time limit, of which TLC has already used {@code seconds}. */
   private static Supplier<Optional<Outcome>> limits(TlcRun run, double seconds) {
     long start = System.nanoTime();
     double limit = run.timeLimit().map(Duration::toNanos).orElse(Long.MAX_VALUE) - seconds * 1e9;
@@ -316,7 +312,7 @@ public final class Explorer implements TransitionListener {
     initials.put(state.fingerprint(), state);
   }
 
-  /** Called for each state, by {@code tlc.engine.SearchObserver} or by {@link ClosedWorker}. */
+  /** Checks all transitions of a state. Called by {@code tlc.engine.SearchObserver} or {@code ClosedWorker}. */
   @Override
   public void onExpanded(StateHandle state, List<Transition> steps) {
     if (finding.get() != null) {
@@ -335,13 +331,13 @@ public final class Explorer implements TransitionListener {
     } catch (Stop e) {
       throw e;
     } catch (RuntimeException | Error e) {
-      // It must not look like a fault of the spec.
+      // Record the exception, or TLC would report it as an error in the spec.
       broken.compareAndSet(null, e);
       throw e;
     }
   }
 
-  /** Starts the system in each initial state that it can be in. */
+  /** Starts a system for each of the spec's initial states, and queues the states in which they actually start. */
   private synchronized void start() {
     if (first != null) {
       return;
@@ -401,7 +397,7 @@ public final class Explorer implements TransitionListener {
     return driver;
   }
 
-  /** Keeps a label, which may have choices among its parameters, under a number, which is returned. */
+  /** Returns the number under which a label is stored in paths. Labels with different choices differ in number. */
   int remember(ActionLabel label) {
     int number = numbers.computeIfAbsent(label, any -> nextNumber.getAndIncrement());
     labels.put(number, label);
@@ -412,18 +408,17 @@ public final class Explorer implements TransitionListener {
     return labels.get(id);
   }
 
-  /** The walks to be taken in the end, if there will be any. */
   Optional<LiveWalks> walks() {
     return walks;
   }
 
-  /** Keeps the first finding of all workers; what is returned is to be thrown. */
+  /** Records a finding unless another worker was first. Returns the exception that the caller must throw. */
   Stop found(StepFinding what) {
     finding.compareAndSet(null, what);
     return new Stop();
   }
 
-  /** Ends a search from within, once something is found. */
+  /** Aborts the search after a finding. */
   static final class Stop extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

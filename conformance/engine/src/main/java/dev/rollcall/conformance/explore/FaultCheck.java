@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Takes a step that the spec allows once more, with the store failing in each way it can. Not thread-safe. */
+/** Repeats an enabled step with each possible store failure injected, and checks the result. Not thread-safe. */
 final class FaultCheck {
   private final ExplorableSystem system;
   private final StepCheck check;
@@ -26,7 +26,7 @@ final class FaultCheck {
     this.counts = counts;
   }
 
-  /** A step under one fault; null where steps of the action use no store. */
+  /** Performs a step with one injected fault. Returns null if the action does not use the store. */
   private FaultedStep perform(ActionInstance step, StoreFault fault, Object from, Map<String, Value> wanted) {
     system.restore(from);
     FaultedStep taken = system.performUnder(fault, step.action(), step.params(), wanted).orElse(null);
@@ -37,9 +37,8 @@ final class FaultCheck {
   }
 
   /**
-   * Leaves the outcome unknown, once with the step applied and once without: settled, either is one execution.
-   *
-   * @param hidden what the system remembers after taking the step once
+   * Injects an unknown commit outcome, once applied and once not. After resolution, the variables and the hidden state
+   * must equal those after one fault-free execution.
    */
   Optional<Mismatch> unknownOutcomes(ActionInstance step, Object from, Successors successors, Object hidden) {
     return settled(step, StoreFault.UNKNOWN_COMMITTED, from, successors, hidden)
@@ -59,7 +58,7 @@ final class FaultCheck {
       }
       Optional<Mismatch> elsewhere = check.compare(expected);
       if (elsewhere.isPresent()) {
-        // A system that chooses may have chosen another way this time.
+        // A nondeterministic system may have chosen another valid successor this time.
         return successors.choice(system, elsewhere).isPresent()
             ? Optional.empty()
             : different(Kind.NOT_ONE_EXECUTION, fault, expected, "");
@@ -74,7 +73,7 @@ final class FaultCheck {
     }
   }
 
-  /** Has the store fail at each call of the step in turn. */
+  /** Injects a conflict, then an outage at each store call in turn. The step must leave no partial effect. */
   Optional<Mismatch> tornSteps(
       ActionInstance step, Object from, Map<String, Value> before, Map<String, Value> wanted) {
     StoreFault fault = StoreFault.CONFLICT;

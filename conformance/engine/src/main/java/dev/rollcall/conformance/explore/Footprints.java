@@ -3,13 +3,13 @@ package dev.rollcall.conformance.explore;
 import dev.rollcall.conformance.replay.ActionInstance;
 
 /**
- * A deterministic system that can tell which part of its state a step uses. Where that part is the same in two states,
- * the step runs the same way in both, also under store failures, so those need to be injected only once.
+ * A deterministic system that reports the footprint of a step: the part of the state that it reads or writes. A step
+ * behaves the same in all states with an equal footprint, so store failures need to be injected in only one of them.
  */
 public interface Footprints extends ExplorableSystem {
   /**
-   * Returns the present value of all that the step has read or written while it was {@linkplain #track tracked}. Two
-   * footprints are equal only if they are of the same step and cover the same part of the state. Immutable.
+   * Returns an immutable copy of the current values that the step accessed while {@linkplain #track tracked}. Two
+   * footprints are equal only if they belong to the same step and cover the same part of the state.
    */
   Object footprint(ActionInstance step);
 

@@ -15,9 +15,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /**
- * The snapshots of states that wait to be explored, and for every state the step that first led to it. When
- * the heap is full, snapshots are given up and no more are kept: a state is then reached again from an
- * initial one by its steps, which are real executions too. Thread-safe.
+ * Holds the snapshots of queued states and, for every state, the step that first reached it. Once the heap is full,
+ * snapshots are dropped, and each state is rebuilt by executing its path from an initial state. Thread-safe.
  */
 final class Frontier {
   private static final int NO_STEP = 0;
@@ -53,7 +52,7 @@ final class Frontier {
     keep(state, snapshot);
   }
 
-  /** Keeps the snapshot of a state that was found, if there is room. */
+  /** Stores the snapshot of a new state, unless snapshots have been dropped to save memory. */
   void keep(long state, Object snapshot) {
     if (!spilled) {
       waiting.put(state, snapshot);
@@ -70,12 +69,12 @@ final class Frontier {
     }
   }
 
-  /** Returns whether there is no room for many more states. */
+  /** Returns whether the heap is nearly full even without snapshots. */
   boolean isFull() {
     return full;
   }
 
-  /** Gives up all snapshots but those of initial states. */
+  /** Drops all snapshots except those of initial states, and stops storing new ones. */
   synchronized void spill() {
     if (!spilled) {
       spilled = true;
@@ -96,12 +95,12 @@ final class Frontier {
     return steps.get(state) != null;
   }
 
-  /** The snapshot of a state whose exploration begins, or null if it was given up. */
+  /** Removes and returns the snapshot of a queued state, or returns null if none is stored. */
   Object take(long state) {
     return waiting.remove(state);
   }
 
-  /** Adds a state that the system has reached by another step than TLC, perhaps after TLC had left it. */
+  /** Queues a state that the system reached by a different step than TLC, which may have expanded it already. */
   void detour(StateHandle state, long source, int label, Object snapshot) {
     hasDetours = true;
     synchronized (detours) {
@@ -109,10 +108,10 @@ final class Frontier {
     }
   }
 
-  /** A state to which the system came only after TLC had left it, or by a step of its own choice. */
+  /** A state that the system reached outside TLC's search order, because of a nondeterministic choice. */
   private record Detour(StateHandle state, long source, int label, Object snapshot) {}
 
-  /** A state still to be explored after TLC has ended; null if there is none. */
+  /** Returns the next state that remains unexplored after TLC has finished, or null if there is none. */
   StateHandle nextDetour() {
     synchronized (detours) {
       Iterator<Detour> found = detours.values().iterator();
@@ -128,7 +127,7 @@ final class Frontier {
     }
   }
 
-  /** Returns whether the system has left TLC's breadth-first order, so that ways may not be shortest ones. */
+  /** Returns whether the system has left TLC's breadth-first order, so that paths may not be shortest ones. */
   boolean hasDetours() {
     return hasDetours;
   }
@@ -137,10 +136,10 @@ final class Frontier {
     return initial.get(state);
   }
 
-  /** How a state was first reached. */
+  /** The path by which a state was first reached. */
   record Way(long initial, List<Step> steps) {}
 
-  /** One step of a way, with the state it leads to. */
+  /** One step of a path, with its target state. */
   record Step(int label, long state) {}
 
   Way wayTo(long state) {
@@ -157,27 +156,26 @@ final class Frontier {
   }
 
   /**
-   * Leads a system again to states whose snapshots were given up, by the steps that first led there. States
-   * that follow each other in a breadth-first search come nearly the same way, so the snapshots along the last
-   * way are kept, and only the steps from where the ways part are taken. Used by one thread.
+   * Rebuilds a state whose snapshot was dropped by replaying its path. Consecutive states of a breadth-first search
+   * share most of their path, so the snapshots along the previous path are reused. Not thread-safe.
    */
   static final class PathReplayer {
     private final Frontier frontier;
     private final ExplorableSystem system;
     private final IntFunction<ActionInstance> instances;
-    // The states along the last way, the initial one first, and what each left.
+    // The states along the previous path, starting with the initial state, and their snapshots.
     private final List<Long> states = new ArrayList<>();
     private final List<Object> snapshots = new ArrayList<>();
     private long reached;
 
-    /** @param instances gives the step with the number of its label */
+    /** Creates a replayer that looks up the step for each label number in {@code instances}. */
     PathReplayer(Frontier frontier, ExplorableSystem system, IntFunction<ActionInstance> instances) {
       this.frontier = frontier;
       this.system = system;
       this.instances = instances;
     }
 
-    /** Takes the steps to a state that was found before, and returns its snapshot. */
+    /** Replays the path to a known state, and returns the state's snapshot. */
     Object reach(long state) {
       reached++;
       Way way = frontier.wayTo(state);
@@ -193,7 +191,7 @@ final class Frontier {
       return snapshots.get(snapshots.size() - 1);
     }
 
-    /** How many states of the last way, at least the initial one, are also the first of this. */
+    /** Returns the number of leading states that this path shares with the cached one, at least 1. */
     private int begin(Way way) {
       if (states.isEmpty() || states.get(0) != way.initial()) {
         cut(0);

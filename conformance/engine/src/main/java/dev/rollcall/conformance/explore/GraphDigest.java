@@ -4,11 +4,8 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * What stands for a whole state graph: the sum, modulo 2^128, of the hashes of its transitions. Two graphs with the same
- * digest have the same states and the same transitions, up to the symmetry of their model. Immutable.
- *
- * @param high the upper 64 bits
- * @param low the lower 64 bits
+ * A 128-bit digest of a state graph: the sum, modulo 2^128, of the hashes of its transitions. Two graphs with the same
+ * digest have the same states and transitions, up to the symmetry of their model. Immutable.
  */
 public record GraphDigest(long high, long low) {
   public static final GraphDigest EMPTY = new GraphDigest(0, 0);
@@ -16,7 +13,7 @@ public record GraphDigest(long high, long low) {
   private static final int DIGITS = 32;
 
   /**
-   * Reads what {@link #toString} writes.
+   * Parses the format of {@link #toString}.
    *
    * @throws IllegalArgumentException if the text is not 32 hexadecimal digits
    */
@@ -28,14 +25,14 @@ public record GraphDigest(long high, long low) {
         HexFormat.fromHexDigitsToLong(text, 0, DIGITS / 2), HexFormat.fromHexDigitsToLong(text, DIGITS / 2, DIGITS));
   }
 
-  /** The digest of two graphs that share no transition. */
+  /** Returns the digest of the union of two graphs that share no transition. */
   public GraphDigest plus(GraphDigest other) {
     long sum = low + other.low;
     int carry = Long.compareUnsigned(sum, low) < 0 ? 1 : 0;
     return new GraphDigest(high + other.high + carry, sum);
   }
 
-  /** 32 hexadecimal digits. */
+  /** Returns the digest as 32 hexadecimal digits. */
   @Override
   public String toString() {
     return String.format(Locale.ROOT, "%016x%016x", high, low);

@@ -17,11 +17,11 @@ import java.util.Set;
  * guard and still pass. Not thread-safe.
  */
 final class GuardCoverage {
-  /** By action and guard. */
+  /** For each action and guard, whether that guard alone has caused a refusal. */
   private final Map<String, Map<String, Boolean>> isTried = new HashMap<>();
   private final Map<ActionLabel, ActionInstance> asked = new HashMap<>();
 
-  /** Returns the steps that a state offers, as the system is asked for them, and records their guards. */
+  /** Returns a state's steps, enabled or not, grouped by the request to the system. Registers their guards. */
   Map<ActionInstance, List<ActionLabel>> offered(SystemUnderTest system, StateHandle state) {
     Map<ActionInstance, List<ActionLabel>> steps = new LinkedHashMap<>();
     for (ActionLabel label : state.offered()) {
@@ -35,9 +35,9 @@ final class GuardCoverage {
   }
 
   /**
-   * Records a refusal. A guard counts if it alone disables the step in each state in which the system may be.
+   * Records a refusal. A guard is covered if it alone disables the step in every state that the system may be in.
    *
-   * @param labels for each such state, the offered steps for which the refused one stands
+   * @param labels for each such state, the spec's steps that correspond to the refused request
    */
   void refused(String action, Map<StateHandle, List<ActionLabel>> labels) {
     List<Set<String>> sole =

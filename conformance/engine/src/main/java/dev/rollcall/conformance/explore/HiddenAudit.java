@@ -10,15 +10,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Keeps for each state of the spec what the system remembered when it first got there. States are told apart by their
- * {@linkplain CanonicalHash#plain() plain} hashes, also where the model takes permutations of them for one. Thread-safe.
+ * Checks that the implementation has the same hidden state on every visit to a spec state. States are identified by
+ * their {@linkplain CanonicalHash#plain() plain} hashes, so symmetric states are distinct. Thread-safe.
  */
 final class HiddenAudit {
   private final StateTable firstSeen = new StateTable();
   private final Map<Object, Integer> hiddenStates = new ConcurrentHashMap<>();
   private final AtomicInteger nextNumber = new AtomicInteger();
 
-  /** Compares what the system remembers now with what it remembered when it first was in this state. */
+  /** Compares a hidden state with the one recorded on the first visit to this spec state. */
   Optional<Mismatch> check(long state, Object hidden) {
     Integer known = hiddenStates.get(hidden);
     int number = known != null ? known : hiddenStates.computeIfAbsent(hidden, key -> nextNumber.getAndIncrement());
@@ -34,12 +34,12 @@ final class HiddenAudit {
             + "@MayDiffer; otherwise the code acts on history that the spec does not have."));
   }
 
-  /** Different states of the spec, permutations counted apart. */
+  /** Returns the number of distinct spec states visited, without symmetry reduction. */
   long states() {
     return firstSeen.size();
   }
 
-  /** Different things that were remembered, over all states. */
+  /** Returns the number of distinct hidden states over all spec states. */
   int hiddenStates() {
     return hiddenStates.size();
   }

@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 
 /**
- * Compares states whose values are mostly objects that were compared before: a system that makes each value
- * once, and a spec whose unchanged values stay the same objects. Remembers which object of the system was equal
- * to which of the spec last. Not thread-safe.
+ * A fast equality test for states. Both the spec and the system reuse most value objects between states, so this class
+ * caches, by identity, the spec value that each system value last equalled. Not thread-safe.
  */
 final class KnownEquals implements BiPredicate<Map<String, Value>, Map<String, Value>> {
   private static final int MOST = 100_000;
@@ -33,7 +32,7 @@ final class KnownEquals implements BiPredicate<Map<String, Value>, Map<String, V
     return true;
   }
 
-  /** The states of a run share their names. */
+  /** Compares the variable names. The result is cached, because all states of a run share one list of names. */
   private boolean haveSameNames(VariableMap.Names expected, VariableMap.Names actual) {
     if (expected != specNames || actual != systemNames) {
       specNames = expected;

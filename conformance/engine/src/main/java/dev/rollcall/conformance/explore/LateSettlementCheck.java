@@ -14,23 +14,23 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Takes a step whose outcome is unknown, then a step of another process, and only then settles the first. That must come
- * to the same as both steps one after the other: the unsettled one first if it was applied, else last. Those are steps
- * of production, too, which exploration holds to the spec by themselves. Not thread-safe.
+ * Takes a step with an unknown commit outcome, runs a step of another process, and only then resolves the outcome. The
+ * result must equal a serial execution of both steps: the pending step first if its commit was applied, otherwise last.
+ * Exploration checks those serial executions against the spec separately. Not thread-safe.
  */
 final class LateSettlementCheck {
   private final ExplorableSystem system;
   private final StepCheck check;
   private final FaultCounts counts;
 
-  // The state whose steps are being tried.
+  // The current state's snapshot, and its enabled and disabled steps.
   private Object from;
   private List<ActionInstance> taken = List.of();
   private List<ActionInstance> disabled = List.of();
-  /** By step that the spec allows; null where none was needed yet. */
+  /** The fault-free execution of each enabled step, computed lazily. */
   private First[] firsts = {};
 
-  /** The latest step of another process. */
+  /** The most recent step of another process, which is named in the report of a crash. */
   private ActionInstance latest;
 
   LateSettlementCheck(ExplorableSystem system, StepCheck check, FaultCounts counts) {
@@ -41,13 +41,13 @@ final class LateSettlementCheck {
 
   private record SystemState(Map<String, Value> vars, Object hidden) {}
 
-  /** How a step of the other process went, and what the system is then. */
+  /** The result of the other process's step, and the system's state after both steps. */
   private record Seen(StepResult other, SystemState then) {}
 
-  /** A step whose outcome was known at once, and what each step after it comes to; null where that was not needed yet. */
+  /** A fault-free execution of a step, with the lazily computed result of each step that may follow it. */
   private record First(StepResult result, Object snapshot, SystemState then, Seen[] followed) {}
 
-  /** Begins with the snapshot of a state, and the steps that the spec allows and disables there. */
+  /** Moves to a new state, given its snapshot and the steps that the spec enables and disables in it. */
   void begin(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
     this.from = from;
     this.taken = taken;
@@ -55,9 +55,9 @@ final class LateSettlementCheck {
     this.firsts = new First[taken.size()];
   }
 
-  /** Tries all that others can do while this one of the allowed steps is unsettled. */
+  /** Tries each step of other processes while the outcome of the enabled step with this index is unresolved. */
   Optional<Mismatch> check(int step) {
-    // Without the step the store is as before it: what the spec does not allow is refused, and changes nothing.
+    // If the commit was not applied, the store is unchanged, so disabled steps are still refused and can be skipped.
     return settleLate(StoreFault.UNKNOWN_NOT_COMMITTED, step, taken.size())
         .or(() -> settleLate(StoreFault.UNKNOWN_COMMITTED, step, taken.size() + disabled.size()));
   }
@@ -87,10 +87,10 @@ final class LateSettlementCheck {
   }
 
   /**
-   * Takes a step, then each of others, and settles the first. Most of the others change nothing, so one unsettled step
-   * serves them all; of several, one that changes something is undone.
+   * Takes a step, runs the other steps, and then resolves the first. Most other steps change nothing, so they are
+   * checked in one batch. In a batch of several, a step that changes the state is undone.
    *
-   * @param alone gets those that were undone, or all if anything crashed
+   * @param alone receives the steps to check individually: those that were undone, or all after a crash
    */
   private Optional<Mismatch> settleAfter(List<Integer> others, List<Integer> alone, int step, StoreFault fault) {
     try {
@@ -117,7 +117,7 @@ final class LateSettlementCheck {
     }
   }
 
-  /** Returns the results of the others' steps; null for those that were undone. */
+  /** Runs the other steps while one is unresolved. Returns their results, with null for each undone step. */
   private List<StepResult> unsettled(StoreFault fault, int step, List<Integer> others, List<Integer> alone) {
     List<StepResult> results = new ArrayList<>();
     latest = instance(others.get(0));
@@ -173,7 +173,7 @@ final class LateSettlementCheck {
     return new SystemState(system.project(), system.hiddenState());
   }
 
-  /** Does it again, so that the system shows what is different. */
+  /** Repeats a failing interleaving, so that the differences can be read from the system for the report. */
   private Optional<Mismatch> different(StoreFault fault, int step, int other, Seen seen, Seen expected) {
     ActionInstance meanwhile = instance(other);
     unsettled(fault, step, List.of(other), new ArrayList<>());

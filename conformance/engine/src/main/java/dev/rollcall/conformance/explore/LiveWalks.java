@@ -33,8 +33,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Has systems that never go back take every transition that exploration took, in long walks. A snapshot can repair the
- * fault that one looks for: a copy parts what its original shared by mistake. Thread-safe.
+ * Repeats every explored transition in long walks, on systems that are never restored from a snapshot. Snapshots can
+ * hide a bug, because copying separates objects that the original shared by mistake. Thread-safe.
  */
 final class LiveWalks {
   private static final String AFTER_REFUSALS =
@@ -54,7 +54,7 @@ final class LiveWalks {
   private int walks;
   private long taken;
 
-  /** @param triesRefusals whether only later steps can show that a refusal has changed the system */
+  /** Set {@code triesRefusals} if only later steps can expose the side effect of a refusal. */
   LiveWalks(TraceHeader header, ExplorableSystem.Factory factory, boolean triesRefusals) {
     this.triesRefusals = triesRefusals;
     this.header = header;
@@ -84,7 +84,7 @@ final class LiveWalks {
         isTooLarge ? String.format(Locale.ROOT, "the model has more than %,d states", MOST_STATES) : "");
   }
 
-  /** Takes all walks, or those up to the first that leaves the spec. */
+  /** Runs the walks, and returns the first divergence. */
   synchronized Optional<Divergence> take() {
     if (isTooLarge || states.isEmpty()) {
       return Optional.empty();
@@ -107,7 +107,7 @@ final class LiveWalks {
     return take(walk, all, pass, way).map(diverged -> shrunk(way, pass.noted(diverged)));
   }
 
-  /** @param way receives the states of the walk */
+  /** Runs one walk on a new system, and appends the visited states to {@code path}. */
   private synchronized Optional<Diverged> take(Walk walk, TransitionGraph all, RefusalPass pass, List<TraceState> way) {
     StateHandle at = states.get(all.key(walk.start()));
     way.add(state(0, TraceState.INIT, Map.of(), at));
@@ -125,7 +125,7 @@ final class LiveWalks {
         if (at.fingerprint() != all.key(all.source(edge))) {
           Optional<Transition> other = allowed(at, step, system).filter(next -> !next.isExcluded()).findFirst();
           if (other.isEmpty()) {
-            continue; // The system has chosen another way before, where there is no such step.
+            continue; // An earlier choice of the system led to a state without this step.
           }
           to = other.get().to();
           params = Successors.requests(factory, step, at, other.get()).get(0).params();
@@ -155,7 +155,7 @@ final class LiveWalks {
     return Optional.empty();
   }
 
-  /** With the enabled steps, a replay of the trace tries the same refusals. */
+  /** Builds a trace state. If refusals are tried, it lists the enabled steps so that a replay tries them too. */
   private TraceState state(int index, String action, Map<String, Value> params, StateHandle at) {
     TraceState state = new TraceState(index, action, params, at.values());
     return triesRefusals ? state.withEnabled(at.enabled()) : state;
@@ -187,7 +187,7 @@ final class LiveWalks {
     return triesRefusals && pass.isFirst() ? mismatch.withNote(AFTER_REFUSALS) : mismatch;
   }
 
-  /** A replay compares the returned value with the trace, which therefore needs the parameters that the system chose. */
+  /** Returns the parameters that the system chose. A replay needs them in the trace to check the return value. */
   private static Map<String, Value> params(List<Transition> allowed, StateHandle to, Returned returned) {
     List<Map<String, Value>> all = allowed.stream().filter(step -> step.to().values().equals(to.values()))
         .map(step -> step.label().params()).toList();
@@ -195,7 +195,7 @@ final class LiveWalks {
         .orElse(all.get(0));
   }
 
-  /** Where the system has gone if the spec allows it, but it went elsewhere when it was explored. */
+  /** Returns the transition taken if the system chose a different valid successor than during exploration. */
   private static Optional<Transition> choice(
       StateHandle at, ActionInstance step, SystemUnderTest system, Optional<Mismatch> mismatch) {
     List<Transition> allowed = allowed(at, step, system).toList();

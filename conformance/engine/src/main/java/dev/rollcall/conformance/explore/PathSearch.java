@@ -3,10 +3,10 @@ package dev.rollcall.conformance.explore;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 
-/** Finds shortest paths in a graph, breadth first; each search forgets the one before. Not thread-safe. */
+/** Finds shortest paths by breadth-first search. Each search overwrites the previous result. Not thread-safe. */
 final class PathSearch {
   private final TransitionGraph graph;
-  /** The search that has seen a state last. */
+  /** For each state, the number of the latest search that visited it. */
   private final int[] seenIn;
   private final int[] arrivingEdge;
   private final int[] distance;
@@ -14,9 +14,7 @@ final class PathSearch {
   private int search;
   private int end;
 
-  /**
-   * @param maxVisited states to look at in one search
-   */
+  /** Creates a search that expands at most {@code maxVisited} states per call. */
   PathSearch(TransitionGraph graph, int maxVisited) {
     this.graph = graph;
     seenIn = new int[graph.states()];
@@ -25,14 +23,14 @@ final class PathSearch {
     queue = new int[Math.min(graph.states(), maxVisited)];
   }
 
-  /** Searches for all states that the initial ones lead to. */
+  /** Finds shortest paths from the initial states to all reachable states. */
   static PathSearch fromStart(TransitionGraph graph) {
     PathSearch all = new PathSearch(graph, graph.states());
     all.find(graph.initial(), Integer.MAX_VALUE, state -> false);
     return all;
   }
 
-  /** Returns the nearest state that is a goal, but is no start; -1 if there is none within the limits. */
+  /** Returns the nearest goal state other than a start, or -1 if there is none within the limits. */
   int find(int[] starts, int maxDistance, IntPredicate isGoal) {
     search++;
     end = 0;
@@ -67,7 +65,7 @@ final class PathSearch {
     return seenIn[state] == search;
   }
 
-  /** The states that were reached, nearest first. */
+  /** Returns the states that the search reached, nearest first. */
   int[] order() {
     return Arrays.copyOf(queue, end);
   }
@@ -76,7 +74,7 @@ final class PathSearch {
     return distance[state];
   }
 
-  /** The edges to a state from the nearest start. */
+  /** Returns the edges of a shortest path from a start to the given state. */
   int[] pathTo(int state) {
     int[] path = new int[distance[state]];
     int at = state;

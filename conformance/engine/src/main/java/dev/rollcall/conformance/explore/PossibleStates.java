@@ -18,15 +18,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The states of the specification that agree with everything that an implementation has shown since its start, each
- * with one behaviour that leads there. If all variables are observed, there is exactly one. Immutable.
+ * The spec states that are consistent with all observations of an implementation so far, each with one behaviour that
+ * leads to it. If all variables are observed, there is exactly one state. Immutable.
  *
- * @param states by their variables; not empty
+ * @param states the possible states, keyed by their variables; not empty
  * @param length the number of steps that were performed or refused since the start
- * @param refusals those that ruled out states, as sentences for a report
+ * @param refusals the refusals that ruled out states, as sentences for a report
  */
 record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List<String> refusals) {
-  /** The most states that may be possible at once. */
   static final int MOST = 1_000;
   private static final int MOST_SHOWN = 10;
 
@@ -41,10 +40,10 @@ record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List
   }
 
   /**
-   * A step to ask the implementation for.
+   * A step to request from the implementation.
    *
-   * @param request the step with the choices that the implementation is offered
-   * @param wanted where it is to go if it has a choice; empty if no possible state allows the step
+   * @param request the step, with the choices that the implementation is offered as extra parameters
+   * @param wanted the successor that it should choose; empty if no possible state enables the step
    */
   record Move(ActionInstance step, ActionInstance request, Map<String, Value> wanted) {}
 
@@ -53,7 +52,7 @@ record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List
     final StateHandle state;
     /** Whether the whole behaviour stays within the model's CONSTRAINTs. */
     final boolean isInModel;
-    // Both are null in an initial state.
+    // The predecessor and the step from it. Both are null in an initial state.
     private final Possible before;
     private final ActionLabel label;
 
@@ -93,12 +92,12 @@ record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List
     return new PossibleStates(distinct(states), 0, List.of());
   }
 
-  /** Returns the set after a step that was performed. */
+  /** Returns the possible states after a performed step. */
   PossibleStates performed(List<Possible> successors) {
     return new PossibleStates(distinct(successors), length + 1, refusals);
   }
 
-  /** Returns the set after a refusal, which leaves the states that disable the step. */
+  /** Returns the possible states after a refusal: only those in which the step is disabled. */
   PossibleStates refused(ActionInstance step, List<Possible> disabling) {
     List<String> all = new ArrayList<>(refusals);
     all.add("In state " + (length - refusals.size()) + " the implementation refused " + step + ", which ruled out "
@@ -113,7 +112,7 @@ record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List
     return states;
   }
 
-  /** Returns whether exploration goes on from here. The other states stay possible, but are no reason to go on. */
+  /** Returns whether any possible state is within the CONSTRAINTs. If none is, this set is not expanded. */
   boolean isInModel() {
     return states.values().stream().anyMatch(each -> each.isInModel);
   }

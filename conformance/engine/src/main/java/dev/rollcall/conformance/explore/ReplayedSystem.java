@@ -20,29 +20,29 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Makes a system explorable that cannot be copied. A snapshot is the list of steps that led to a state. Restoring it
- * costs nothing until the next step, which first replays the list on a new system and closes the old one. Every
- * replayed step must give the result and the variables that it gave the first time.
+ * Makes a system explorable even though it cannot be copied. A snapshot is the list of steps that led to a state.
+ * Restoring is lazy: the next step closes the old system and replays the list on a new one. Every replayed step must
+ * produce the same result and variables as the first time.
  *
- * <p>Only the variables are visible, so a refused step may have changed something else. Once snapshots are in use, a
- * system that has refused a step therefore takes no other. Without snapshots, as in a walk or the replay of a trace,
- * one system takes all steps. Not thread-safe.
+ * <p>Only the variables are visible, so a refusal may have an unseen side effect. Once snapshots are in use, a system
+ * is therefore discarded after a refusal. Without snapshots, as in a walk or the replay of a trace, one system takes
+ * all steps. Not thread-safe.
  */
 public final class ReplayedSystem implements ExplorableSystem {
   private static final int EARLY_STEPS = 64;
   private static final int REPEATS = 8;
 
   private final SystemUnderTest.Factory factory;
-  /** The first steps that were tried. Repeated at the end, they show state that outlives a system. */
+  /** The first steps that were tried. They are repeated at the end to detect state that leaks between instances. */
   private final List<History> early = new ArrayList<>();
   private final Set<String> actionsWithoutStore = new HashSet<>();
-  /** The latest step that was tried, whatever became of it. */
+  /** The latest step that was tried, whether it was performed, was refused or threw. */
   private History latest;
-  /** The state that callers see. */
+  /** The state that callers see. The running system catches up with it lazily. */
   private History at;
-  /** Null if none is open. */
+  /** The running system, or null if none is open. */
   private SystemUnderTest live;
-  /** The state of {@link #live}; null if it is of no further use. */
+  /** The state of {@link #live}, or null if that system must be discarded. */
   private History liveAt;
   private boolean hasRefused;
   private boolean usesSnapshots;
@@ -116,17 +116,17 @@ public final class ReplayedSystem implements ExplorableSystem {
   }
 
   /**
-   * What a step did.
+   * The observed outcome of a step.
    *
-   * @param result what it returned; null at the start, and if it threw
-   * @param variables null after a crash
-   * @param crash what the step or the projection threw; null if nothing
+   * @param result the step's result; null for the initial state and after a crash
+   * @param variables the projection after the step; null after a crash
+   * @param crash the exception from the step or the projection, or null
    */
   private record Outcome(Object result, Map<String, Value> variables, Throwable crash) {
     private Object answer() {
       Object answer = result instanceof Optional<?> faulted
           ? faulted.map(step -> ((FaultedStep) step).result()).orElse(null) : result;
-      // The text of a reason may hold a time or an identity hash.
+      // Ignore the refusal reason, which may contain a timestamp or an identity hash.
       return answer instanceof StepResult.Refused ? StepResult.Refused.class : answer;
     }
 
@@ -152,9 +152,9 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
   }
 
-  /** A start and the steps since, as a list that shares its prefix with others. Immutable; compared by identity. */
+  /** An initial state and the steps since, as a persistent linked list. Immutable; compared by identity. */
   private static final class History {
-    /** Null at the start, like {@link #step}. */
+    /** The history before the latest step. This field and {@link #step} are null for an initial state. */
     final History before;
     final TraceHeader header;
     final TraceState first;
@@ -276,7 +276,7 @@ public final class ReplayedSystem implements ExplorableSystem {
     return observe(system -> null);
   }
 
-  /** Returns a system for questions whose answers do not depend on its state. */
+  /** Returns a running system in any state, for queries that do not depend on the state. */
   private SystemUnderTest anySystem() {
     if (live == null) {
       catchUp();
@@ -303,7 +303,7 @@ public final class ReplayedSystem implements ExplorableSystem {
     }
   }
 
-  /** For a state that was closed before, or that has diverged: a failure to close it is no news. */
+  /** Closes the system and ignores a failure: this state has been closed before, or has already diverged. */
   private void closeQuietly() {
     closeAfter(new IllegalStateException());
   }

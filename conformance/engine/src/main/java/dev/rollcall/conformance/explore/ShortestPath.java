@@ -19,8 +19,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Searches for a counterexample that is shorter than a known one. Exploration takes one path to each state, but a fault
- * may depend on the path. This search takes all paths, breadth first, each on a new system that never goes back. Their
- * number grows exponentially, so it is bounded. Used once, by one thread.
+ * may depend on the path. This search takes all paths breadth first, each on a new system without snapshots. The number
+ * of paths grows exponentially, so steps and time are limited. Used once, by one thread.
  */
 final class ShortestPath {
   private static final long MOST_STEPS = 200_000;
@@ -35,7 +35,7 @@ final class ShortestPath {
   private long steps;
   private boolean isRepeatable = true;
 
-  /** @param mergesPaths whether systems with equal hidden state are known to behave alike */
+  /** Set {@code mergesPaths} if systems with equal hidden state are known to behave the same. */
   ShortestPath(StateTracker tracker, boolean mergesPaths, BooleanSupplier cancelled) {
     this.tracker = tracker;
     this.mergesPaths = mergesPaths;
@@ -59,15 +59,15 @@ final class ShortestPath {
   }
 
   /**
-   * Returns a shortest counterexample, or the given one with a note.
+   * Returns a shortest counterexample, or the given one with a note that a shorter one may exist.
    *
-   * @param length of the given one, including refusals that rule out states
+   * @param length the length of the given counterexample, including refusals that rule out states
    */
   Divergence shorten(Divergence found, int length) {
     try {
       return search(found, length);
     } catch (UnreplayableTraceException e) {
-      // What was found stays a finding.
+      // The original counterexample is still valid.
       return notKnown(found, "the search for one failed, because " + e.getMessage());
     }
   }

@@ -14,14 +14,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Computes the digest of a spec's state graph while TLC explores it. For one run. */
+/** Computes the digest of a spec's state graph while TLC explores it. Use a new instance for each run. */
 public final class SpecDigest implements TransitionListener {
   private final Queue<Sum> sums = new ConcurrentLinkedQueue<>();
-  @SuppressWarnings("ThreadLocalUsage") // One sum a thread and run.
+  @SuppressWarnings("ThreadLocalUsage") // One sum per thread and run.
   private final ThreadLocal<Sum> mine = ThreadLocal.withInitial(this::newSum);
   private volatile SpecInfo spec = SpecInfo.NONE;
 
-  /** The transitions that one worker of TLC has found. */
+  /** The partial digest of the transitions that one TLC worker has found. */
   private static final class Sum {
     final CanonicalHash hash;
     final Set<GraphDigest> ofState = new HashSet<>();
@@ -71,14 +71,14 @@ public final class SpecDigest implements TransitionListener {
     return sum;
   }
 
-  /** Returns by action how many of TLC's transitions repeat another one. Call when the run has ended. */
+  /** Returns the number of duplicate transitions that TLC reported, by action. Call after the run has ended. */
   public SortedMap<String, Long> duplicates() {
     SortedMap<String, Long> all = new TreeMap<>();
     sums.forEach(sum -> sum.duplicates.forEach((action, count) -> all.merge(action, count, Long::sum)));
     return all;
   }
 
-  /** The digest of all transitions so far. Call when the run has ended. */
+  /** Returns the digest of all transitions. Call after the run has ended. */
   public GraphDigest digest() {
     return sums.stream().map(sum -> sum.digest).reduce(GraphDigest.EMPTY, GraphDigest::plus);
   }

@@ -3,9 +3,8 @@ package dev.rollcall.conformance.explore;
 import java.util.Arrays;
 
 /**
- * A map from the 64-bit key of a state to a number of 64 bits and one of 32, for millions of states: 20 bytes
- * a slot, no objects. What is stored first stays. Thread-safe; the stripes keep threads out of each other's
- * way.
+ * An insert-only hash table from a 64-bit state key to a long and an int. It uses 20 bytes per slot and no objects, so
+ * that it can hold millions of states. Thread-safe, with lock striping.
  */
 final class StateTable {
   private static final int STRIPES = 64;
@@ -18,7 +17,7 @@ final class StateTable {
 
   record Entry(long link, int number) {}
 
-  /** Stores an entry unless the key has one. Returns the number that the key had, or -1; numbers are not negative. */
+  /** Stores an entry unless the key has one. Returns the existing number or -1. Numbers must not be negative. */
   int putIfAbsent(long key, long link, int number) {
     long spread = spread(key);
     Stripe stripe = stripes[(int) (spread >>> 58)];
@@ -27,7 +26,7 @@ final class StateTable {
     }
   }
 
-  /** The entry of a key, or null. */
+  /** Returns the entry for a key, or null if there is none. */
   Entry get(long key) {
     long spread = spread(key);
     Stripe stripe = stripes[(int) (spread >>> 58)];

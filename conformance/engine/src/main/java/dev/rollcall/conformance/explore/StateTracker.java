@@ -62,10 +62,10 @@ final class StateTracker {
   }
 
   /**
-   * What became of a step.
+   * The result of checking one step against the possible states.
    *
-   * @param next the same object as before if the step was refused and that rules out nothing, or if it diverges
-   * @param refusal the reason; empty if the step was performed
+   * @param next the possible states after the step; unchanged after a divergence or a refusal that rules out nothing
+   * @param refusal the refusal reason; empty if the step was performed
    */
   record Observation(PossibleStates next, Optional<String> refusal, Optional<Divergence> divergence) {}
 
@@ -77,7 +77,7 @@ final class StateTracker {
     return factory.start(header, new TraceState(0, TraceState.INIT, Map.of(), wanted.values()));
   }
 
-  /** Looks at a system that was just started. */
+  /** Compares a newly started system with the spec's initial states. */
   Observation begin(SystemUnderTest system, StateHandle wanted) {
     List<Possible> all = initials.stream().map(Possible::new).toList();
     StepCheck check = new StepCheck(system);
@@ -119,13 +119,13 @@ final class StateTracker {
     return guards.map(coverage -> coverage.offered(system, in.state)).orElse(Map.of());
   }
 
-  /** Records the guards for which a system has refused a step that no possible state allows. */
+  /** Records guard coverage for the refusal of a step that no possible state enables. */
   void recordRefusal(SystemUnderTest system, PossibleStates in, ActionInstance step) {
     guards.ifPresent(coverage -> coverage.refused(step.action(), in.states().values().stream()
         .collect(Collectors.toMap(each -> each.state, each -> offered(system, each).getOrDefault(step, List.of())))));
   }
 
-  /** Returns a step once for each successor of the given states. */
+  /** Returns one move for each successor that the step has in the given states. */
   List<Move> moves(SystemUnderTest system, Collection<Possible> from, ActionInstance step) {
     return from.stream().flatMap(each -> allowed(system, each).getOrDefault(step, List.of()).stream()
         .flatMap(to -> Successors.requests(factory, step, each.state, to).stream()
@@ -139,7 +139,7 @@ final class StateTracker {
         || (triesRefusals && system.instances().stream().anyMatch(other -> other.action().equals(step.action())));
   }
 
-  /** Asks a system for a step that it {@linkplain #canTake can take}. */
+  /** Requests a step for which {@link #canTake} holds, and narrows the possible states by its result. */
   Observation take(SystemUnderTest system, PossibleStates from, Move move) {
     ActionInstance step = move.request();
     List<Possible> successors = new ArrayList<>();
@@ -204,11 +204,7 @@ final class StateTracker {
     return new Observation(from.performed(left), Optional.empty(), Optional.empty());
   }
 
-  /**
-   * Returns a divergence at the end of a behaviour.
-   *
-   * @param tried the step that was tried in its last state; null if the last step diverges
-   */
+  /** Returns a divergence at a behaviour's last step or, if {@code tried} is not null, at that step after it. */
   private Observation diverged(PossibleStates from, Check check, Possible end, ActionInstance tried,
       Mismatch mismatch) {
     List<TraceState> states = end.behaviour();

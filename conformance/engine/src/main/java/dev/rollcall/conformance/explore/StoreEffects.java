@@ -6,31 +6,28 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * A system whose actions write to a store. Equal state graphs show that an action leaves data alone only if some step
- * of it meets such data. So exploration records what the steps of each action have met, and alters their writes to see
- * that a check fails.
+ * A system whose actions write to a store. Equal state graphs show that an action preserves data only if it runs in a
+ * state that has such data. Exploration therefore records the situations in which each action runs, and mutates its
+ * writes to confirm that a check fails.
  */
 public interface StoreEffects extends ExplorableSystem {
-  /** Returns whether this system is the one that verifies the action, and not a system that this one builds on. */
+  /** Returns whether this system verifies the action itself, rather than inheriting it from an underlying system. */
   boolean isOwn(String action);
 
-  /** Returns the stored variables that the action must be seen to preserve, where it does not change them. */
+  /** Returns the stored variables for which exploration must show that the action preserves a non-initial value. */
   Set<String> storedVariables(String action);
 
   /** Returns whether a node is alive now, other than the one that would take this step. */
   boolean isAnotherNodeAlive(ActionInstance step);
 
-  /**
-   * Returns the mutants with which this step, which was just taken, would have left something else in the store. Each
-   * mutant is always the same object.
-   */
+  /** Returns the mutants that would alter what the step just taken stored. Mutants are compared by identity. */
   List<? extends Mutant> mutantsOf(ActionInstance step);
 
-  /** This system with one write of an action dropped, or one added. */
+  /** A mutation that drops or adds one store write of an action. */
   interface Mutant {
     String name();
 
-    /** Returns the result of steps that the system takes as this mutant. */
+    /** Runs the steps with this mutation active, and returns their result. */
     <T> T during(Supplier<T> steps);
   }
 }

@@ -7,17 +7,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How a store fails in the course of one step. Immutable.
+ * A store failure to inject into one step. Immutable.
  *
- * @param call for {@link Kind#UNAVAILABLE} only: the call from which on the store is not reached, 0 being
- *     the beginning of the transaction
+ * @param call for {@link Kind#UNAVAILABLE} only: the first store call that fails; 0 is the start of the transaction
  */
 public record StoreFault(Kind kind, int call) {
 
   public enum Kind {
-    /** The store is not reached from one of its calls on; nothing is applied. */
+    /** The store becomes unavailable at a given call; nothing is applied. */
     UNAVAILABLE,
-    /** Another transaction was faster; nothing is applied. */
+    /** The transaction conflicts with another one; nothing is applied. */
     CONFLICT,
     /** The transaction is applied, but its outcome is reported as unknown. */
     UNKNOWN_COMMITTED,
@@ -29,7 +28,7 @@ public record StoreFault(Kind kind, int call) {
   public static final StoreFault UNKNOWN_COMMITTED = new StoreFault(Kind.UNKNOWN_COMMITTED, 0);
   public static final StoreFault UNKNOWN_NOT_COMMITTED = new StoreFault(Kind.UNKNOWN_NOT_COMMITTED, 0);
 
-  /** The store is not reached from this call on. */
+  /** Returns a fault that makes this store call and all later ones fail. */
   public static StoreFault unavailableAt(int call) {
     return new StoreFault(Kind.UNAVAILABLE, call);
   }
@@ -39,8 +38,8 @@ public record StoreFault(Kind kind, int call) {
     return kind == Kind.UNAVAILABLE ? kind + " at store call " + call : kind.toString();
   }
 
-  /** How often a store fault struck a step, by action and kind. Not thread-safe. */
-  @SuppressWarnings("EnumOrdinal") // Counts are arrays, as they are raised at every step.
+  /** Counts the injected store failures that were triggered, by action and kind. Not thread-safe. */
+  @SuppressWarnings("EnumOrdinal") // Arrays are faster, and a count is incremented at every step.
   public static final class FaultCounts {
     private final Map<String, long[]> counts = new HashMap<>();
 
@@ -57,7 +56,7 @@ public record StoreFault(Kind kind, int call) {
       });
     }
 
-    /** Action to kind to number of struck steps, sorted by name; a copy. */
+    /** Returns a sorted copy of the counts, by action and kind of failure. */
     public SortedMap<String, Map<StoreFault.Kind, Long>> counts() {
       SortedMap<String, Map<StoreFault.Kind, Long>> sorted = new TreeMap<>();
       counts.forEach((action, byKind) -> {
@@ -70,7 +69,7 @@ public record StoreFault(Kind kind, int call) {
       return sorted;
     }
 
-    /** All struck steps of these kinds; of all, where none is named. */
+    /** Returns the number of triggered failures of the given kinds, or of all kinds if none is given. */
     public long total(StoreFault.Kind... kinds) {
       long total = 0;
       for (long[] byKind : counts.values()) {

@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where the spec lets a step lead, which is to one state or to several. Immutable.
+ * The successor states that the spec allows for one step. Immutable.
  *
- * @param wanted the one to which the system is to go if it has a choice
- * @param allowed all of them by their variables; empty if there is no other
+ * @param wanted the successor that a nondeterministic system should choose
+ * @param allowed all successors, keyed by their variables; empty if {@code wanted} is the only one
  */
 record Successors(Transition wanted, Map<Map<String, Value>, Transition> allowed) {
 
@@ -32,7 +32,7 @@ record Successors(Transition wanted, Map<Map<String, Value>, Transition> allowed
     this(only, Map.of());
   }
 
-  /** Each state that these steps lead to, once. */
+  /** Returns one transition for each distinct target state. */
   static Map<Map<String, Value>, Transition> byState(List<Transition> steps) {
     Map<Map<String, Value>, Transition> states = new HashMap<>();
     for (Transition step : steps) {
@@ -41,7 +41,7 @@ record Successors(Transition wanted, Map<Map<String, Value>, Transition> allowed
     return states;
   }
 
-  /** Returns a step once for each combination of choices that leads to a successor, if the systems take choices. */
+  /** Returns one request per combination of choices that leads to a successor, or the step if none are passed. */
   static List<ActionInstance> requests(
       ExplorableSystem.Factory factory, ActionInstance step, StateHandle from, Transition to) {
     return !factory.takesChoices() ? List.of(step)
@@ -64,13 +64,13 @@ record Successors(Transition wanted, Map<Map<String, Value>, Transition> allowed
     return new ActionLabel(step.label().id(), step.label().action(), params, step.label().anonymous());
   }
 
-  /** Compares a returned value with what those of the steps return that lead to the state that was reached. */
+  /** Compares a return value with the values that the spec allows on transitions to the reached state. */
   static Optional<Mismatch> compare(Returned returned, List<Transition> steps, StateHandle reached) {
     return StepCheck.compare(returned, steps.stream().filter(step -> step.to().values().equals(reached.values()))
         .map(step -> returned.expected(step.label().params(), reached.values())).toList());
   }
 
-  /** Of several successors, the one that a state resembles most. */
+  /** Returns the successor with the fewest differences from the given state. */
   StateHandle nearest(Map<String, Value> actual) {
     return allowed.values().stream().map(Transition::to)
         .min(Comparator.comparingInt(to -> Difference.betweenStates(to.values(), actual).stream()
@@ -79,10 +79,8 @@ record Successors(Transition wanted, Map<Map<String, Value>, Transition> allowed
   }
 
   /**
-   * The successor to which the system has gone instead of the wanted one.
-   *
-   * @param mismatch between the system and the wanted successor
-   * @return empty if the system is where the spec does not lead, or breaks a property
+   * Returns the successor that the system chose instead of the wanted one, given its mismatch with the wanted one. The
+   * result is empty if the system is in no valid successor, or violates a property.
    */
   Optional<Transition> choice(SystemUnderTest system, Optional<Mismatch> mismatch) {
     boolean isElsewhere = mismatch.isPresent() && mismatch.get().kind() == Kind.STATE_DIFFERS

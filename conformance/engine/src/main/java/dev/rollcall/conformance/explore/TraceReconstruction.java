@@ -18,22 +18,20 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Finds the states on the way to a finding, after the run.
+ * Rebuilds the trace that leads to a finding, after the search has ended.
  *
- * @param labels gives the label with a number
- * @param initials the initial states by their fingerprints
+ * @param labels looks up an action label by its number
+ * @param initials the initial states, keyed by fingerprint
  */
 record TraceReconstruction(
     TraceHeader header, Frontier frontier, IntFunction<ActionLabel> labels, Map<Long, StateHandle> initials) {
 
   /**
-   * A place where system and spec part, as it was met.
+   * A failed check, before its trace is reconstructed.
    *
-   * @param check which check met it
-   * @param in the state in which the step was taken, or that did not match at once
-   * @param step the step; empty for an initial state
-   * @param to the state to which the step leads, where it is about that one
-   * @param mismatch how they part
+   * @param in the source state of the step, or the initial state that did not match
+   * @param step the failing step; empty for an initial state
+   * @param to the target state, if the mismatch is relative to that state
    */
   record StepFinding(
       Check check, StateHandle in, Optional<ActionInstance> step, Optional<StateHandle> to, Mismatch mismatch) {}

@@ -10,14 +10,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An explicit graph of states and labelled transitions. States and edges are numbered from 0. The numbering follows the
- * states' keys and the labels' names, so it does not depend on the order in which a checker found them. Every state is
- * reachable from an initial one. Immutable.
+ * An explicit graph of states and labelled transitions, both numbered from 0. The numbering follows the state keys and
+ * the labels, so it does not depend on the order of discovery. Every state is reachable. Immutable.
  */
 public final class TransitionGraph {
   private final long[] keys;
   private final int[] initial;
-  /** Has one more entry than there are states. */
+  /** The index of each state's first outgoing edge, followed by the total number of edges. */
   private final int[] firstEdge;
   private final int[] source;
   private final int[] target;
@@ -53,7 +52,7 @@ public final class TransitionGraph {
     return initial.clone();
   }
 
-  /** Returns the first edge out of a state; its edges are numbered up to the next state's first. */
+  /** Returns a state's first outgoing edge. Its other outgoing edges follow consecutively. */
   public int firstEdge(int state) {
     return firstEdge[state];
   }
@@ -74,18 +73,15 @@ public final class TransitionGraph {
     return labels[edge];
   }
 
-  /**
-   * Collects a graph while a checker explores it. Any number of threads may add at the same time, in
-   * any order and more than once; the same additions always give the same graph.
-   */
+  /** Collects a graph during a search. Thread-safe; the order and repetition of additions do not matter. */
   public static final class TransitionGraphBuilder {
     private record Edge(long target, String label) {}
 
     private final Set<Long> initial = new HashSet<>();
-    /** By the state where they begin; states without any are there, too. */
+    /** The outgoing edges of each state. A state without any has an empty list. */
     private final Map<Long, List<Edge>> edges = new HashMap<>();
 
-    /** Adds an initial state by its key, which stands for the state and nothing else. */
+    /** Adds an initial state by its unique key. */
     public synchronized TransitionGraphBuilder initial(long key) {
       initial.add(key);
       edgesFrom(key);
@@ -104,10 +100,9 @@ public final class TransitionGraph {
     }
 
     /**
-     * Returns the graph of all that was added.
+     * Builds the graph.
      *
-     * @throws IllegalStateException if there is no initial state, or an edge starts at a state that no
-     *     initial state leads to: then the exploration missed transitions
+     * @throws IllegalStateException if there is no initial state, or if missing transitions leave an edge unreachable
      */
     public synchronized TransitionGraph build() {
       if (initial.isEmpty()) {

@@ -34,9 +34,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Takes the steps of an exploration in which variables are not observed. The explorer then cannot follow TLC state by
- * state, as it does not know which state the implementation is in. So, after TLC has checked the model, this goes
- * breadth first through the sets of {@link PossibleStates}. Used once, by one thread.
+ * Explores a system with unobserved variables. Its exact spec state is unknown, so it cannot follow TLC state by state.
+ * Instead, sets of {@link PossibleStates} are searched breadth first after TLC has finished. Used once, by one thread.
  */
 final class UnobservedSteps {
   private static final int MOST_TRACKED = 1_000_000;
@@ -52,7 +51,7 @@ final class UnobservedSteps {
   private final Set<Long> reached = new HashSet<>();
   private final Set<String> withoutStore = new HashSet<>();
 
-  // What the live walks need. The label of an edge is the index of its move.
+  // The explored graph, for the live walks. The label of an edge is the index of its move.
   private final TransitionGraphBuilder graph = new TransitionGraphBuilder();
   private final Map<Long, StateHandle> starts = new HashMap<>();
   private final List<Move> moves = new ArrayList<>();
@@ -62,7 +61,7 @@ final class UnobservedSteps {
   private long tracked;
   private int length;
 
-  /** @param replays whether a restored system may have made other hidden choices than the one that was saved */
+  /** Set {@code replays} if a restored system may have made other hidden choices than the saved one. */
   UnobservedSteps(StateTracker tracker, ExploreOptions options, StepCounts counts, boolean replays) {
     this.replays = replays;
     this.tracker = tracker;
@@ -71,10 +70,10 @@ final class UnobservedSteps {
     this.seesHiddenState = options.has(Check.HIDDEN_STATE);
   }
 
-  /** @param steered the possible state towards which the system was steered on its way here */
+  /** A queued set of possible states. {@code steered} is the one that the system was asked to choose. */
   private record Node(long number, PossibleStates possible, Possible steered, Object snapshot, Way way) {}
 
-  /** The moves since a start, the latest first. At the start, {@code before} and {@code last} are null. */
+  /** The moves since an initial state, as a linked list. {@code before} and {@code last} are null at its root. */
   private record Way(StateHandle initial, Way before, Move last) {
     Way then(Move move) {
       return new Way(initial, this, move);
@@ -89,7 +88,7 @@ final class UnobservedSteps {
     }
   }
 
-  /** Rejects a declaration under which a variable would go unchecked by mistake, or the tracking would be wrong. */
+  /** Throws if the unobserved variables are declared incorrectly, or if the model has SYMMETRY or a VIEW. */
   static void validate(SystemUnderTest.Factory factory, SpecInfo spec) {
     Set<String> shown = new TreeSet<>(spec.variables());
     for (String name : new TreeSet<>(factory.unobserved())) {
@@ -108,11 +107,7 @@ final class UnobservedSteps {
     }
   }
 
-  /**
-   * Explores until the first divergence.
-   *
-   * @param isOver asked before each set; ends the exploration early
-   */
+  /** Explores until the first divergence, or until {@code isOver}, polled before each set, returns true. */
   Optional<Divergence> explore(BooleanSupplier isOver) {
     for (StateHandle initial : tracker.initials()) {
       try (ExplorableSystem system = tracker.start(initial)) {
@@ -142,7 +137,7 @@ final class UnobservedSteps {
     return options.has(Check.LIVE_WALK) && !isOver.getAsBoolean() ? walk() : Optional.empty();
   }
 
-  /** Without hidden state to tell systems apart, each is steered on from where it was steered to. */
+  /** Returns the moves to try. If hidden state is invisible, prefers those of the state that was last requested. */
   private List<Move> moves(ExplorableSystem system, Node node) {
     List<Move> all = tracker.moves(system, node.possible);
     return seesHiddenState ? all : all.stream().filter(move -> {
@@ -191,7 +186,7 @@ final class UnobservedSteps {
     }
   }
 
-  /** Repeats a divergence on one system, as each observation on the way may have come from another. */
+  /** Reproduces a divergence on one instance, because replay may have used a different instance for each step. */
   private Divergence confirmed(Divergence found, Way way) {
     return follow(way.initial, way.moves(), new RefusalPass())
         .orElseThrow(() -> new UnreplayableTraceException("a divergence at step " + ShortestPath.length(found)
@@ -199,7 +194,7 @@ final class UnobservedSteps {
             + " Let the engine steer its choices with @Wanted, or copy its state with @SpecState"));
   }
 
-  /** Has a new system take steps without going back. */
+  /** Runs a sequence of moves on a new system, without restoring snapshots. */
   private Optional<Divergence> follow(StateHandle initial, List<Move> way, RefusalPass pass) {
     try (ExplorableSystem system = tracker.start(initial)) {
       Observation seen = tracker.begin(system, initial);
@@ -209,7 +204,7 @@ final class UnobservedSteps {
         if (notRefused.isPresent()) {
           return notRefused;
         }
-        // The system may have chosen another way than when it was explored.
+        // The system may have made other choices than during exploration, so the step may not apply.
         if (tracker.canTake(system, seen.next(), way.get(i).step())) {
           length = seen.next().length() + 1;
           seen = tracker.take(system, seen.next(), way.get(i));
@@ -220,9 +215,9 @@ final class UnobservedSteps {
     }
   }
 
-  /** Tries steps that no possible state allows: only later steps can show that a refusal has changed something. */
+  /** Tries the steps that no possible state enables, so that later steps can expose side effects of refusals. */
   private Optional<Divergence> tryDisabled(ExplorableSystem system, PossibleStates possible, RefusalPass pass) {
-    // A system that ignores a disabled choice would leave this state.
+    // Omit disabled choices: a system may ignore the choice and perform the step, which would leave this state.
     List<Move> disabled = tracker.moves(system, possible).stream()
         .filter(move -> move.wanted().isEmpty() && move.request().equals(move.step())).toList();
     for (Move move : pass.select(disabled, Move::step)) {
@@ -248,7 +243,7 @@ final class UnobservedSteps {
     }
   }
 
-  /** Systems that have made different hidden choices share a set. That is no divergence: each is explored. */
+  /** Queues a node if it is new, and returns its number. One set may have a node for each hidden state. */
   private long add(ExplorableSystem system, PossibleStates possible, Map<String, Value> wanted, Way way) {
     Possible steered = possible.states().getOrDefault(wanted, possible.states().values().iterator().next());
     Object key = List.of(possible.key(), seesHiddenState ? system.hiddenState() : steered.state.values());
@@ -271,7 +266,7 @@ final class UnobservedSteps {
     return next;
   }
 
-  /** Does what {@link LiveWalks} does, with sets for states. */
+  /** Runs walks like those of {@link LiveWalks}, over the graph of sets of possible states. */
   private Optional<Divergence> walk() {
     TransitionGraph all = graph.build();
     for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
@@ -290,7 +285,7 @@ final class UnobservedSteps {
     return Optional.empty();
   }
 
-  /** Returns the steps of the divergence that was found, including refusals that rule out states. */
+  /** Returns the length of the counterexample, including refusals that rule out states. */
   int length() {
     return length;
   }

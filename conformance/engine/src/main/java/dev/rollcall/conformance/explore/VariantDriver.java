@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Tries a variant where the explored system was, until each check has noticed it. Belongs to one worker. */
+/** Runs the checks on a mutant, from snapshots of the original system, and records its kills. Not thread-safe. */
 final class VariantDriver {
   private final Variant variant;
   private final ExplorableSystem system;
@@ -43,12 +43,7 @@ final class VariantDriver {
         && !(options.skipsEqualWork() ? kills.isNoticed(variant) : kills.isNoticed(variant, what));
   }
 
-  /**
-   * Takes a step that the spec allows.
-   *
-   * @param successors the states to which the spec allows it to lead
-   * @param hidden the hidden state of the explored system after it
-   */
+  /** Takes an enabled step, and compares the result with the spec and with the original's {@code hidden} state. */
   void take(ActionInstance step, Object from, Successors successors, Object hidden) {
     if (wants(Check.TRANSITION, step) || wants(Check.HIDDEN_STATE, step)) {
       system.restore(from);
@@ -63,7 +58,7 @@ final class VariantDriver {
     }
   }
 
-  /** Takes the same step with a store that fails. */
+  /** Takes an enabled step with each store failure injected. */
   void injectFailures(
       ActionInstance step, Object from, Map<String, Value> before, Successors successors, Object hidden) {
     if (wants(Check.UNKNOWN_OUTCOME, step) && faults.unknownOutcomes(step, from, successors, hidden).isPresent()) {
@@ -75,7 +70,7 @@ final class VariantDriver {
     }
   }
 
-  /** Takes each step that the spec allows in a state, and settles it after each step of other processes. */
+  /** Takes each enabled step with an unknown outcome, which is resolved only after a step of another process. */
   void settleLate(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
     late.begin(from, taken, disabled);
     for (int i = 0; i < taken.size(); i++) {
@@ -85,11 +80,7 @@ final class VariantDriver {
     }
   }
 
-  /**
-   * Tries a step that the spec disables.
-   *
-   * @param reason for which the explored system refused it; null if that is not known
-   */
+  /** Tries a disabled step. {@code reason} is why the original system refused it, or null if that is unknown. */
   void refuse(ActionInstance step, String reason, Object from, Map<String, Value> vars) {
     boolean mayDiffer = reason == null || variant.refusals().isEmpty() || variant.refusals().contains(reason);
     if (mayDiffer && wants(Check.REFUSAL, step)) {
@@ -100,7 +91,7 @@ final class VariantDriver {
     }
   }
 
-  /** The checks that noticed each variant, and the first step at which they did. Thread-safe. */
+  /** Records the checks that killed each variant, and the first step at which they did. Thread-safe. */
   static final class VariantKills {
     private final List<Variant> variants;
     private final Map<String, Map<Check, String>> noticed = new ConcurrentHashMap<>();
@@ -126,7 +117,7 @@ final class VariantDriver {
       noticed.get(variant.name()).putIfAbsent(check, step.step());
     }
 
-    /** Returns, for each variant and each check that noticed it, the first such step. */
+    /** Returns the first killing step, by variant name and check. */
     SortedMap<String, Map<Check, String>> all() {
       SortedMap<String, Map<Check, String>> all = new TreeMap<>();
       noticed.forEach((name, checks) -> all.put(name, new TreeMap<>(checks)));

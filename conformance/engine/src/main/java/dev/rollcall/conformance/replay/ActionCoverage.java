@@ -10,25 +10,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * Counts how often each action was performed as the spec says, and how often it was refused where the spec disables it.
- * Not thread-safe.
- */
+/** Counts, by action, the steps that matched the spec and the disabled steps that were refused. Not thread-safe. */
 public final class ActionCoverage {
   private final SortedMap<String, Long> counts = new TreeMap<>();
   private final RefusalCounts refusals = new RefusalCounts();
 
-  /** Counts one step. */
   public void count(String action) {
     count(action, 1);
   }
 
-  /** Counts so many steps. */
   public void count(String action, long steps) {
     counts.merge(action, steps, Long::sum);
   }
 
-  /** Adds all counts of another. */
   public void add(ActionCoverage other) {
     other.counts.forEach((action, count) -> counts.merge(action, count, Long::sum));
     refusals.add(other.refusals);
@@ -46,51 +40,47 @@ public final class ActionCoverage {
     return missing;
   }
 
-  /** The refusals of what the spec disables. */
+  /** Returns the counts of disabled steps that the implementation refused. */
   public RefusalCounts refusals() {
     return refusals;
   }
 
   /**
-   * Counts how often production refused what the spec disables, by action and reason. A reason that never shows up
-   * names a guard that was never tried. Not thread-safe.
+   * Counts refusals of disabled steps, by action and reason. If a reason never occurs, its guard was never tested. Not
+   * thread-safe.
    */
   public static final class RefusalCounts {
-    // Not sorted: it is counted into some dozens of times in every state.
+    // A hash map for speed: it is updated dozens of times in every state.
     private final Map<String, Map<String, long[]>> counts = new HashMap<>();
     private long total;
 
-    /** Counts one refused try. */
     public void count(String action, String reason) {
       count(action, reason, 1);
     }
 
-    /** Adds all counts of another. */
     public void add(RefusalCounts other) {
       other.counts.forEach(
           (action, reasons) -> reasons.forEach((reason, count) -> count(action, reason, count[0])));
     }
 
-    /** Counts so many refused tries. */
     public void count(String action, String reason, long count) {
       counts.computeIfAbsent(action, key -> new HashMap<>())
           .computeIfAbsent(reason, key -> new long[1])[0] += count;
       total += count;
     }
 
-    /** All refused tries. */
     public long total() {
       return total;
     }
 
-    /** Returns the reasons, by action, that were never given, each as {@code Acquire for "it is taken"}. */
+    /** Returns the given refusal reasons that never occurred, each as {@code Acquire for "it is taken"}. */
     public List<String> missing(Map<String, Set<String>> reasons) {
       return new TreeMap<>(reasons).entrySet().stream().flatMap(action -> action.getValue().stream().sorted()
           .filter(reason -> !counts.getOrDefault(action.getKey(), Map.of()).containsKey(reason))
           .map(reason -> action.getKey() + " for " + reason)).toList();
     }
 
-    /** Returns the number of refused tries by action and reason, sorted by name; a copy. */
+    /** Returns a sorted copy of the refusal counts, by action and reason. */
     public SortedMap<String, SortedMap<String, Long>> counts() {
       SortedMap<String, SortedMap<String, Long>> sorted = new TreeMap<>();
       counts.forEach((action, reasons) -> {

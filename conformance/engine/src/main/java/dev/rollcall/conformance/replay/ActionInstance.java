@@ -23,11 +23,11 @@ public final class ActionInstance {
   public ActionInstance(String action, Map<String, Value> params) {
     this.action = action;
     this.params = Collections.unmodifiableMap(new LinkedHashMap<>(params));
-    // Written once: it is looked up in every state of every trace.
+    // Formatted once, because the text is looked up in every state of every trace.
     this.step = TraceState.step(action, this.params);
   }
 
-  /** The instance as a system is asked for it, which may choose some parameters itself. */
+  /** Returns the step to request from a system: the action without the parameters that the system chooses. */
   public static ActionInstance asked(SystemUnderTest of, String action, Map<String, Value> params) {
     Map<String, Value> given = new LinkedHashMap<>(params);
     given.keySet().removeAll(of.chosenParameters(action));
@@ -35,8 +35,8 @@ public final class ActionInstance {
   }
 
   /**
-   * Returns those of the spec's steps that a system does not list, although it lists others of their action. A guard
-   * may disable them in every state, and the system must refuse them all the same.
+   * Returns the spec's steps that a system does not list, although it lists other steps of the same action. Even if a
+   * guard disables such a step in every state, the system must be tested to refuse it.
    */
   public static List<ActionInstance> unlisted(SystemUnderTest in, Collection<ActionInstance> offered) {
     Set<ActionInstance> listed = new HashSet<>(in.instances());
@@ -53,7 +53,7 @@ public final class ActionInstance {
     return params;
   }
 
-  /** The instance as {@link TraceState#enabled} lists it. */
+  /** Returns the action and its parameters as text, in the format of {@link TraceState#enabled}. */
   public String step() {
     return step;
   }

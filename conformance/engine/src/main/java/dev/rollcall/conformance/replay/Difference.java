@@ -9,22 +9,22 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * A place where two values differ, as text for people.
+ * One difference between two values, formatted for a report.
  *
- * @param path the place, such as {@code records[n1].state} or {@code members contains n1}
- * @param left what the first value has there
- * @param right what the second value has there
+ * @param path the location, such as {@code records[n1].state} or {@code members contains n1}
+ * @param left the part of the first value at that path
+ * @param right the part of the second value at that path
  */
 public record Difference(String path, String left, String right) {
 
-  /** Returns the narrowest places where two values differ, in the order of their keys; empty if equal. */
+  /** Returns the innermost differences between two values in key order, or an empty list if they are equal. */
   public static List<Difference> between(String path, Value left, Value right) {
     List<Difference> found = new ArrayList<>();
     collect(path, left, right, found);
     return found;
   }
 
-  /** A value may be null, where only the other side has one. */
+  /** Adds the differences under a path to {@code found}. A value is null if only the other side has that path. */
   private static void collect(String path, Value left, Value right, List<Difference> found) {
     if (Objects.equals(left, right)) {
       return;
@@ -35,10 +35,10 @@ public record Difference(String path, String left, String right) {
       collectEntries(path + "[", "]", a.entries(), b.entries(), found);
     } else if ((left instanceof Value.Fun && right instanceof Value.Rec)
         || (left instanceof Value.Rec && right instanceof Value.Fun)) {
-      // JSON shows a function of names as an object, which is read as a record.
+      // JSON encodes a function with string keys as an object, which is parsed as a record.
       collectEntries(path + "[", "]", left.asFunction(), right.asFunction(), found);
     } else if (left instanceof Value.Seq a && right instanceof Value.Seq b
-    // One element more or less shifts the rest: positions would all differ and say little.
+    // Compare by position only at equal length: one inserted element would make all later positions differ.
         && a.elements().size() == b.elements().size()) {
       for (int i = 0; i < a.elements().size(); i++) {
         collect(path + "[" + (i + 1) + "]", a.elements().get(i), b.elements().get(i), found);
@@ -89,19 +89,18 @@ public record Difference(String path, String left, String right) {
     return found;
   }
 
-  /** Returns what a step changes between two states, each part on a line. */
+  /** Returns the changes from one state to the next, as lines of the form {@code path: old -> new}. */
   public static List<String> changes(Map<String, Value> before, Map<String, Value> after) {
     return betweenStates(before, after).stream().flatMap(variable -> variable.parts().stream())
         .map(part -> part.path() + ": " + part.left() + " -> " + part.right()).toList();
   }
 
   /**
-   * One variable of which spec and production have different values.
+   * A variable whose value differs between the spec and the implementation.
    *
-   * @param variable the variable's name
    * @param expected the spec's value
-   * @param actual production's value
-   * @param parts where within the values they differ, as narrow as their shapes allow; not empty
+   * @param actual the implementation's value
+   * @param parts the innermost differences between the two values; not empty
    */
   public record VariableDifference(String variable, Value expected, Value actual, List<Difference> parts) {
 

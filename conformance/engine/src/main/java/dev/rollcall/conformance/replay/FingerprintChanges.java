@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
-/** Finds the narrowest places where two fingerprints differ. Looks into records, lists, maps and other iterables. */
+/** Finds the innermost differences between two fingerprints, descending into records, maps and iterables. */
 final class FingerprintChanges {
   private final List<String> found = new ArrayList<>();
 
   private FingerprintChanges() {}
 
-  /** Returns one line for each place; none if the two are equal. */
+  /** Returns one line per difference, or an empty list if the fingerprints are equal. */
   static List<String> between(Object before, Object after) {
     FingerprintChanges changes = new FingerprintChanges();
     changes.collect("fingerprint", before, after);
@@ -46,7 +46,7 @@ final class FingerprintChanges {
     }
   }
 
-  /** A record that its module does not open is shown whole. */
+  /** Compares two records by component. If reflection is denied, adds nothing and the caller prints both. */
   private void collectComponents(String path, Object before, Object after) {
     for (RecordComponent component : before.getClass().getRecordComponents()) {
       Method accessor = component.getAccessor();

@@ -12,29 +12,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Shortens a failing prefix by cutting out loops: where the spec comes back to a state it was in, what
- * lies between is tried without. Each cut is kept only if replaying shows the same failure, because
- * the loop may be what leads production astray. What is left is still a behaviour of the spec, but
- * not always the shortest one. Thread-safe if the replayer is.
+ * Shortens a failing prefix by removing loops, the steps between two visits to the same spec state. A loop may cause
+ * the failure, so it is removed only if a replay without it fails in the same way. The result is still a behaviour of
+ * the spec, but not always the shortest one. Thread-safe if the replayer is.
  */
 public final class PrefixShrinker {
   private final Replayer replayer;
   private final int maxReplays;
 
-  /**
-   * @param maxReplays how many cuts are tried at most
-   */
+  /** Creates a shrinker that tries to remove at most {@code maxReplays} loops. */
   public PrefixShrinker(Replayer replayer, int maxReplays) {
     this.replayer = replayer;
     this.maxReplays = maxReplays;
   }
 
   /**
-   * A failing prefix and its divergence, at its last state.
+   * A trace prefix that diverges at its last state.
    *
-   * @param trace ends with the state that production does not reach, or in which a step was tried that
-   *     the spec disables
-   * @param diverged the divergence, with steps counted in this prefix
+   * @param trace ends with the state that the implementation missed, or in which a disabled step was tried
+   * @param diverged the divergence, with step numbers relative to this prefix
    */
   public record Failure(Trace trace, Diverged diverged) {}
 
@@ -53,14 +49,14 @@ public final class PrefixShrinker {
     return best;
   }
 
-  /** States {@code from} and {@code to} are equal; cutting removes the states after from up to to. */
+  /** The indices of two equal states. Removing the loop drops the states in {@code (from, to]}. */
   private record Loop(int from, int to) {}
 
-  /** Returns loops, the longest first; for each state only the cuts back to its first occurrence and to its last. */
+  /** Returns the loops, longest first. Each state is paired only with its first and its latest earlier visit. */
   private static List<Loop> loops(Trace trace) {
     Map<Map<String, Value>, int[]> seen = new HashMap<>();
     List<Loop> loops = new ArrayList<>();
-    // A loop must end before the last state, for what is left without it has just been replayed well.
+    // Skip loops that end in the last state: removing one leaves a prefix that is known to pass.
     for (TraceState state : trace.states().subList(0, trace.steps())) {
       int index = state.index();
       int[] before = seen.putIfAbsent(state.vars(), new int[] {index, index});

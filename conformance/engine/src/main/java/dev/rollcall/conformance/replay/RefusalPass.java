@@ -8,19 +8,18 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Selects the disabled steps that one system tries along a path. The first pass tries all of them in each state. If
- * only later steps can show that a refusal has changed the system, that is not enough, as a second faulty refusal may
- * undo the change. So further passes, each on a new system, try each of them alone, with some steps before the next.
- * Used by one thread.
+ * Tries disabled steps on one system as it follows a path. The first pass tries all of them in each state. That is not
+ * enough if the system's hidden state cannot be inspected, because a second faulty refusal may undo the side effect of
+ * the first. Later passes, each on a new system, therefore try one disabled step every few states. Not thread-safe.
  */
 public final class RefusalPass {
-  /** The steps between two refusals of a further pass. The work grows in proportion. */
+  /** The number of steps between two refusals after the first pass. The number of passes is proportional to it. */
   private static final int SPACING = 5;
   private static final int ALL = -1;
 
   private final int offset;
   private final int index;
-  /** The most disabled steps in a state, by its position modulo the spacing. */
+  /** The maximum number of disabled steps in a state, indexed by the state's position modulo {@link #SPACING}. */
   private final int[] widths = new int[SPACING];
   private final List<String> tried = new ArrayList<>();
   private int position;
@@ -52,7 +51,7 @@ public final class RefusalPass {
     return List.of(disabled.get(index));
   }
 
-  /** Takes the further passes once the first has ended, until one finds something. */
+  /** Runs the remaining passes after the first one has ended, and returns the first failure. */
   public <T> Optional<T> repeat(Function<RefusalPass, Optional<T>> path) {
     for (int start = 0; start < SPACING; start++) {
       for (int step = 0; step < widths[start]; step++) {
@@ -65,7 +64,7 @@ public final class RefusalPass {
     return Optional.empty();
   }
 
-  /** Adds the refusals of a further pass to its divergence: the trace does not show them. */
+  /** Adds a note that lists the refusals of a later pass, because the trace does not show them. */
   public Diverged noted(Diverged found) {
     return tried.isEmpty() ? found : new Diverged(found.step(), found.kind(), found.expected(), found.tried(),
         new Mismatch(found.kind(), found.details()).withNote("The same object was also asked for "

@@ -10,48 +10,45 @@ import java.util.Optional;
 /** The result of replaying one trace. Immutable. */
 public sealed interface ReplayResult {
 
-  /** The number of steps that were performed and agreed with the spec. */
+  /** Returns the number of steps that were performed and matched the spec. */
   int steps();
 
   /**
-   * Every step agreed, and whatever the spec disables was refused where the trace says what that is.
+   * Every step matched the spec, and every disabled step that was tried was refused.
    *
-   * @param refusals tries of disabled steps, all refused; 0 if the trace does not say what is enabled
+   * @param refusals the number of refused steps; 0 if the trace does not list its enabled steps
    */
   record Conforms(int steps, long refusals) implements ReplayResult {
 
-    /** A trace that does not say what is enabled, so that nothing was tried. */
+    /** Creates the result of a replay in which no disabled step was tried. */
     public Conforms(int steps) {
       this(steps, 0);
     }
   }
 
   /**
-   * The implementation left the spec's behaviour.
+   * The implementation diverged from the spec.
    *
-   * @param step the index of the state that was not reached as the spec has it, 0 being the start; or
-   *     of the state, reached well, in which a disabled step was tried
-   * @param kind how it diverged
+   * @param step the index of the state that the implementation missed, or in which {@code tried} was tried; the initial
+   *     state is 0
    * @param expected the spec's state at that index, with the action that leads to it
-   * @param tried the step that was tried in that state, disabled or with a failing store, if that made the
-   *     difference
-   * @param details what was seen
+   * @param tried the step that diverged if it is not in the trace: a disabled step, or one with a store failure
    */
   record Diverged(
       int step, Kind kind, TraceState expected, Optional<ActionInstance> tried, Details details)
       implements ReplayResult {
 
-    /** A divergence on the trace's own way. */
+    /** Creates a divergence at one of the trace's own steps. */
     public Diverged(int step, Kind kind, TraceState expected, Details details) {
       this(step, kind, expected, Optional.empty(), details);
     }
 
-    /** A divergence on the way to this state. */
+    /** Returns a divergence at the step that leads to the given state. */
     public static Diverged at(TraceState state, Mismatch mismatch) {
       return new Diverged(state.index(), mismatch.kind(), state, mismatch.details());
     }
 
-    /** A divergence at a step that was tried in this state, off the trace's way. */
+    /** Returns a divergence at a step that was tried in the given state and is not part of the trace. */
     public static Diverged trying(ActionInstance tried, TraceState in, Mismatch mismatch) {
       return new Diverged(in.index(), mismatch.kind(), in, Optional.of(tried), mismatch.details());
     }
@@ -61,7 +58,7 @@ public sealed interface ReplayResult {
       return tried.isPresent() ? step : Math.max(0, step - 1);
     }
 
-    /** Returns whether another divergence is the same failure, met perhaps at another step. */
+    /** Returns whether another divergence has the same kind and action, possibly at another step. */
     boolean resembles(Diverged other) {
       return kind == other.kind
           && tried.isPresent() == other.tried.isPresent()
@@ -73,12 +70,12 @@ public sealed interface ReplayResult {
     }
   }
 
-  /** Ways to diverge; where several hold, the first one listed. */
+  /** The kinds of divergence. If several apply, the first in this list is reported. */
   enum Kind {
     REFUSED("the spec takes this step, but the implementation refuses it"),
     CRASHED("the implementation threw an exception"),
     STATE_DIFFERS("the implementation reaches a different state than the spec"),
-    /** The states agree, but production's own objects break a property. */
+    /** The variables match the spec, but the implementation's objects violate a property. */
     INVARIANT_VIOLATED("the implementation violates a property of the spec"),
     PERFORMED_THOUGH_DISABLED("the implementation did what the spec forbids"),
     CHANGED_THOUGH_REFUSED("the implementation refuses what the spec forbids in this state, but changes its state"),
@@ -97,12 +94,11 @@ public sealed interface ReplayResult {
   /**
    * The details of a divergence.
    *
-   * @param reason why production refused; empty unless it did
-   * @param differences the variables that differ; where a disabled step was tried, the spec's state is
-   *     the one before the try
-   * @param violations the properties that production breaks
-   * @param crash what production threw, with its stack trace
-   * @param note what else is to be said; empty if nothing
+   * @param reason why the implementation refused the step; empty if it did not
+   * @param differences the variables that differ; for a disabled step, relative to the state before the attempt
+   * @param violations the properties that the implementation violates
+   * @param crash the exception that the implementation threw
+   * @param note additional text for the report; may be empty
    */
   record Details(
       String reason,
@@ -132,7 +128,7 @@ public sealed interface ReplayResult {
       return new Details(reason, List.of(), List.of(), Optional.empty());
     }
 
-    /** Rethrows what says nothing about production, such as memory running out. */
+    /** Returns the details of a crash. Rethrows JVM errors that are not the implementation's fault, such as OOM. */
     static Details crashed(Throwable crash) {
       if (crash instanceof VirtualMachineError error && !(crash instanceof StackOverflowError)) {
         throw error;

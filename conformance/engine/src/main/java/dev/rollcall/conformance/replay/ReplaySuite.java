@@ -14,10 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/**
- * Replays many traces. Results come in the order of the traces, whatever the number of threads. Thread-safe if the
- * replayer is.
- */
+/** Replays many traces in parallel, and reports results in trace order. Thread-safe if the replayer is. */
 public final class ReplaySuite {
   private final Replayer replayer;
   private final Options options;
@@ -25,8 +22,8 @@ public final class ReplaySuite {
   /**
    * The settings of a suite.
    *
-   * @param threads traces replayed at the same time, at least 1
-   * @param stopAtFirstFailure whether traces after the first diverging one are left out
+   * @param threads the number of traces to replay concurrently, at least 1
+   * @param stopAtFirstFailure whether to skip the traces after the first one that diverges
    */
   public record Options(int threads, boolean stopAtFirstFailure) {
     public Options {
@@ -36,26 +33,21 @@ public final class ReplaySuite {
     }
   }
 
-  /** Is called after each finished trace, in order, on the thread that runs the suite. */
+  /** A callback that is invoked after each trace, in trace order, on the thread that runs the suite. */
   @FunctionalInterface
   public interface Progress {
     void traceDone(long traces, long steps, long failures);
   }
 
-  /**
-   * A trace that diverged.
-   *
-   * @param trace the trace, to be opened again for a report
-   */
+  /** A trace that diverged. Its source can be reopened to write a report. */
   public record Failure(TraceSource trace, Diverged diverged) {}
 
   /**
    * The result of a suite.
    *
-   * @param traces traces replayed, at least one
-   * @param steps steps that agreed with the spec
+   * @param traces the number of traces replayed, at least 1
+   * @param steps the number of steps that matched the spec
    * @param elapsed wall-clock time
-   * @param coverage steps that agreed, and refusals of what the spec disables, by action
    * @param failures the traces that diverged, in order
    */
   public record Summary(
@@ -65,7 +57,7 @@ public final class ReplaySuite {
       failures = List.copyOf(failures);
     }
 
-    /** Tries of steps that the spec disables, all refused. */
+    /** Returns the number of disabled steps that were tried and refused. */
     public long refusals() {
       return coverage.refusals().total();
     }
@@ -95,7 +87,7 @@ public final class ReplaySuite {
     }
     ExecutorService threads = Executors.newFixedThreadPool(options.threads());
     try {
-      // Each result is let go once it is counted: a suite may have very many.
+      // A queue releases each result once it is counted, which saves memory in a large suite.
       Queue<Future<Replayed>> replays = new ArrayDeque<>();
       traces.forEach(trace -> replays.add(threads.submit(() -> replay(trace))));
       return summary(replays, progress);
@@ -146,7 +138,7 @@ public final class ReplaySuite {
     }
   }
 
-  /** A suite was run without a trace: it would have passed without checking anything. */
+  /** Thrown if a suite has no traces, because it would pass without checking anything. */
   public static final class EmptySuiteException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -21,11 +21,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Drives a new system through a trace, and after each step compares what production shows with what the spec says.
- * Where the trace says what the spec enables, everything else is tried too and must be refused: without this,
- * production that lost a guard would conform, because a trace holds only steps that the guard allows. Nothing is put
- * into the system but steps. Holds one state in memory, unless the trace has to be {@linkplain RefusalPass repeated}.
- * Safe for use by several threads if the factory is.
+ * Drives a new system through a trace, and compares its variables with the spec's after each step. If the trace lists
+ * the enabled steps of a state, all other steps are tried there and must be refused. Otherwise a missing guard would go
+ * undetected, because a trace contains only steps that the guard allows. The system receives only steps, never state.
+ * Keeps one state in memory, unless the trace must be {@linkplain RefusalPass repeated}. Thread-safe if the factory is.
  */
 public final class Replayer {
   private final SystemUnderTest.Factory factory;
@@ -35,7 +34,7 @@ public final class Replayer {
     this(factory, List.of());
   }
 
-  /** @param offered steps of the spec that are tried where it disables them, even if the system does not list them */
+  /** Creates a replayer that also tries the {@code offered} steps where disabled, even if the system omits them. */
   public Replayer(SystemUnderTest.Factory factory, List<ActionInstance> offered) {
     this.factory = factory;
     this.offered = List.copyOf(offered);
@@ -44,8 +43,8 @@ public final class Replayer {
   /**
    * Replays a trace to its end or its first divergence.
    *
-   * @param coverage counts the steps that agreed, and the refusals of what the spec disables
-   * @throws UnreplayableTraceException if trace and adapter do not fit together
+   * @param coverage receives the counts of matching steps and of refusals
+   * @throws UnreplayableTraceException if the trace does not match the adapter
    * @throws dev.rollcall.conformance.trace.TraceFormatException if the trace is malformed
    * @throws IOException if the trace cannot be opened
    */
@@ -55,7 +54,7 @@ public final class Replayer {
     }
   }
 
-  /** As {@link #replay(TraceSource, ActionCoverage)}, on a stream that has not been advanced. */
+  /** Like {@link #replay(TraceSource, ActionCoverage)}, for a stream from which no state has been read. */
   public ReplayResult replay(TraceStream trace, ActionCoverage coverage) {
     Run first = new Run(trace, coverage, new RefusalPass());
     ReplayResult result = replay(first);
@@ -82,7 +81,7 @@ public final class Replayer {
     private final TraceStream trace;
     private final ActionCoverage coverage;
     private final RefusalPass pass;
-    /** The states so far, if further passes need them. */
+    /** The states replayed so far. Recorded only if later refusal passes need them. */
     private final List<TraceState> kept = new ArrayList<>();
     private boolean keeps;
     private TraceState state;
@@ -149,7 +148,7 @@ public final class Replayer {
           : ActionInstance.asked(system, state.action(), state.params()).params();
     }
 
-    /** Goes from the last state back to where the loop begins, unless the trace has taken this step itself. */
+    /** Takes the step from the last state back to the start of the trace's loop, unless the two are equal. */
     private void close(TraceState loop, StepCheck check) {
       boolean isNamed = loop.index() > 0 && loop.hasAction();
       if (!loop.vars().equals(state.vars())
@@ -179,9 +178,7 @@ public final class Replayer {
               && function.entries().keySet().stream().anyMatch(Run::isUnserializable);
     }
 
-    /**
-     * Tries what the spec disables in this state, if the trace says so: production has to refuse it and stay as it is.
-     */
+    /** Checks that the system refuses each disabled step, if the trace lists the enabled steps of this state. */
     private Optional<Diverged> tryDisabled(SystemUnderTest system, StepCheck check) {
       List<ActionInstance> instances;
       Object before;
@@ -214,7 +211,7 @@ public final class Replayer {
           offered.stream().map(step -> ActionInstance.asked(system, step.action(), step.params())).distinct().toList());
     }
 
-    /** If the system chooses parameters of the action, every step that may be meant counts. */
+    /** Returns whether the spec enables a step, for any value of the parameters that the system chooses. */
     private boolean isEnabled(ActionInstance instance, SystemUnderTest system) {
       SortedSet<String> enabled = state.enabled().orElseThrow();
       return enabled.contains(instance.step()) || !system.chosenParameters(instance.action()).isEmpty()
@@ -222,7 +219,7 @@ public final class Replayer {
               .stream().allMatch(param -> hasParameter(step, param.getKey() + " = " + param.getValue())));
     }
 
-    /** A step with {@code k = 10} does not have {@code k = 1}. */
+    /** Matches a complete parameter in the text of a step, so that {@code k = 1} does not match {@code k = 10}. */
     private static boolean hasParameter(String step, String parameter) {
       return Stream.of("(", ", ").anyMatch(
           before -> step.contains(before + parameter + ", ") || step.endsWith(before + parameter + ")"));

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
-/** Compares what a system does in one step with what the spec says of that step. Not thread-safe. */
+/** Runs one step on the implementation and compares the result with the spec. Not thread-safe. */
 public final class StepCheck {
   private static final int MOST_CHANGES = 20;
 
@@ -26,34 +26,30 @@ public final class StepCheck {
     this(system, Map::equals);
   }
 
-  /**
-   * @param same whether the spec's variables, which come first, are equal to the system's; for what is faster than
-   *     {@code equals}
-   */
+  /** Creates a check that compares states with {@code same(expected, actual)}, a faster form of {@code equals}. */
   public StepCheck(SystemUnderTest system, BiPredicate<Map<String, Value>, Map<String, Value>> same) {
     this.system = system;
     this.same = same;
   }
 
   /**
-   * A system whose fingerprint is what the implementation declares as its state. That may leave out something that a
-   * variable or an invariant reads, so these are compared too after a refusal.
+   * Marks a system whose fingerprint is the state that the implementation declares. That state may omit something that
+   * a variable or an invariant reads, so variables and invariants are also checked after a refusal.
    */
   public interface DeclaredFingerprint extends SystemUnderTest {}
 
-  /** The difference between a step and the spec. */
+  /** How the implementation's result of a step differs from the spec's. */
   public record Mismatch(Kind kind, Details details) {
-    /** Returns the same with more to say, below what is said already. */
+    /** Returns a copy with a line appended to its note. */
     public Mismatch withNote(String more) {
       return new Mismatch(kind, details.withNote(details.note().isEmpty() ? more : details.note() + "\n" + more));
     }
   }
 
   /**
-   * Takes a step that the spec allows.
+   * Performs a step that the spec enables, and compares the resulting state with {@code expected}.
    *
-   * @param expected the spec's variables after it
-   * @throws UnreplayableTraceException if spec and adapter do not fit together
+   * @throws UnreplayableTraceException if the spec does not match the adapter
    */
   public Optional<Mismatch> take(String action, Map<String, Value> params, Map<String, Value> expected) {
     StepResult result;
@@ -70,7 +66,7 @@ public final class StepCheck {
     return compare(expected);
   }
 
-  /** Returns what the latest step of {@link #take} returned. Its caller compares that, as it knows the spec's steps. */
+  /** Returns the action's return value in the latest {@link #take}. The caller must compare it with the spec. */
   public Optional<Returned> returned() {
     return returned;
   }
@@ -86,7 +82,7 @@ public final class StepCheck {
             + " = " + String.join(" or ", values) + "."));
   }
 
-  /** Compares the state the system is in, and asks it for broken properties. */
+  /** Compares the system's current variables with the expected ones, and checks its invariants. */
   public Optional<Mismatch> compare(Map<String, Value> expected) {
     Map<String, Value> actual;
     List<InvariantViolation> violations;
@@ -105,7 +101,7 @@ public final class StepCheck {
     return Optional.of(withExtraSteps(new Mismatch(kind, new Details("", differences, violations, Optional.empty()))));
   }
 
-  /** Adds the steps that the adapter took on its own during the latest step, if it took any. */
+  /** Adds a note that lists any extra steps that the adapter took during the latest step. */
   public Mismatch withExtraSteps(Mismatch mismatch) {
     List<String> steps = system.extraSteps();
     return steps.isEmpty() ? mismatch : mismatch.withNote(
@@ -117,7 +113,7 @@ public final class StepCheck {
     return heading + "\n  " + String.join("\n  ", lines);
   }
 
-  /** Checks that trace and projection have the same variables, as some would go unchecked otherwise. */
+  /** Throws unless the trace and the projection have the same variables, so that no variable goes unchecked. */
   public static void checkVariables(Set<String> inTrace, Set<String> projected) {
     if (!inTrace.equals(projected)) {
       throw new UnreplayableTraceException("the trace and the projection have different variables"
@@ -134,11 +130,10 @@ public final class StepCheck {
   }
 
   /**
-   * Tries a step that the spec disables: the system has to refuse it and stay as it is.
+   * Tries a step that the spec disables. The system must refuse it and remain unchanged.
    *
-   * @param before the system's fingerprint now
-   * @param vars the spec's variables now
-   * @param counts where the refusal is counted
+   * @param before the system's fingerprint before the step
+   * @param vars the spec's variables before the step
    */
   public Optional<Mismatch> refuse(
       ActionInstance step, Object before, Map<String, Value> vars, RefusalCounts counts) {
@@ -157,7 +152,7 @@ public final class StepCheck {
     }
   }
 
-  /** Asks for a step that the spec disables. One that is not listed and does not fit the adapter's types is refused. */
+  /** Requests a disabled step. An unlisted step whose parameter types the adapter rejects counts as refused. */
   public StepResult attempt(ActionInstance step) {
     try {
       return system.perform(step.action(), step.params());
@@ -169,16 +164,12 @@ public final class StepCheck {
     }
   }
 
-  /** Returns whether the system is no longer as it was when it had this fingerprint and these variables. */
+  /** Returns whether the system has changed since it had the given fingerprint and variables. */
   public boolean hasChanged(Object before, Map<String, Value> vars) {
     return !before.equals(system.fingerprint()) || (system instanceof DeclaredFingerprint && compare(vars).isPresent());
   }
 
-  /**
-   * As {@link #seen}; if the spec's variables show no change, it says what else has changed.
-   *
-   * @param before the system's fingerprint before the step
-   */
+  /** Like {@link #seen}, but if no variable has changed, lists the changes since the fingerprint {@code before}. */
   public Details changed(Object before, Map<String, Value> vars, String reason) {
     Details seen = seen(vars, reason);
     if (!seen.differences().isEmpty() || seen.crash().isPresent()) {
@@ -191,7 +182,7 @@ public final class StepCheck {
             + (more > 0 ? "\n  and " + more + " more" : ""));
   }
 
-  /** Returns what a step changed that should have changed nothing; the system may be too broken to show it. */
+  /** Describes how the system differs from {@code vars}, or the exception if its state can no longer be read. */
   public Details seen(Map<String, Value> vars, String reason) {
     try {
       var differences = Difference.betweenStates(vars, system.project());
@@ -202,8 +193,8 @@ public final class StepCheck {
   }
 
   /**
-   * Returns what was thrown; throws it again if it says nothing about the system, such as memory running out, or a step that
-   * the adapter does not know.
+   * Converts an exception to a mismatch. Rethrows it if the implementation is not at fault, as with an out-of-memory
+   * error or an action that the adapter does not know.
    */
   public static Optional<Mismatch> crashed(Throwable crash) {
     if (crash instanceof UnreplayableTraceException misfit) {

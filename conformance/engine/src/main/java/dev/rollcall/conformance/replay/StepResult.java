@@ -4,14 +4,10 @@ import dev.rollcall.conformance.trace.Value;
 import java.util.Map;
 import java.util.Optional;
 
-/** The answer of the system under test to a step. Immutable. */
+/** The result of asking the system under test for a step: performed or refused. Immutable. */
 public sealed interface StepResult {
 
-  /**
-   * The step was taken.
-   *
-   * @param returned what the action returned, if that is to be compared with the spec
-   */
+  /** The system performed the step. The action's return value is present if it must be compared with the spec. */
   record Performed(Optional<Returned> returned) implements StepResult {
     public Performed() {
       this(Optional.empty());
@@ -25,9 +21,9 @@ public sealed interface StepResult {
    */
   record Returned(String name, Value value) {
     /**
-     * Returns what a step of the spec returns.
+     * Returns the value that the spec expects from a step with these parameters and this successor state.
      *
-     * @throws UnreplayableTraceException if the step has nothing of this name
+     * @throws UnreplayableTraceException if no parameter or variable has this name
      */
     public Value expected(Map<String, Value> params, Map<String, Value> after) {
       Value expected = params.getOrDefault(name, after.get(name));
@@ -40,9 +36,9 @@ public sealed interface StepResult {
   }
 
   /**
-   * The system's own guard declined; nothing changed.
+   * A guard of the implementation refused the step, and nothing changed.
    *
-   * @param reason which guard, in words an engineer can act on; refusals are counted by it
+   * @param reason a readable description of the guard; refusals are counted by reason
    */
   record Refused(String reason) implements StepResult {}
 
@@ -50,7 +46,7 @@ public sealed interface StepResult {
     return new Performed();
   }
 
-  /** The step was taken, and returned what the spec has in the parameter or variable with this name. */
+  /** Returns a performed step whose return value must equal the spec's parameter or variable of this name. */
   static StepResult returned(String name, Value value) {
     return new Performed(Optional.of(new Returned(name, value)));
   }

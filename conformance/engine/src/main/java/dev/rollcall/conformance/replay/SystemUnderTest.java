@@ -10,12 +10,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An implementation, driven step by step under its spec's names. An adapter only translates: what a
- * step does, and whether it may be taken, is decided by the production code behind it. Used by one
- * thread at a time.
+ * An adapter that drives an implementation step by step, using the names of its spec. The adapter only translates: the
+ * implementation decides whether a step is allowed and what it does. Used by one thread at a time.
  *
- * <p>Anything thrown that is not an {@link UnreplayableTraceException} counts as a crash of the
- * implementation.
+ * <p>Any exception other than {@link UnreplayableTraceException} counts as a crash of the implementation.
  */
 public interface SystemUnderTest extends AutoCloseable {
 
@@ -30,59 +28,55 @@ public interface SystemUnderTest extends AutoCloseable {
   StepResult perform(String action, Map<String, Value> params);
 
   /**
-   * The same, where the caller would like to see one of the states to which the spec lets this step lead. A system that
-   * chooses may go there; the default chooses as always.
+   * Takes one step, with a hint for a nondeterministic system. The default ignores the hint.
    *
-   * @param wanted the spec's variables in that state
+   * @param wanted the spec's variables in the successor state that the caller would like the system to choose
    */
   default StepResult perform(String action, Map<String, Value> params, Map<String, Value> wanted) {
     return perform(action, params);
   }
 
   /**
-   * Parameters that an action has in the spec, but that this system chooses itself: it is asked for the action without
-   * them. So {@code Evict(k)} of a cache is asked for as {@code Evict}, and may lead wherever it does for any {@code
-   * k}.
+   * Returns the action's parameters that this system chooses itself, and that requests therefore omit. For example, a
+   * cache's {@code Evict(k)} is requested as {@code Evict}, and may lead to the successor for any {@code k}.
    */
   default Set<String> chosenParameters(String action) {
     return Set.of();
   }
 
-  /** The spec's variables as the production objects show them: the factory's declared ones. */
+  /** Returns the current values of the {@linkplain Factory#variables variables}, read from the implementation. */
   Map<String, Value> project();
 
-  /** The spec's properties that the production objects break now; empty if none. */
+  /** Returns the spec's invariants that the implementation currently violates. */
   List<InvariantViolation> violatedInvariants();
 
   /**
-   * The instances of actions that the implementation could be asked to perform, whether or not it would;
-   * those of the environment are left out, as nothing can refuse them. The replayer tries each in every
-   * state in which the spec disables it.
+   * Returns all steps that the implementation can be asked for, whether enabled or not. Each is tried in every state in
+   * which the spec disables it. Environment steps are omitted, because they cannot be refused.
    */
   default List<ActionInstance> instances() {
     return List.of();
   }
 
   /**
-   * Something that equals an earlier fingerprint of this system exactly if nothing has changed since,
-   * whether the projection shows it or not. It must not change later. The default sees no more than the
-   * projection does.
+   * Returns an immutable value that equals an earlier fingerprint if and only if the system is unchanged, including
+   * state outside the projection. The default is the projection.
    */
   default Object fingerprint() {
     return project();
   }
 
   /**
-   * Returns whether the {@link #fingerprint} shows more than the variables. If not, a replay takes its trace several
-   * times, so that later steps can show what a single refusal has changed.
+   * Returns whether the {@link #fingerprint} covers more than the variables. If not, a trace is replayed several times,
+   * so that later steps can expose the side effect of a single refusal.
    */
   default boolean showsHiddenState() {
     return !fingerprint().equals(project());
   }
 
   /**
-   * Returns what has changed since an earlier {@link #fingerprint}, one line for each place, for a report. The default
-   * compares the fingerprints, and looks into records and collections.
+   * Returns the changes since an earlier {@link #fingerprint}, one per line, for a report. The default compares the
+   * fingerprints, descending into records and collections.
    */
   default List<String> changesSince(Object fingerprint) {
     return FingerprintChanges.between(fingerprint, fingerprint());
@@ -99,35 +93,30 @@ public interface SystemUnderTest extends AutoCloseable {
   @Override
   default void close() {}
 
-  /** Starts systems. Safe for use by several threads. */
+  /** Starts systems under test. Must be thread-safe. */
   interface Factory {
 
-    /** The spec variables that every projection of these systems covers. */
+    /** Returns the names of the spec variables that every projection contains. */
     Set<String> variables();
 
     /**
-     * The spec's other variables, which these systems do not show. Exploration tracks their possible values. A variable
-     * that is in neither set is an error, so that none goes unchecked by mistake.
+     * Returns the spec variables that the projection omits. Exploration tracks their possible values. A variable that
+     * is neither here nor in {@link #variables} is an error, so that none goes unchecked by mistake.
      */
     default Set<String> unobserved() {
       return Set.of();
     }
 
     /**
-     * A new system in its initial state, sharing nothing with others.
+     * Returns a new system in its initial state, which shares no mutable state with other systems.
      *
      * @param header the trace's header, with its constants
-     * @param first the spec's initial state, for names and sizes; never to be copied into the system
-     * @throws UnreplayableTraceException if the trace is not one of this system's spec
+     * @param first the spec's initial state, for names and sizes; it must not be copied into the system
+     * @throws UnreplayableTraceException if the trace belongs to another spec
      */
     SystemUnderTest start(TraceHeader header, TraceState first);
   }
 
-  /**
-   * A property of the spec that the system's objects break.
-   *
-   * @param name the property's TLA+ name
-   * @param explanation which objects break it, and how
-   */
+  /** A violated property of the spec: its TLA+ name, and an explanation of which objects violate it and how. */
   record InvariantViolation(String name, String explanation) {}
 }

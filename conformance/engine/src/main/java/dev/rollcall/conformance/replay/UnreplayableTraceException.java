@@ -4,9 +4,8 @@ import java.util.Collection;
 import java.util.TreeSet;
 
 /**
- * The trace and the adapter do not fit together, so replaying says nothing about the implementation. This is an error
- * of the set-up, not a divergence; trying again gives the same. Thrown by adapters without a place; the replayer adds
- * the trace and the state index to the message.
+ * Thrown if the trace does not match the adapter. This is a set-up error, not a divergence of the implementation, and a
+ * retry fails in the same way. The replayer adds the trace name and the state index to the adapter's message.
  */
 public class UnreplayableTraceException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -17,7 +16,7 @@ public class UnreplayableTraceException extends RuntimeException {
     super(message);
   }
 
-  /** Says where it happened, once: on which way, and at which state of it. */
+  /** Prefixes the message with a trace name and a state index. Only the first call has an effect. */
   public final void locate(String traceName, int index) {
     if (place.isEmpty()) {
       place = traceName + ": state " + index + ": ";
@@ -41,11 +40,7 @@ public class UnreplayableTraceException extends RuntimeException {
       this.action = action;
     }
 
-    /**
-     * The step has no name of its own in the spec.
-     *
-     * @param place where it stands
-     */
+    /** Creates the exception for a step that has no name in the spec, at the source location {@code place}. */
     public UnknownActionException(UnknownActionException unnamed, String place) {
       super("the step at " + place + " has no name: it is written out in the next-state relation. Define it there,"
           + " as in `Close(t) == ...`, and put the name in its place; or give the adapter an action "
@@ -53,7 +48,6 @@ public class UnreplayableTraceException extends RuntimeException {
       this.action = unnamed.action;
     }
 
-    /** Returns the action's name. */
     public String action() {
       return action;
     }
@@ -63,19 +57,14 @@ public class UnreplayableTraceException extends RuntimeException {
   public static final class BadParameterException extends UnreplayableTraceException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * @param expected what the adapter needs there
-     * @param found what the trace has, or "nothing"
-     */
+    /** Creates the exception from what the adapter expects and what the trace has, which may be "nothing". */
     public BadParameterException(String action, String parameter, String expected, Object found) {
       super("action " + action + ", parameter \"" + parameter + "\": expected " + expected + ", found " + found
           + ". Quantify it around the action in Next, and record it in traces, under this name");
     }
   }
 
-  /**
-   * The spec takes a step that is none of the system's instances, so that it would not be tried where it is disabled.
-   */
+  /** The spec takes a step that the adapter does not list, so its refusal would never be tested. */
   public static final class UnaskedStepException extends UnreplayableTraceException {
     private static final long serialVersionUID = 1L;
 
@@ -86,7 +75,7 @@ public class UnreplayableTraceException extends RuntimeException {
     }
   }
 
-  /** A constant that the trace records, or the shape of its first state, is not what the adapter needs. */
+  /** A constant of the trace, or the shape of its first state, does not match the adapter. */
   public static final class BadTraceConstantException extends UnreplayableTraceException {
     private static final long serialVersionUID = 1L;
 

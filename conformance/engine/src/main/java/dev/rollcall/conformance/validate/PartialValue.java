@@ -9,28 +9,25 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Values as logs show them: of a function, maybe only the part that is known. */
+/** Compares and merges logged values, in which a function or record may have only some of its entries. */
 final class PartialValue {
   private static final Pattern NUMERAL = Pattern.compile("0|-?[1-9]\\d*");
 
   private PartialValue() {}
 
-  /**
-   * Returns whether the values are equal, or functions that are equal where the first is defined, and so on for their
-   * results.
-   */
+  /** Returns whether {@code part} equals {@code whole}, or is a function whose entries recursively match it. */
   static boolean isPart(Value part, Value whole) {
     if (part.equals(whole)) {
       return true;
     }
     Map<Value, Value> all = whole.asFunction();
     Map<Value, Value> shown = part.asFunction();
-    // A sequence is always shown whole.
+    // A logged sequence is never partial.
     return !(part instanceof Value.Seq) && !shown.isEmpty() && shown.entrySet().stream().allMatch(
         entry -> all.containsKey(entry.getKey()) && isPart(entry.getValue(), all.get(entry.getKey())));
   }
 
-  /** Returns the part with the keys of its JSON objects read as integers, where the whole has only integer keys. */
+  /** Converts the JSON object keys in {@code part} to integers wherever {@code whole} has only integer keys. */
   static Value withIntegerKeys(Value part, Value whole) {
     if (part.equals(whole) || !hasNumerals(part)) {
       return part;
@@ -54,16 +51,16 @@ final class PartialValue {
     return areNumerals(value) || value.parts().stream().anyMatch(PartialValue::hasNumerals);
   }
 
-  /** Accepts one spelling of each integer, so that two keys never become one. */
+  /** Returns whether all keys of a record are integers in canonical form, so that conversion cannot merge two. */
   private static boolean areNumerals(Value of) {
     return of instanceof Value.Rec rec && rec.fields().keySet().stream().allMatch(NUMERAL.asMatchPredicate());
   }
 
-  /** Returns the whole, with the known part put in its place. The part may add arguments, but removes none. */
+  /** Returns {@code whole} overwritten with the entries of {@code part}, which may add keys but removes none. */
   static Value merged(Value part, Value whole) {
     SortedMap<Value, Value> all = new TreeMap<>(whole.asFunction());
     SortedMap<Value, Value> shown = part.asFunction();
-    // Arguments of another type belong to another function, as when a record follows a tuple.
+    // Keys of another type replace the function instead of extending it, as when a record follows a tuple.
     if (part instanceof Value.Seq || shown.isEmpty() || all.isEmpty()
         || !all.firstKey().getClass().isInstance(shown.firstKey())) {
       return part;

@@ -16,13 +16,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The first event of a log that no behaviour of the spec explains, and what comes closest to it. Immutable.
+ * The first event of a log that no behaviour of the spec explains, compared with the closest step. Immutable.
  *
- * @param event the event
- * @param recent the events before it, the latest last
- * @param guards the conjuncts of its action that are false, where the fewest are
- * @param effects if none is false: the variables that differ after the step, as the spec and as the log have them
- * @param mismatch why no action of the spec can be the event; empty if there is one
+ * @param recent the preceding events, oldest first
+ * @param guards the false conjuncts of the event's action, in the candidate state that has the fewest
+ * @param effects if no conjunct is false, the variables that differ between the spec and the log after the step
+ * @param mismatch why no action of the spec matches the event; empty if one does
  */
 public record Rejection(
     TraceState event, List<TraceState> recent, List<FalseConjunct> guards, List<VariableDifference> effects,
@@ -36,7 +35,7 @@ public record Rejection(
     effects = List.copyOf(effects);
   }
 
-  /** Returns the explanation for people, ending with a newline. */
+  /** Returns the explanation as plain text, ending with a newline. */
   public String text() {
     TextLayout out = new TextLayout(WIDTH);
     out.hanging("REJECTED  ",
@@ -65,7 +64,7 @@ public record Rejection(
     return out.toString();
   }
 
-  /** Returns the latest events, with a column for each value of their first parameter: mostly the process that acts. */
+  /** Formats the latest events with one column per value of their first parameter, usually the acting process. */
   private List<String> lanes() {
     List<TraceState> shown = new ArrayList<>(recent);
     shown.add(event);

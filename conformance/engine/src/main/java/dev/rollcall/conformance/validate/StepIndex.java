@@ -16,14 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Finds the actions of a spec that an event can stand for, or that have to do with it. Not thread-safe. */
+/** Looks up the spec's steps that match a logged event or share parameter values with it. Not thread-safe. */
 final class StepIndex {
   private static final int MAX_CACHED = 10_000;
 
   private final Evaluator spec;
   private final Set<String> unlogged;
 
-  /** Of these actions all else is made. */
+  /** The steps from which the indexes below were built. */
   private List<ActionLabel> actions = List.of();
   private final Map<String, List<ActionLabel>> byName = new HashMap<>();
   private final Map<Map<String, Value>, List<ActionLabel>> byParams = new HashMap<>();
@@ -35,7 +35,7 @@ final class StepIndex {
     this.unlogged = unlogged;
   }
 
-  /** Returns the actions with the event's name and parameters. Those that an action lacks may be choices inside it. */
+  /** Returns the steps with the event's name and parameters. Extra logged parameters may be inner choices. */
   List<ActionLabel> named(TraceState event, StateHandle state) {
     read(state);
     List<ActionLabel> named = byName.getOrDefault(event.action(), List.of());
@@ -49,7 +49,7 @@ final class StepIndex {
     return known.stream().filter(label -> label.action().equals(event.action())).toList();
   }
 
-  /** Returns whether the event has a name that is neither a parameter of its action nor a choice inside it. */
+  /** Returns whether a logged parameter is neither a parameter of the event's action nor a choice inside it. */
   boolean hasUnknownParameter(TraceState event, StateHandle state) {
     read(state);
     List<ActionLabel> namesakes = byName.getOrDefault(event.action(), List.of());
@@ -57,7 +57,7 @@ final class StepIndex {
         .noneMatch(label -> label.params().containsKey(name) || spec.mayChoose(state, label, name)));
   }
 
-  /** Returns whether a transition of a {@link #named} action can have made the choices that the event gives. */
+  /** Returns whether a transition is consistent with the inner choices that the event logs as parameters. */
   boolean chooses(TraceState event, ActionLabel action, StateHandle from, StateHandle to) {
     return action.params().keySet().containsAll(event.params().keySet()) || from.choices(action, Optional.of(to))
         .stream().anyMatch(all -> has(all, event.params()));
@@ -67,7 +67,7 @@ final class StepIndex {
     return ofSpec.entrySet().containsAll(keyed(logged, ofSpec).entrySet());
   }
 
-  /** Returns variables or parameters {@link PartialValue#withIntegerKeys}, and records the names that this changes. */
+  /** Applies {@link PartialValue#withIntegerKeys} to each logged value, and records the names of those it changes. */
   Map<String, Value> keyed(Map<String, Value> logged, Map<String, Value> ofSpec) {
     Map<String, Value> read = new HashMap<>(logged);
     read.replaceAll((name, value) -> PartialValue.withIntegerKeys(value, ofSpec.getOrDefault(name, value)));
@@ -85,7 +85,7 @@ final class StepIndex {
     return params.isEmpty() ? event : new TraceState(event.index(), event.action(), params, event.vars());
   }
 
-  /** Returns the actions without events whose parameters all have to do with these names; all if there are none. */
+  /** Returns the unlogged steps whose parameters each mention one of the names, or all if there are no names. */
   List<ActionLabel> related(Set<Value> names, StateHandle state) {
     read(state);
     return related.computeIfAbsent(names, any -> actions.stream()
@@ -93,7 +93,7 @@ final class StepIndex {
         .filter(label -> label.params().values().stream().allMatch(value -> isRelated(value, names))).toList());
   }
 
-  /** Returns why no action of the spec can be this event; empty if one can. */
+  /** Returns why no action of the spec matches the event, or an empty string if one does. */
   String mismatch(TraceState event, StateHandle state) {
     List<ActionLabel> named = named(event, state);
     if (named.stream().anyMatch(label -> label.params().keySet().containsAll(event.params().keySet()))) {
@@ -118,7 +118,7 @@ final class StepIndex {
     for (Map.Entry<String, Value> param : event.params().entrySet()) {
       if (!namesakes.get(0).params().containsKey(param.getKey())) {
         if (named.isEmpty()) {
-          continue; // It may be a choice; another parameter is at fault.
+          continue; // This name may be an inner choice, so look for another wrong parameter.
         }
         return event.action() + " has no parameter " + param.getKey() + ". It has "
             + String.join(", ", namesakes.get(0).params().keySet()) + ". No choice inside it has this name here.";
@@ -140,14 +140,14 @@ final class StepIndex {
         || names.stream().anyMatch(name -> PartialValue.withIntegerKeys(name, value).equals(value));
   }
 
-  /** Returns these values, and all names in them. */
+  /** Returns the given values together with all strings nested in them. */
   static Set<Value> names(Collection<Value> values) {
     Set<Value> names = new HashSet<>(values);
     values.forEach(value -> addNames(value, names));
     return names;
   }
 
-  /** Adds the names in a value: a process that is a pair of node and number has to do with that node. */
+  /** Adds the strings nested in a value, so that a (node, incarnation) pair is related to its node. */
   private static void addNames(Value value, Set<Value> names) {
     if (value instanceof Value.Str) {
       names.add(value);

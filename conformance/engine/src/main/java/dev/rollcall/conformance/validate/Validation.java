@@ -8,8 +8,8 @@ import java.util.TreeMap;
 /**
  * The result of validating a log. Immutable.
  *
- * @param events how many events a behaviour of the spec has, from the first on
- * @param unlogged how many steps without an event were filled in, by the name of the action
+ * @param events the number of events that were accepted
+ * @param unlogged the number of unlogged steps that were inserted, by action
  * @param rejection the first event that no behaviour explains
  * @param given how many {@linkplain TraceValidator#GIVEN Given} events set each variable. The spec does not check them
  */
@@ -20,7 +20,7 @@ public record Validation(long events, Map<String, Long> unlogged, Optional<Rejec
     given = Collections.unmodifiableMap(new TreeMap<>(given));
   }
 
-  /** The result for a log without Given events. */
+  /** Creates the result for a log without Given events. */
   public Validation(long events, Map<String, Long> unlogged, Optional<Rejection> rejection) {
     this(events, unlogged, rejection, Map.of());
   }

@@ -21,34 +21,29 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the ways from a state through one event. Steps without an event are taken only if the event needs them: first
- * those that an event of its action needed before, then all that have to do with it, the fewest first. Not thread-safe.
+ * Finds the paths that explain one logged event from a state. Unlogged steps are inserted only if needed: first the
+ * sequences that worked for the same action before, then related steps breadth first. Not thread-safe.
  */
 final class WayFinder {
-  /** The most steps without an event before one event. */
+  /** The maximum number of unlogged steps before one event. */
   private static final int LONGEST = 5;
 
-  /** The most states that one search looks at: if its steps have to do with the event, and if they need not. */
+  /** The state limits of one search: the larger over steps related to the event, the smaller for fallbacks. */
   private static final int MOST_STATES = 500;
   private static final int FEW_STATES = 50;
 
-  /**
-   * Steps without an event, and where they lead; as a way through an event, its own step comes last.
-   *
-   * @param unlogged the steps without an event
-   * @param to the state in the end
-   */
+  /** Unlogged steps and the final state. If the path explains an event, that state follows the event's own step. */
   record Way(List<ActionLabel> unlogged, StateHandle to) {
     static Way at(StateHandle state) {
       return new Way(List.of(), state);
     }
 
-    /** Returns this way, then one more step without an event. */
+    /** Returns this path extended by one unlogged step. */
     Way then(ActionLabel step, StateHandle next) {
       return then(new Way(List.of(step), next));
     }
 
-    /** Returns this way, then the step of an event. */
+    /** Returns this path extended by the step of a logged event. */
     Way through(StateHandle next) {
       return new Way(unlogged, next);
     }
@@ -62,10 +57,10 @@ final class WayFinder {
   private final SuccessorCache successors;
   private final StepIndex index;
 
-  /** For each action, the names of the steps that were needed before it; the most useful first. */
+  /** For each action, the sequences of unlogged actions that have enabled it, in order of discovery. */
   private final Map<String, Set<List<String>>> habits = new HashMap<>();
 
-  /** The event that was searched for last, and where that led to nothing: by what the steps had to do with. */
+  /** The event of the latest search. Its visited states are kept below, keyed by the names that filtered steps. */
   private Optional<TraceState> latest = Optional.empty();
   private final Map<Set<Value>, Map<Map<String, Value>, Integer>> fruitless = new HashMap<>();
 
@@ -76,8 +71,8 @@ final class WayFinder {
   }
 
   /**
-   * Returns the ways with the fewest other steps; empty if a search finds none. Takes long where there is none. When
-   * called again for the same event, from another state, it leaves out what led to nothing before.
+   * Returns the paths that explain the event with the fewest unlogged steps, or an empty list, which is the slow case.
+   * Another call for the same event skips the states that were already searched.
    */
   List<Way> search(TraceState event, StateHandle from) {
     if (latest.isEmpty() || latest.get() != event) {
@@ -104,7 +99,7 @@ final class WayFinder {
     return fruitless.computeIfAbsent(about, names -> new HashMap<>());
   }
 
-  /** Adds the names that a false guard of the event compares, such as another holder. */
+  /** Adds the values that occur in the event's false guards, such as the current holder of a lock. */
   private Set<Value> withThoseInTheWay(Set<Value> names, TraceState event, StateHandle from) {
     Set<Value> all = new HashSet<>(names);
     for (ActionLabel action : index.named(event, from)) {
@@ -113,7 +108,7 @@ final class WayFinder {
     return all;
   }
 
-  /** Returns the ways without other steps, or with the steps that such an event needed before. */
+  /** Returns the paths that explain the event directly, or after unlogged steps that enabled its action before. */
   List<Way> find(TraceState event, StateHandle from) {
     List<Way> found = through(event, Way.at(from));
     Iterator<List<String>> needed = habits.getOrDefault(event.action(), Set.of()).iterator();
@@ -123,7 +118,7 @@ final class WayFinder {
     return found;
   }
 
-  /** Returns the ways of steps that have to do with the event. */
+  /** Returns short paths of unlogged steps that share parameter values with the event. */
   List<Way> near(TraceState event, StateHandle from) {
     List<Way> ways = new ArrayList<>();
     if (!event.action().equals(TraceValidator.GIVEN)) {
@@ -132,7 +127,7 @@ final class WayFinder {
     return ways;
   }
 
-  /** Returns the ways of the steps that such an event needed before. */
+  /** Returns the paths of unlogged steps that have enabled the event's action before. */
   List<Way> detours(TraceState event, StateHandle from) {
     List<Way> ways = new ArrayList<>();
     habits.getOrDefault(event.action(), Set.of())
@@ -140,7 +135,7 @@ final class WayFinder {
     return ways;
   }
 
-  /** Takes steps of these names that have to do with the event, until a visit returns true. */
+  /** Visits each path of steps with these action names that are related to the event, until a visit returns true. */
   private boolean take(List<String> names, TraceState event, Way way, Predicate<Way> visit) {
     if (names.isEmpty()) {
       return visit.test(way);
@@ -174,7 +169,7 @@ final class WayFinder {
     return ways;
   }
 
-  /** Returns whether the state has the variables that the event shows. */
+  /** Returns whether a state matches the variables that the event logs. */
   boolean shows(TraceState event, StateHandle state) {
     Map<String, Value> values = state.values();
     return index.keyed(event.vars(), values).entrySet().stream()
@@ -182,19 +177,19 @@ final class WayFinder {
   }
 
   /**
-   * Takes steps without an event, the fewest first.
+   * Searches the unlogged steps breadth first.
    *
-   * @param about the names that the steps have to do with; empty for all steps
-   * @param visit is given each state once, with the way there, the first state too; returns whether to stop
+   * @param about the values that the steps' parameters must mention; empty for all steps
+   * @param visit receives the path to each state once, including the start; returns true to stop
    */
   void search(StateHandle from, Set<Value> about, int mostStates, Predicate<Way> visit) {
     search(from, about, mostStates, new HashMap<>(), visit);
   }
 
-  /** @param seen the states that are left out, each with the number of steps to it, unless it is reached in fewer */
+  /** Searches like the overload above, but skips a state that {@code seen} has at the same or a smaller depth. */
   private void search(StateHandle from, Set<Value> about, int mostStates, Map<Map<String, Value>, Integer> seen,
       Predicate<Way> visit) {
-    // By values, as a SYMMETRY or a VIEW makes the fingerprints of different states equal.
+    // States are keyed by value: fingerprints would conflate distinct states under SYMMETRY or a VIEW.
     Deque<Way> open = new ArrayDeque<>();
     int left = mostStates;
     if (isNearer(0, from, seen)) {

@@ -34,7 +34,7 @@ class CanonicalHashTest {
   }
 
   @Test
-  void equal_values_have_the_same_hash_whatever_they_were_made_as() {
+  void equal_values_have_the_same_hash_in_any_representation() {
     Value sequence = Value.seqOf(A, B);
     Value function = Value.funOf(Map.of(Value.of(1), A, Value.of(2), B));
     assertThat(hash(plain, sequence, A)).isEqualTo(hash(new CanonicalHash(List.of()), function, A));
@@ -43,21 +43,21 @@ class CanonicalHashTest {
   }
 
   @Test
-  void the_order_of_the_variables_makes_no_difference() {
+  void the_hash_does_not_depend_on_the_order_of_variables() {
     plain.state(new VariableMap(new VariableMap.Names(List.of("y", "x")), new Value[] {B, A}));
     List<Long> turned = List.of(plain.high(), plain.low());
     assertThat(turned).isEqualTo(hash(plain, A, B));
   }
 
   @Test
-  void permutations_of_a_state_are_one() {
+  void symmetric_states_have_the_same_hash() {
     assertThat(hash(symmetric, A, Value.setOf(A))).isEqualTo(hash(symmetric, B, Value.setOf(B)))
         .isNotEqualTo(hash(symmetric, A, Value.setOf(B)));
     assertThat(hash(plain, A, A)).isNotEqualTo(hash(plain, B, B));
   }
 
   @Test
-  void a_transition_and_its_mirror_image_are_one_and_a_step_of_another_process_is_not() {
+  void only_symmetric_transitions_have_the_same_hash() {
     assertThat(transition(A, A, B)).isEqualTo(transition(B, B, A)).isNotEqualTo(transition(A, B, B))
         .isNotEqualTo(transition(A, A, A));
   }
@@ -71,7 +71,7 @@ class CanonicalHashTest {
   }
 
   @Test
-  void digests_add_up_with_a_carry_and_are_read_back() {
+  void digests_add_with_carry_and_round_trip_through_text() {
     GraphDigest most = new GraphDigest(0, -1);
     assertThat(most.plus(new GraphDigest(0, 1))).isEqualTo(new GraphDigest(1, 0));
     assertThat(GraphDigest.parse(most.toString())).isEqualTo(most).hasToString("0000000000000000ffffffffffffffff");

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What a closed system shows without TLC. */
+/** Tests the exploration of a closed system without TLC. */
 class ClosedExplorerTest {
   private static final Path SPEC = Path.of("src/test/resources/door");
   private static final TlcRun RUN = TlcRun.of(SPEC, "Door", SPEC.resolve("Small.cfg")).withWorkers(1);
@@ -43,14 +43,14 @@ class ClosedExplorerTest {
     return Explorer.run(model, Door.factory(flaws), checks, List.of(), ClosedExplorer.Options.DEFAULT);
   }
 
-  /** Results are kept under a hash of their text, which a set in any order would change with each process. */
+  /** The checks' text is part of a cache key, so their order must be the same in every JVM. */
   @Test
-  void its_checks_have_an_order() {
+  void the_set_of_checks_has_a_stable_order() {
     assertThat(ClosedExplorer.CHECKS).containsExactly(Check.TRANSITION, Check.REFUSAL, Check.HIDDEN_STATE);
   }
 
   @Test
-  void the_graph_of_a_system_that_conforms_is_that_of_the_spec() {
+  void a_conforming_system_has_the_same_digest_as_the_spec() {
     Exploration found = explore(STEPS);
     assertThat(found.passed()).isTrue();
     assertThat(found.digest()).contains(ofSpec);
@@ -63,7 +63,7 @@ class ClosedExplorerTest {
   }
 
   @Test
-  void threads_and_a_full_heap_change_nothing() {
+  void the_digest_is_the_same_with_several_threads_and_a_full_heap() {
     Exploration found = Explorer.run(model, Door.factory(), STEPS.withHeapIsFull(() -> true).withNotices(notice -> {}),
         List.of(), ClosedExplorer.Options.DEFAULT.withThreads(3));
     assertThat(found.digest()).contains(ofSpec);
@@ -72,7 +72,7 @@ class ClosedExplorerTest {
 
   @ParameterizedTest
   @EnumSource(names = {"NO_FREE", "NO_LIMIT", "NO_HOLDER", "TOO_STRICT", "STUCK", "TIRED"})
-  void a_system_that_steps_otherwise_has_another_graph(Flaw flaw) {
+  void a_system_with_different_transitions_has_a_different_digest(Flaw flaw) {
     Exploration found = Explorer.run(model, Door.factory(flaw), STEPS.withChecks(Set.of()), List.of(),
         ClosedExplorer.Options.DEFAULT.withStates(21));
     assertThat(found.digest()).isPresent().isNotEqualTo(Optional.of(ofSpec));
@@ -85,7 +85,7 @@ class ClosedExplorerTest {
       "THROWS, TRANSITION, CRASHED, 3",
       "COUNTS_RELEASES, HIDDEN_STATE, HIDDEN_STATE_DIFFERS, 4",
   })
-  void what_needs_no_spec_to_be_wrong_is_told_with_the_way_there(Flaw flaw, Check check, Kind kind, int steps) {
+  void a_failure_found_without_tlc_is_reported_with_its_trace(Flaw flaw, Check check, Kind kind, int steps) {
     Divergence divergence = explore(STEPS, flaw).divergence().orElseThrow();
     assertThat(divergence.check()).isEqualTo(check);
     assertThat(divergence.diverged().kind()).isEqualTo(kind);
@@ -98,7 +98,7 @@ class ClosedExplorerTest {
   @CsvSource({
       "APPLIES_TWICE, UNKNOWN_OUTCOME", "TORN, TORN_STEP", "OVERWRITES, LATE_SETTLEMENT", "TIRED, LIVE_WALK",
   })
-  void all_other_checks_are_made_as_beside_tlc(Flaw flaw, Check check) {
+  void failure_injection_and_live_walks_also_run_without_tlc(Flaw flaw, Check check) {
     assertThat(explore(ExploreOptions.ALL).digest()).contains(ofSpec);
     Exploration found = explore(ExploreOptions.ALL.withChecks(EnumSet.of(check)), flaw);
     if (check != Check.LIVE_WALK) {
@@ -108,7 +108,7 @@ class ClosedExplorerTest {
   }
 
   @Test
-  void variants_are_tried_on_the_way() {
+  void mutants_are_killed_during_an_exploration_without_tlc() {
     Variant variant = new Variant("flawed", Door.factory(Flaw.NO_FREE), Set.of("Acquire"), EnumSet.allOf(Check.class));
     Exploration found = Explorer.run(
         model, Door.factory(), STEPS, List.of(variant), ClosedExplorer.Options.DEFAULT);
@@ -117,7 +117,7 @@ class ClosedExplorerTest {
   }
 
   @Test
-  void a_search_without_end_is_cut_short_and_says_so() {
+  void an_infinite_search_is_cancelled_at_the_state_limit() {
     Exploration found = Explorer.run(model, Door.factory(Flaw.NO_LIMIT), STEPS, List.of(),
         ClosedExplorer.Options.DEFAULT.withStates(1000));
     assertThat(found.passed()).isFalse();
@@ -126,7 +126,7 @@ class ClosedExplorerTest {
   }
 
   @Test
-  void a_search_whose_states_fill_the_heap_ends_with_what_it_has_found() {
+  void a_search_that_fills_the_heap_ends_with_a_partial_result() {
     List<String> notices = new ArrayList<>();
     Exploration found = Explorer.run(model, Door.factory(Flaw.NO_LIMIT),
         STEPS.withChecks(Set.of()).withHeapIsFull(() -> true).withNotices(notices::add), List.of(),
@@ -137,7 +137,7 @@ class ClosedExplorerTest {
   }
 
   @Test
-  void a_search_with_short_levels_ends_when_it_is_cancelled_or_its_time_is_over() {
+  void even_a_small_search_stops_on_cancellation_or_timeout() {
     ClosedExplorer.Options how = ClosedExplorer.Options.DEFAULT;
     assertThat(Explorer.run(model, Door.factory(), STEPS, List.of(), how.withCancellation(() -> true)).tlc().outcome())
         .isInstanceOf(Outcome.Cancelled.class);

@@ -17,7 +17,7 @@ class ClosedModelTest {
   private static final Value OTHER = Value.of("c2");
 
   @Test
-  void nothing_of_a_model_is_lost_in_a_file() {
+  void a_model_round_trips_through_a_trace_file() {
     TraceHeader header = TraceHeader.of("Door", "Small", "exploration", List.of("holder"))
         .withConstants(Map.of("Clients", Value.setOf(ONE, OTHER)));
     ClosedModel model = new ClosedModel(header,

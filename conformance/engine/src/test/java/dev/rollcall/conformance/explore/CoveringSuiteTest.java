@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class CoveringSuiteTest {
 
   @Property(tries = 300)
-  void every_edge_lies_on_a_walk_that_follows_edges_from_an_initial_state(
+  void every_edge_is_covered_by_a_valid_walk_from_an_initial_state(
       @ForAll long seed,
       @ForAll @IntRange(min = 1, max = 40) int states,
       @ForAll @IntRange(max = 120) int extraEdges,
@@ -68,7 +68,7 @@ class CoveringSuiteTest {
   }
 
   @Test
-  void a_fan_behind_a_corridor_needs_the_corridor_once_an_edge() {
+  void a_shared_prefix_is_repeated_once_for_each_leaf() {
     TransitionGraphBuilder builder = new TransitionGraphBuilder().initial(0).edge(0, 1, "In");
     for (int leaf = 10; leaf < 15; leaf++) {
       builder.edge(1, leaf, "Out");

@@ -18,9 +18,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** An implementation of the small spec Door, with guards that can be left out and other faults to put in. */
+/** An implementation of the small spec Door, with optional missing guards and other faults. */
 public final class Door implements ClosedSystem {
-  /** What can be wrong with it. */
   public enum Flaw {
     NO_FREE, NO_LIMIT, NO_HOLDER, STUCK, TOO_STRICT, RESTLESS, COUNTS_RELEASES, TIRED, APPLIES_TWICE, FORGETS_ITSELF,
     TORN, THROWS, UNFAIR, PROMISES_MORE, OVERWRITES, RESTLESS_IN_DOUBT, THROWS_IN_DOUBT,
@@ -36,14 +35,13 @@ public final class Door implements ClosedSystem {
   private Set<String> inside = Set.of();
   private Map<String, Integer> uses = Map.of("c1", 0, "c2", 0);
   private int releases;
-  /** A step is unsettled. */
+  /** Whether a step's commit outcome is currently unresolved. */
   private boolean inDoubt;
 
   private Door(Set<Flaw> flaws) {
     this.flaws = flaws;
   }
 
-  /** Doors with these flaws. */
   public static ExplorableSystem.Factory factory(Flaw... flaws) {
     Set<Flaw> all = EnumSet.noneOf(Flaw.class);
     all.addAll(List.of(flaws));
@@ -130,7 +128,7 @@ public final class Door implements ClosedSystem {
     }
   }
 
-  /** A store of two calls, the second of which commits. */
+  /** Simulates a transaction with two store calls, the second of which commits. */
   @Override
   public Optional<FaultedStep> performUnder(
       StoreFault fault, String action, Map<String, Value> params, Runnable meanwhile) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is explored, and what exploration notices. */
+/** Tests exploration with TLC: its counts, and the faults that each check detects. */
 class ExplorerTest {
   private static final Path SPEC = Path.of("src/test/resources/door");
 
@@ -57,12 +57,12 @@ class ExplorerTest {
     assertThat(found.tlc().stats().distinct()).isEqualTo(21);
     assertThat(found.coverage().counts()).isEqualTo(Map.of("Acquire", 12L, "Release", 12L));
     assertThat(found.performed()).isEqualTo(24);
-    // Of four instances in each of 21 states, those that are not performed.
+    // Four steps are tried in each of 21 states, and all but the 24 transitions are refused.
     assertThat(found.coverage().refusals().total()).isEqualTo(4 * 21 - 24);
     assertThat(found.coverage().refusals().counts().get("Acquire")).containsOnlyKeys("OCCUPIED", "TOO_OFTEN");
-    // Once settled at once, and once after each of the other's two instances.
+    // Each outcome is resolved once immediately, and once after each of the other client's two steps.
     assertThat(found.faults().total(StoreFault.Kind.UNKNOWN_COMMITTED)).isEqualTo(24 + 2 * 24);
-    // The other has a step of its own only where both are outside, and may enter.
+    // The other client has an enabled step only in the four states in which both clients may enter.
     assertThat(found.faults().total(StoreFault.Kind.UNKNOWN_NOT_COMMITTED)).isEqualTo(24 + 2 * 4);
     assertThat(found.faults().total(StoreFault.Kind.UNAVAILABLE)).isEqualTo(2 * 24);
     assertThat(found.faults().counts()).containsOnlyKeys("Acquire", "Release");
@@ -72,7 +72,7 @@ class ExplorerTest {
   }
 
   @Test
-  void what_is_not_asked_for_is_not_checked() {
+  void checks_that_are_turned_off_do_not_run() {
     ExploreOptions transitionsOnly = ExploreOptions.ALL.withChecks(EnumSet.noneOf(Check.class));
     Exploration found = explore(transitionsOnly, Flaw.NO_HOLDER, Flaw.TORN, Flaw.APPLIES_TWICE, Flaw.COUNTS_RELEASES);
     assertThat(found.passed()).isTrue();
@@ -100,7 +100,7 @@ class ExplorerTest {
       "RESTLESS_IN_DOUBT, LATE_SETTLEMENT, NOT_ONE_EXECUTION, 0",
       "THROWS_IN_DOUBT, LATE_SETTLEMENT, CRASHED, 0",
   })
-  void each_flaw_is_met_by_its_check_on_a_shortest_way(Flaw flaw, Check check, Kind kind, int steps) {
+  void each_flaw_is_detected_by_its_check_with_a_shortest_trace(Flaw flaw, Check check, Kind kind, int steps) {
     Divergence divergence = divergence(flaw);
     assertThat(divergence.check()).isEqualTo(check);
     assertThat(divergence.diverged().kind()).isEqualTo(kind);
@@ -110,7 +110,7 @@ class ExplorerTest {
   }
 
   @Test
-  void doing_what_is_disabled_and_refusing_what_is_enabled_read_differently() {
+  void a_report_distinguishes_a_performed_disabled_step_from_a_refused_enabled_step() {
     assertThat(report(divergence(Flaw.NO_FREE)))
         .contains("in state 1, trying Acquire(c = ", "the implementation did what the spec forbids",
             "(disabled in the spec)");
@@ -120,7 +120,7 @@ class ExplorerTest {
   }
 
   @Test
-  void a_failing_store_is_told_with_the_step() {
+  void a_report_names_the_injected_failure_or_the_differing_hidden_state() {
     assertThat(report(divergence(Flaw.TORN)))
         .contains("the step failed on an injected store failure", "UNAVAILABLE at store call 1");
     assertThat(report(divergence(Flaw.APPLIES_TWICE)))
@@ -130,7 +130,7 @@ class ExplorerTest {
   }
 
   @Test
-  void what_came_before_the_settlement_is_told() {
+  void a_report_names_the_step_that_ran_before_an_unknown_outcome_was_resolved() {
     assertThat(report(divergence(Flaw.OVERWRITES)))
         .contains("in state 1, trying Release(c = ", "and Acquire(c = ", "came before the outcome was found out");
     assertThat(report(divergence(Flaw.RESTLESS_IN_DOUBT))).contains("one after the other: 0", "settled late: 1");
@@ -139,7 +139,7 @@ class ExplorerTest {
   }
 
   @Test
-  void states_without_room_are_reached_again_by_their_steps() {
+  void states_whose_snapshots_were_dropped_are_rebuilt_by_replay() {
     AtomicInteger asked = new AtomicInteger();
     List<String> notices = new ArrayList<>();
     Explorer explorer = new Explorer(run().rootModule(), "Small", Door.factory(),
@@ -154,7 +154,7 @@ class ExplorerTest {
   }
 
   @Test
-  void two_workers_see_the_same_as_one() {
+  void two_workers_produce_the_same_counts_as_one() {
     Exploration one = explore(ExploreOptions.ALL);
     Exploration two = Explorer.run(run().withWorkers(2), Door.factory(), ExploreOptions.ALL);
     assertThat(two.coverage().counts()).isEqualTo(one.coverage().counts());
@@ -163,7 +163,7 @@ class ExplorerTest {
   }
 
   @Test
-  void variants_are_told_apart_by_the_checks_that_notice_them() {
+  void each_mutant_is_reported_with_the_checks_that_killed_it() {
     Set<Check> all = EnumSet.allOf(Check.class);
     Set<String> actions = Set.of("Acquire", "Release");
     List<Variant> variants = Arrays.stream(Flaw.values()).filter(flaw -> flaw != Flaw.THROWS && flaw != Flaw.UNFAIR)
@@ -181,7 +181,7 @@ class ExplorerTest {
   }
 
   @Test
-  void a_projection_with_other_variables_is_a_fault_of_the_adapter() {
+  void a_projection_that_lacks_a_variable_is_an_adapter_error() {
     ExplorableSystem.Factory doors = Door.factory();
     ExplorableSystem.Factory bad = new ExplorableSystem.Factory() {
       @Override
@@ -232,7 +232,7 @@ class ExplorerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 1000, 100_000})
-  void a_table_keeps_what_was_put_first(int size) {
+  void the_state_table_keeps_the_first_entry_for_each_key(int size) {
     StateTable table = new StateTable();
     for (long key = 0; key < size; key++) {
       assertThat(table.putIfAbsent(key << 40, ~key, (int) key)).isEqualTo(-1);

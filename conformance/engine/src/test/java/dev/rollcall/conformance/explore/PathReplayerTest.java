@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class PathReplayerTest {
-  /** Remembers the steps it took, and which it was asked for. */
+  /** A system whose state is the sequence of its steps, and which records every request. */
   private static final class Steps implements ExplorableSystem {
     private String taken = "";
     private final List<String> asked = new ArrayList<>();
@@ -48,7 +48,7 @@ class PathReplayerTest {
     }
   }
 
-  // 1 -a-> 2 -b-> 3, 2 -c-> 4, and 9 -a-> 10.
+  // The graph: 1 -a-> 2 -b-> 3, 2 -c-> 4, and 9 -a-> 10.
   private final Frontier frontier = new Frontier(ExploreOptions.ALL.withNotices(notice -> {}));
   private final Steps system = new Steps();
   private final PathReplayer pathReplayer = new PathReplayer(
@@ -71,7 +71,7 @@ class PathReplayerTest {
   }
 
   @Test
-  void only_the_steps_from_where_the_ways_part_are_taken() {
+  void the_prefix_shared_with_the_previous_path_is_not_replayed() {
     assertThat(stepsTo(3, "ab")).containsExactly("a", "b");
     assertThat(stepsTo(4, "ac")).containsExactly("c");
     assertThat(stepsTo(4, "ac")).isEmpty();
@@ -81,7 +81,7 @@ class PathReplayerTest {
   }
 
   @Test
-  void each_way_begins_at_its_own_initial_state() {
+  void each_path_is_replayed_from_its_own_initial_state() {
     assertThat(stepsTo(3, "ab")).hasSize(2);
     assertThat(stepsTo(10, "other a")).containsExactly("a");
     assertThat(stepsTo(9, "other ")).isEmpty();
@@ -89,7 +89,7 @@ class PathReplayerTest {
   }
 
   @Test
-  void a_step_that_is_refused_the_second_time_is_told() {
+  void a_step_refused_during_replay_is_reported_as_nondeterminism() {
     system.refuses = "b";
     assertThatThrownBy(() -> pathReplayer.reach(3))
         .isInstanceOf(IllegalStateException.class).hasMessageContainingAll("b", "not deterministic");

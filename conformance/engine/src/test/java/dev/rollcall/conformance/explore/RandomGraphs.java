@@ -6,13 +6,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** Graphs in which every state is reachable. */
+/** Generates random graphs in which every state is reachable. */
 final class RandomGraphs {
   private RandomGraphs() {}
 
   private record Edge(long source, long target, String label) {}
 
-  /** Adds the same graph for the same seed, in an order that depends on {@code shuffle}. */
+  /** Builds the graph for a seed, adding its edges in an order that depends on {@code shuffle}. */
   static TransitionGraph graph(long seed, int states, int extraEdges, long shuffle) {
     Random random = new Random(seed);
     long[] keys = random.longs(states).toArray();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class TransitionGraphBuilderTest {
 
   @Test
-  void an_edge_added_twice_is_kept_once_and_one_with_another_label_is_kept_too() {
+  void duplicate_edges_are_merged_only_if_their_labels_are_equal() {
     TransitionGraph graph =
         new TransitionGraphBuilder()
             .initial(5)
@@ -30,7 +30,7 @@ class TransitionGraphBuilderTest {
   }
 
   @Test
-  void an_edge_that_no_initial_state_leads_to_is_an_error() {
+  void an_unreachable_edge_is_an_error() {
     var builder = new TransitionGraphBuilder().initial(1).edge(1, 2, "Go").edge(3, 1, "Lost");
     assertThatThrownBy(builder::build)
         .isInstanceOf(IllegalStateException.class)
@@ -44,7 +44,7 @@ class TransitionGraphBuilderTest {
   }
 
   @Test
-  void threads_may_add_at_the_same_time() {
+  void edges_can_be_added_concurrently() {
     TransitionGraphBuilder builder = new TransitionGraphBuilder().initial(0);
     IntStream.range(0, 20_000).parallel().forEach(i -> builder.edge(i, i + 1, "L" + i % 3));
     TransitionGraph graph = builder.build();

@@ -23,7 +23,7 @@ class DifferenceTest {
   }
 
   @Test
-  void functions_and_records_differ_at_the_innermost_key() {
+  void a_nested_difference_is_reported_at_the_innermost_key() {
     Value left = Value.funOf(Map.of(Value.of("n1"), Value.recOf(Map.of("a", ONE, "b", ONE))));
     Value right = Value.funOf(Map.of(Value.of("n1"), Value.recOf(Map.of("a", ONE, "b", TWO))));
     assertThat(Difference.between("v", left, right))
@@ -31,14 +31,14 @@ class DifferenceTest {
   }
 
   @Test
-  void a_function_and_a_record_differ_at_their_keys() {
+  void a_function_and_a_record_are_compared_key_by_key() {
     Value function = Value.funOf(Map.of(Value.of("n1"), ONE, Value.of("n2"), ONE));
     assertThat(Difference.between("v", function, Value.recOf(Map.of("n1", ONE, "n2", TWO))))
         .containsExactly(new Difference("v[n2]", "1", "2"));
   }
 
   @Test
-  void a_key_that_one_side_lacks_is_absent_there() {
+  void a_key_missing_on_one_side_is_reported_as_absent() {
     Value left = Value.funOf(Map.of(Value.of("n1"), ONE));
     Value right = Value.funOf(Map.of(Value.of("n2"), ONE));
     assertThat(Difference.between("v", left, right))
@@ -47,7 +47,7 @@ class DifferenceTest {
   }
 
   @Test
-  void sequences_of_one_length_differ_by_position_others_as_a_whole() {
+  void sequences_are_compared_by_position_only_if_their_lengths_are_equal() {
     Value base = Value.seqOf(ONE, ONE);
     assertThat(Difference.between("v", base, Value.seqOf(ONE, TWO)))
         .containsExactly(new Difference("v[2]", "1", "2"));
@@ -56,7 +56,7 @@ class DifferenceTest {
   }
 
   @Test
-  void small_sets_are_shown_whole_large_ones_by_the_elements_that_differ() {
+  void small_sets_are_printed_in_full_and_large_sets_by_their_differing_elements() {
     assertThat(Difference.between("v", range(0, 2), range(0, 1)))
         .containsExactly(new Difference("v", "{0, 1}", "{0}"));
     assertThat(Difference.between("v", range(0, 8), range(1, 9)))
@@ -66,7 +66,7 @@ class DifferenceTest {
   }
 
   @Test
-  void different_values_are_never_shown_alike() {
+  void different_values_never_print_the_same() {
     Value a = Value.of("a");
     List<Value> atoms = List.of(ONE, Value.of("1"), Value.of("\"1\""), Value.of(-1), Value.of("-1"), Value.of(true),
         Value.of("TRUE"), a, Value.of("\"a\""), Value.of("a "), Value.of(""), Value.of("a, b"), Value.of("{}"),

@@ -38,8 +38,8 @@ class DisabledStepsTest {
   }
 
   @Test
-  void a_system_that_refuses_all_the_spec_forbids_conforms() {
-    // Of five instances, those disabled after: Init 2, Ask 2, Ask 3, Grant 2, Release 2, Grant 1.
+  void a_system_that_refuses_every_disabled_step_conforms() {
+    // The number of disabled steps, out of five, after each step: Init 2, Ask 2, Ask 3, Grant 2, Release 2, Grant 1.
     assertThat(replay(ToyLock.Fault.NONE, handOver())).isEqualTo(new Conforms(5, 12));
     assertThat(coverage.refusals().total()).isEqualTo(12);
     assertThat(coverage.refusals().counts().get("Release"))
@@ -48,12 +48,12 @@ class DisabledStepsTest {
 
   @ParameterizedTest
   @EnumSource(value = ToyLock.Fault.class, names = {"GREEDY", "SLOPPY", "SECRETIVE", "BRITTLE"})
-  void a_trace_that_does_not_say_what_is_enabled_cannot_show_a_lost_guard(ToyLock.Fault fault) {
+  void a_trace_that_omits_its_enabled_steps_cannot_detect_a_missing_guard(ToyLock.Fault fault) {
     assertThat(replay(fault, ToyLock.handOver())).isEqualTo(new Conforms(5));
   }
 
   @Test
-  void a_lost_guard_diverges_in_the_state_where_the_step_was_tried() {
+  void a_missing_guard_diverges_in_the_state_where_the_disabled_step_was_tried() {
     Diverged diverged = diverge(ToyLock.Fault.GREEDY, handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.PERFORMED_THOUGH_DISABLED);
     assertThat(diverged.step()).isEqualTo(1);
@@ -68,7 +68,7 @@ class DisabledStepsTest {
   }
 
   @Test
-  void a_refusal_that_changes_what_the_spec_shows_diverges() {
+  void a_refusal_that_changes_a_variable_diverges() {
     Diverged diverged = diverge(ToyLock.Fault.SLOPPY, handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.CHANGED_THOUGH_REFUSED);
     assertThat(diverged.details().reason()).isEqualTo("nobody holds the lock");
@@ -76,14 +76,14 @@ class DisabledStepsTest {
   }
 
   @Test
-  void a_refusal_that_changes_what_is_hidden_diverges() {
+  void a_refusal_that_changes_hidden_state_diverges() {
     Diverged diverged = diverge(ToyLock.Fault.SECRETIVE, handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.CHANGED_THOUGH_REFUSED);
     assertThat(diverged.details().differences()).isEmpty();
   }
 
   @Test
-  void an_exception_instead_of_a_refusal_is_a_crash_of_that_instance() {
+  void an_exception_from_a_disabled_step_is_reported_as_a_crash() {
     Diverged diverged = diverge(ToyLock.Fault.BRITTLE, handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.CRASHED);
     assertThat(diverged.tried()).map(ActionInstance::step).contains("Release");
@@ -91,7 +91,7 @@ class DisabledStepsTest {
   }
 
   @Test
-  void steps_are_tried_in_the_last_state_too() {
+  void disabled_steps_are_also_tried_in_the_last_state() {
     List<String> enabled = List.of("Ask(c = alice)", "Ask(c = carol)", "Release");
     Diverged diverged = diverge(ToyLock.Fault.NONE, with(handOver(), 5, enabled));
     assertThat(diverged.step()).isEqualTo(5);
@@ -100,7 +100,7 @@ class DisabledStepsTest {
   }
 
   @Test
-  void enabled_steps_that_the_system_does_not_know_are_left_alone() {
+  void enabled_steps_that_the_system_does_not_list_are_ignored() {
     Trace trace = handOver();
     List<String> enabled = new ArrayList<>(trace.states().get(0).enabled().orElseThrow());
     enabled.add("LightningStrikes");
@@ -108,7 +108,7 @@ class DisabledStepsTest {
   }
 
   @Test
-  void a_step_that_the_spec_takes_and_production_refuses_is_still_a_refusal() {
+  void refusing_a_step_of_the_trace_diverges() {
     Diverged diverged = diverge(ToyLock.Fault.NARROW, handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.REFUSED);
     assertThat(diverged.tried()).isEmpty();

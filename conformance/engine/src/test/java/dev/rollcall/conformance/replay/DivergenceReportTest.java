@@ -30,7 +30,7 @@ class DivergenceReportTest {
   }
 
   @Test
-  void a_report_shows_the_way_there_and_what_differs() {
+  void a_report_shows_the_trace_and_the_differing_variables() {
     String text =
         report(ToyLock.Fault.UNFAIR, ToyLock.handOver(), "scripts/replay traces/lock.itf.json")
             .text();
@@ -65,7 +65,7 @@ class DivergenceReportTest {
   }
 
   @Test
-  void when_values_are_too_wide_for_a_table_then_they_stand_below_each_other() {
+  void values_too_wide_for_a_table_are_printed_on_separate_lines() {
     Value longText = Value.of("word ".repeat(40).strip());
     var difference = Difference.betweenStates(Map.of("v", longText), Map.of("v", Value.of("short"))).get(0);
     var details = new Details("", List.of(difference), List.of(), Optional.empty());
@@ -88,7 +88,7 @@ class DivergenceReportTest {
   }
 
   @Test
-  void a_report_of_a_broken_property_explains_it() {
+  void a_report_explains_a_violated_property() {
     assertThat(report(ToyLock.Fault.SHARED, ToyLock.handOver(), "").text())
         .contains("  MutualExclusion: [alice, bob] each believe to hold it");
   }
@@ -110,7 +110,7 @@ class DivergenceReportTest {
   }
 
   @Test
-  void a_long_prefix_is_shown_without_its_middle() {
+  void a_report_omits_the_middle_of_a_long_trace() {
     assertThat(report(ToyLock.Fault.UNFAIR, many(), "").text())
         .contains("62 steps not shown")
         .contains("\n      4  Ask(c = bob)")
@@ -146,7 +146,7 @@ class DivergenceReportTest {
   }
 
   @Test
-  void a_report_of_a_refusal_that_changed_something_tells_seen_from_hidden() {
+  void a_report_distinguishes_changed_variables_from_changed_hidden_state() {
     Trace trace = ToyLock.withEnabled(ToyLock.handOver());
     String headline = "in state 0, trying Release: the implementation refuses what the spec forbids";
     assertThat(report(ToyLock.Fault.SLOPPY, trace, "").text())
@@ -158,7 +158,7 @@ class DivergenceReportTest {
   }
 
   @Test
-  void a_report_of_an_exception_instead_of_a_refusal_names_what_was_tried() {
+  void a_report_names_the_disabled_step_that_threw() {
     Trace trace = ToyLock.withEnabled(ToyLock.handOver());
     assertThat(report(ToyLock.Fault.BRITTLE, trace, "").text())
         .contains("in state 0, trying Release: the implementation threw an exception instead of refusing")
@@ -177,7 +177,7 @@ class DivergenceReportTest {
   }
 
   @Test
-  void long_values_go_on_below_where_they_began() {
+  void long_values_wrap_with_a_hanging_indent() {
     String words = "word ".repeat(30);
     String text = new TextLayout(40).hanging("  spec  ", words).toString();
     assertThat(text.lines()).allMatch(line -> line.length() <= 40);

@@ -23,7 +23,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Traces that Quint and Apalache wrote, replayed. */
+/** Tests the replay of traces that Quint and Apalache write. */
 class ForeignReplayTest {
   private static final String HEAD = "{\"vars\": [\"lit\", \"hue\"], \"states\": [{\"lit\": false, \"hue\": 0},";
 
@@ -78,7 +78,7 @@ class ForeignReplayTest {
   }
 
   @Test
-  void an_action_takes_its_parameters_by_name_from_what_quint_picked() throws IOException {
+  void an_action_takes_its_parameters_by_name_from_quint_nondet_picks() throws IOException {
     assertThat(replay(ItfOptions.DEFAULT, HEAD + on(12, PICKS) + "," + OFF + "]}")).isEqualTo(new Conforms(2));
     assertThat(replay(ItfOptions.DEFAULT, HEAD + on(13, PICKS) + "]}")).isInstanceOf(Diverged.class);
     assertThatThrownBy(() -> replay(ItfOptions.DEFAULT, HEAD + on(12, "") + "]}"))
@@ -87,7 +87,7 @@ class ForeignReplayTest {
   }
 
   @Test
-  void such_a_trace_replays_again_after_it_was_written_by_us() throws IOException {
+  void a_quint_trace_still_replays_after_it_is_read_and_rewritten() throws IOException {
     Path file = Files.writeString(folder.resolve("quint.itf.json"), HEAD + on(12, PICKS) + "]}");
     Path copy = folder.resolve("copy.itf.json");
     try (TraceStream stream = TraceSource.file(file).open()) {
@@ -97,7 +97,7 @@ class ForeignReplayTest {
   }
 
   @Test
-  void when_a_value_was_not_written_then_it_matters_only_where_it_is_compared() {
+  void comparing_an_unserializable_value_is_an_error() {
     String trace = HEAD + on(12, PICKS).replace("12", "{\"#set\": [{\"#unserializable\": \"Int\"}]}") + "]}";
     assertThatThrownBy(() -> replay(ItfOptions.DEFAULT, trace))
         .isInstanceOf(UnreplayableTraceException.class)
@@ -106,7 +106,7 @@ class ForeignReplayTest {
   }
 
   @Test
-  void a_loop_is_closed_by_the_action_that_leads_into_it() throws IOException {
+  void a_looping_trace_is_closed_with_the_action_of_the_first_loop_state() throws IOException {
     String around = HEAD + on(12, PICKS) + "," + OFF + "], \"loop\": ";
     assertThat(replay(ItfOptions.DEFAULT, around + "1}")).isEqualTo(new Conforms(2));
     assertThat(replay(ItfOptions.DEFAULT, around + "0}")).as("the last state is the first again")
@@ -114,7 +114,7 @@ class ForeignReplayTest {
   }
 
   @Test
-  void when_no_known_action_closes_a_loop_then_the_trace_is_refused() {
+  void a_looping_trace_is_rejected_if_no_known_action_closes_the_loop() {
     String dimmed = "{\"lit\": true, \"hue\": %s, \"mbt::actionTaken\": \"dim\"}";
     String open = HEAD + on(12, PICKS) + "," + dimmed.formatted(11) + "," + dimmed.formatted(10) + "], \"loop\": ";
     assertThatThrownBy(() -> replay(ItfOptions.DEFAULT, open + "0}"))

@@ -92,7 +92,7 @@ class PrefixShrinkerTest {
   }
 
   @Test
-  void without_replays_left_the_prefix_stays_as_it_is() {
+  void a_prefix_is_not_shortened_if_the_replay_limit_is_zero() {
     assertThat(shrink(20, 0).trace()).isEqualTo(flicker(39));
   }
 

@@ -56,7 +56,7 @@ class ReplaySuiteTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 4})
-  void it_stops_at_the_first_failure_if_told_to(int threads) throws Exception {
+  void a_suite_can_stop_at_the_first_failure(int threads) throws Exception {
     var summary = run(threads, true, traces(100), new ArrayList<>());
     assertThat(summary.traces()).isEqualTo(3);
     assertThat(summary.failures()).hasSize(1);
@@ -64,14 +64,14 @@ class ReplaySuiteTest {
   }
 
   @Test
-  void refusals_of_what_the_spec_forbids_are_summed_up() throws Exception {
+  void refusal_counts_are_summed_over_all_traces() throws Exception {
     List<TraceSource> traces = List.of(
         ToyLock.withEnabled(ToyLock.trace("Ask bob", "Grant")).source("a"),
         ToyLock.withEnabled(ToyLock.trace("Ask bob")).source("b"),
         ToyLock.trace("Ask bob").source("does not say what is enabled"));
     var summary = run(2, false, traces, new ArrayList<>());
     assertThat(summary.passed()).isTrue();
-    // Init: Grant, Release; Ask: Ask again, Release; Grant: Grant again.
+    // Refused after Init: Grant and Release. After Ask: the same Ask and Release. After Grant: Grant.
     assertThat(summary.refusals()).isEqualTo(5 + 4);
     var counts = summary.coverage().refusals().counts();
     assertThat(counts.keySet()).containsExactly("Ask", "Grant", "Release");
@@ -82,7 +82,7 @@ class ReplaySuiteTest {
   }
 
   @Test
-  void no_trace_at_all_is_an_error() {
+  void an_empty_suite_is_an_error() {
     assertThatThrownBy(() -> run(1, false, List.of(), new ArrayList<>()))
         .isInstanceOf(EmptySuiteException.class)
         .hasMessageContaining("no traces");

@@ -31,14 +31,14 @@ class ReplayerTest {
   }
 
   @Test
-  void a_system_that_does_what_the_spec_does_conforms() {
+  void a_system_that_matches_every_step_conforms() {
     assertThat(replay(ToyLock.Fault.NONE, ToyLock.handOver())).isEqualTo(new Conforms(5));
     assertThat(coverage.counts()).isEqualTo(Map.of("Ask", 2L, "Grant", 2L, "Release", 1L));
     assertThat(coverage.missing(List.of("Ask", "Steal"))).containsExactly("Steal");
   }
 
   @Test
-  void a_step_that_production_refuses_diverges_with_its_reason() {
+  void a_refused_step_diverges_with_the_refusal_reason() {
     var diverged = (Diverged) replay(ToyLock.Fault.NARROW, ToyLock.handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.REFUSED);
     assertThat(diverged.step()).isEqualTo(2);
@@ -47,7 +47,7 @@ class ReplayerTest {
   }
 
   @Test
-  void a_state_that_differs_diverges_naming_only_what_differs() {
+  void a_state_mismatch_reports_only_the_differing_values() {
     var diverged = (Diverged) replay(ToyLock.Fault.UNFAIR, ToyLock.handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.STATE_DIFFERS);
     assertThat(diverged.step()).isEqualTo(3);
@@ -60,7 +60,7 @@ class ReplayerTest {
   }
 
   @Test
-  void a_broken_property_diverges_even_where_the_states_agree() {
+  void a_violated_invariant_diverges_even_if_the_variables_match() {
     var diverged = (Diverged) replay(ToyLock.Fault.SHARED, ToyLock.handOver());
     assertThat(diverged.kind()).isEqualTo(Kind.INVARIANT_VIOLATED);
     assertThat(diverged.step()).isEqualTo(5);
@@ -81,7 +81,7 @@ class ReplayerTest {
   }
 
   @Test
-  void another_initial_state_diverges_at_step_0() {
+  void a_different_initial_state_diverges_at_step_0() {
     Trace trace = ToyLock.trace("Ask alice");
     Trace late = new Trace(trace.header(), List.of(trace.states().get(1).at(0)));
     assertThat(((Diverged) replay(ToyLock.Fault.NONE, late)).step()).isZero();
@@ -107,7 +107,7 @@ class ReplayerTest {
   }
 
   @Test
-  void when_a_state_has_no_action_then_the_error_says_so() {
+  void a_trace_state_without_an_action_is_an_error() {
     Trace trace = withState(new TraceState(1, TraceState.NO_ACTION, Map.of(), Map.of()));
     assertThatThrownBy(() -> replay(ToyLock.Fault.NONE, trace))
         .isInstanceOf(UnreplayableTraceException.class)
@@ -115,7 +115,7 @@ class ReplayerTest {
   }
 
   @Test
-  void when_only_one_side_has_a_variable_then_that_is_an_error() {
+  void a_variable_missing_from_the_trace_or_the_projection_is_an_error() {
     var header = TraceHeader.of("Lock", "", "", List.of("holder", "fair"));
     var vars = Map.of("holder", Value.of("none"), "fair", Value.of(true));
     var trace = new Trace(header, List.of(new TraceState(0, "Init", Map.of(), vars)));

@@ -15,26 +15,23 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/**
- * A lock with a queue of waiters, small enough to see through, and with faults that can be switched
- * on. It is both its own spec (without faults) and the system under test.
- */
+/** A small lock with a wait queue and optional faults. Without faults, it also serves as its own spec. */
 final class ToyLock implements SystemUnderTest {
   enum Fault {
     NONE,
-    /** Handing over takes the last waiter instead of the first. */
+    /** Grants the lock to the last waiter instead of the first. */
     UNFAIR,
-    /** A second waiter is turned away. */
+    /** Refuses to queue a second waiter. */
     NARROW,
     /** The third grant throws. */
     WORN_OUT,
-    /** Granting is recorded, but the holder before is told nothing. */
+    /** The previous holder still believes that it holds the lock after a release. */
     SHARED,
-    /** Lost a guard: who waits already may wait once more. */
+    /** Lacks a guard, so that a waiting client can be queued twice. */
     GREEDY,
     /** Refuses to release a free lock, but counts a grant. */
     SLOPPY,
-    /** Refuses to release a free lock, but changes what the spec does not show. */
+    /** Refuses to release a free lock, but changes hidden state. */
     SECRETIVE,
     /** Throws where it should refuse to release a free lock. */
     BRITTLE
@@ -161,7 +158,7 @@ final class ToyLock implements SystemUnderTest {
         : List.of(new InvariantViolation("MutualExclusion", holding + " each believe to hold it"));
   }
 
-  /** The spec's behaviour for these steps, each an action or an action and a client. */
+  /** Returns the spec's trace for steps such as "Grant" or "Ask bob". */
   static Trace trace(String... steps) {
     ToyLock spec = new ToyLock(Fault.NONE);
     List<TraceState> states = new ArrayList<>();
@@ -177,19 +174,19 @@ final class ToyLock implements SystemUnderTest {
     return new Trace(TraceHeader.of("Lock", "MCLock", "test", vars).withSeed("42"), states);
   }
 
-  /** Alice and bob wait, alice gets the lock and gives it back, bob gets it. */
+  /** Returns a trace in which alice and bob queue up, and then hold the lock in turn. */
   static Trace handOver() {
     return trace("Ask alice", "Ask bob", "Grant", "Release", "Grant");
   }
 
-  /** An action, or an action and a client. */
+  /** Parses a step such as "Grant" or "Ask bob". */
   private static ActionInstance instance(String step) {
     String[] words = step.split(" ");
     Map<String, Value> params = words.length == 1 ? Map.of() : Map.of("c", Value.of(words[1]));
     return new ActionInstance(words[0], params);
   }
 
-  /** The same trace, saying in each state what the spec enables there. */
+  /** Returns a copy of the trace that lists the enabled steps in each state. */
   static Trace withEnabled(Trace trace) {
     List<TraceState> states = new ArrayList<>();
     for (TraceState state : trace.states()) {
@@ -203,7 +200,7 @@ final class ToyLock implements SystemUnderTest {
     return new Trace(trace.header(), states);
   }
 
-  /** The spec in a state of a trace. */
+  /** Returns a fault-free lock in the given state of a trace. */
   private static ToyLock in(TraceState state, Trace trace) {
     ToyLock spec = new ToyLock(Fault.NONE);
     trace.states().subList(1, state.index() + 1)

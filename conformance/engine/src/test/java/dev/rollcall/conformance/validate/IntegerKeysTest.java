@@ -59,7 +59,7 @@ class IntegerKeysTest {
   }
 
   @Test
-  void keys_are_integers_in_states_parameters_choices_and_given_events() throws IOException {
+  void json_keys_are_read_as_integers_in_states_parameters_choices_and_given_events() throws IOException {
     with(log -> {
       assertThat(verdict(log, event("Init", "", "'f': {'0': 7}"), event("Bump", "", "'f': {'-1': 8}"))).isEmpty();
       assertThat(verdict(log, event("Given", "", "'f': {'1': 3}"), event("Bump", "", "'f': {'0': 0, '1': 4}")))
@@ -73,7 +73,7 @@ class IntegerKeysTest {
   }
 
   @Test
-  void what_else_differs_is_still_rejected() throws IOException {
+  void integer_key_conversion_does_not_hide_other_differences() throws IOException {
     with(log -> {
       assertThat(verdict(log, event("Bump", "'i': 1", "'f': {'1': '1'}"))).contains("f[1] 1 \"1\"");
       assertThat(verdict(log, event("Bump", "'i': 1", "'f': {'01': 9, '1': 1}"))).contains("REJECTED");
@@ -87,7 +87,7 @@ class IntegerKeysTest {
   }
 
   @Test
-  void a_function_with_string_keys_keeps_them() throws IOException {
+  void numeric_keys_stay_strings_if_the_spec_uses_string_keys() throws IOException {
     with(log -> {
       assertThat(verdict(log, event("Names", "", "'x': {'1': 2}"), event("Given", "", "'x': {'1': 3}"),
           event("Bump", "", "'x': {'#map': [['1', 3]]}"))).isEmpty();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An event may give the choices inside its action among its parameters. */
+/** Tests events that log the existentially quantified choices inside their action as parameters. */
 class LoggedChoicesTest {
   private static final String SPEC = """
       ---- MODULE Pick ----
@@ -66,7 +66,7 @@ class LoggedChoicesTest {
   }
 
   @Test
-  void a_choice_is_checked_wherever_it_stands() throws IOException {
+  void a_logged_choice_is_checked_at_any_position_in_its_action() throws IOException {
     with(log -> {
       for (String action : List.of("Guarded", "Nested", "Branch", "Arm", "Primed", "Either")) {
         assertThat(verdict(log, action, Map.of("m", 2), Map.of("y", 2))).as(action).isEmpty();
@@ -90,7 +90,7 @@ class LoggedChoicesTest {
   }
 
   @Test
-  void only_the_names_of_an_actions_own_choices_are_searched_for() throws IOException {
+  void only_variables_that_an_action_chooses_count_as_its_choices() throws IOException {
     List<String> choices = Tlc.evaluate(run(), spec -> {
       StateHandle state = spec.initialStates().get(0);
       return spec.actions(state).stream().filter(step -> Set.of("Nested", "Arm", "Exists").contains(step.action()))

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a validator retains of a log in which no value occurs twice. */
+/** Tests that the validator's memory stays bounded on a log in which no value occurs twice. */
 class LongLogTest {
   private static final String SPEC = """
       ---- MODULE Tickets ----

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Logs of a safe that is opened by its number: the log does not have the number, nor how doors are opened. */
+/** Validates logs of a safe with a secret number. Neither the chosen number nor the opening of doors is logged. */
 class TraceValidatorTest {
   private static final String SAFE = """
       ---- MODULE Safe ----
@@ -54,7 +54,7 @@ class TraceValidatorTest {
       ====
       """;
 
-  /** Logs for the safe whose doors are opened without an event. It is loaded once, as that takes longer than a log. */
+  /** Tasks for a shared validator with OpenDoor unlogged. It is shared because loading the spec is slow. */
   private static final BlockingQueue<Consumer<TraceValidator>> LOGS = new LinkedBlockingQueue<>();
   private static Thread loaded;
 
@@ -130,7 +130,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void steps_without_an_event_are_filled_in_where_one_needs_them() throws IOException {
+  void unlogged_steps_are_inserted_where_an_event_requires_them() throws IOException {
     Validation found =
         logged("Choose").entered("ann", 1, coins("ann", 1)).entered("ann", 1, coins("ann", 2)).validate();
     assertThat(found.rejection()).isEmpty();
@@ -139,7 +139,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_choice_that_only_a_later_event_shows_is_made_so() throws IOException {
+  void the_validator_backtracks_to_a_choice_that_a_later_event_reveals() throws IOException {
     logged("Choose").logged("Guard");
     for (int i = 0; i < 4; i++) {
       logged("Guard");
@@ -149,14 +149,14 @@ class TraceValidatorTest {
   }
 
   @Test
-  void events_of_one_index_count_as_one_however_many_they_are() throws IOException {
+  void events_with_the_same_index_count_as_one_in_the_backtracking_window() throws IOException {
     logged("Choose").logged("Guard");
     log.addAll(Collections.nCopies(700, new TraceState(3, "Guard", Map.of(), Map.of())));
     assertThat(entered("bob", 7, coins("bob", 1)).validate().rejection()).isEmpty();
   }
 
   @Test
-  void what_is_given_holds_for_the_next_event() throws IOException {
+  void a_given_event_sets_variables_for_the_next_event() throws IOException {
     Map<String, Value> rich = Map.of("coins", Value.recOf(Map.of("ann", Value.of(5), "bob", Value.of(1))));
     Map<String, Value> ann = Map.of("p", Value.of("ann"));
     logged("Guard").logged(TraceValidator.GIVEN, Map.of(), rich).logged("Retire", ann, coins("ann", 0));
@@ -168,7 +168,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_guard_that_is_false_is_told_with_what_it_compares() throws IOException {
+  void a_false_guard_is_reported_with_its_operand_values() throws IOException {
     Rejection found = logged("Choose").entered("ann", 4, Map.of()).logged("Guard")
         .logged("Retire", Map.of("p", Value.of("ann")), Map.of()).validate().rejection().orElseThrow();
     assertThat(found.event().index()).isEqualTo(4);
@@ -178,7 +178,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void when_the_spec_adds_the_same_to_all_steps_then_a_false_guard_is_told_too() throws IOException {
+  void a_false_guard_is_reported_if_next_adds_a_conjunct_to_every_action() throws IOException {
     String counted = SAFE.replace("guarded, coins\n", "guarded, coins, steps\n")
         .replace("Init == ", "Init == steps = 0 /\\ ").replace("Next == ", "Step == ")
         .replace("Spec ==", "Next == Step /\\ steps' = steps + 1\nSpec ==")
@@ -190,7 +190,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void another_effect_is_told_as_the_log_and_the_spec_have_it() throws IOException {
+  void a_differing_effect_is_reported_with_the_logged_and_the_expected_value() throws IOException {
     Rejection found = logged("Choose").entered("ann", 4, coins("ann", 1)).entered("ann", 4, coins("ann", 3)).validate()
         .rejection().orElseThrow();
     assertThat(found.event().index()).isEqualTo(3);
@@ -199,7 +199,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void an_action_that_the_spec_does_not_have_is_told() throws IOException {
+  void an_unknown_action_parameter_or_value_is_named_in_the_rejection() throws IOException {
     assertThat(logged("Rob").validate().rejection().orElseThrow().text())
         .contains("The spec has no action Rob. It has Choose, Enter,");
     log.clear();
@@ -211,7 +211,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void when_a_name_is_misspelled_then_that_is_an_error() {
+  void a_misspelled_variable_or_unlogged_action_is_an_error() {
     assertThatThrownBy(() -> logged("Choose", Map.of(), Map.of("coin", Value.of(1))).validate())
         .isInstanceOf(IllegalArgumentException.class).hasMessageContaining("event 1 shows coin, but the variables");
     assertThatThrownBy(() -> validateSafe(SAFE, "OpenDoors")).isInstanceOf(IllegalArgumentException.class)
@@ -219,7 +219,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void when_a_spec_has_several_initial_states_then_the_log_decides_where_it_begins() throws IOException {
+  void the_log_selects_among_several_initial_states() throws IOException {
     String spec = SAFE.replace("Init == number = 0", "Init == number \\in 3..5");
     assertThat(entered("ann", 5, coins("ann", 1)).validateSafe(spec, "OpenDoor").rejection()).isEmpty();
     log.clear();
@@ -231,19 +231,19 @@ class TraceValidatorTest {
   }
 
   @Test
-  void when_a_log_is_validated_again_then_it_begins_at_the_start() {
+  void each_validation_restarts_from_the_initial_state() {
     logged("Choose").entered("ann", 9, coins("ann", 1));
     assertThat(validate().rejection()).isEmpty();
     assertThat(validate()).isEqualTo(validate());
   }
 
   @Test
-  void when_a_spec_cannot_be_read_then_that_is_an_error() throws IOException {
+  void a_spec_with_a_syntax_error_fails_to_load() throws IOException {
     assertThatThrownBy(() -> validateSafe(SAFE.replace("Rich(p) ==", "Rich(p) = "), "OpenDoor"))
         .isInstanceOf(SpecErrorException.class).hasMessageContaining("line 5");
   }
 
-  /** Logs of a spec with one variable, each step as its action, with {@code k} if it has a parameter. */
+  /** Validates steps such as "Go" or "Is 2" against a one-variable spec. The second word is parameter {@code k}. */
   private Validation validate(String definitions, String config, String... steps) throws IOException {
     Files.writeString(temp.resolve("One.tla"),
         "---- MODULE One ----\nEXTENDS Naturals, Sequences, TLC\nCONSTANT P\nVARIABLE x\n" + definitions
@@ -264,7 +264,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void each_disjunct_of_an_action_is_a_way() throws IOException {
+  void every_disjunct_of_an_action_is_tried() throws IOException {
     assertThat(validate("""
         Init == x = 0
         Go == \\/ x = 0 /\\ x' = 1
@@ -274,7 +274,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_choice_can_be_narrowed_more_than_once() throws IOException {
+  void successive_events_can_each_narrow_an_earlier_choice() throws IOException {
     assertThat(validate("""
         Init == x = 0
         Choose == x = 0 /\\ x' \\in 1..9
@@ -285,7 +285,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void symmetric_states_are_told_apart() throws IOException {
+  void validation_distinguishes_symmetric_states() throws IOException {
     assertThat(validate("""
         Init == x = {}
         Add == \\E p \\in P : x' = x \\cup {p}
@@ -295,7 +295,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void guards_without_a_value_or_without_an_end_are_explained_as_far_as_possible() throws IOException {
+  void a_rejection_is_explained_even_if_a_guard_is_undefined_or_recursive() throws IOException {
     assertThat(validate("""
         Init == x = <<>>
         Take(k) == x # <<>> /\\ Head(x) = k /\\ x' = Tail(x)
@@ -310,7 +310,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void what_stands_in_the_way_is_named_and_removed_by_steps_without_an_event() throws IOException {
+  void a_blocking_process_is_reported_unless_an_unlogged_step_can_remove_it() throws IOException {
     String queue = """
         Init == x = [p \\in P |-> 0]
         Take(k, n) == /\\ \\A p \\in P : x[p] # n
@@ -327,7 +327,7 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_function_may_be_shown_in_part_but_a_sequence_is_whole() {
+  void a_logged_function_may_be_partial_but_a_sequence_must_be_complete() {
     Value whole = Value
         .funOf(Map.of(Value.of(1), Value.of(5), Value.of(2), Value.recOf(Map.of("a", Value.of(1), "b", Value.of(2)))));
     assertThat(PartialValue.isPart(Value.funOf(Map.of(Value.of(2), Value.recOf(Map.of("b", Value.of(2))))), whole))
@@ -340,14 +340,14 @@ class TraceValidatorTest {
   }
 
   @Test
-  void a_function_that_is_given_in_part_keeps_its_other_entries() throws IOException {
+  void a_given_event_with_a_partial_function_keeps_the_other_entries() throws IOException {
     logged("Choose").entered("bob", 1, coins("bob", 1)).logged(TraceValidator.GIVEN, Map.of(), coins("ann", 0));
     logged(TraceValidator.GIVEN, Map.of(), coins("eve", 0));
     assertThat(entered("bob", 1, coins("bob", 2)).validate().rejection()).isEmpty();
   }
 
   @Test
-  void a_pass_counts_the_variables_that_were_given() throws IOException {
+  void the_result_counts_the_given_events_for_each_variable() throws IOException {
     logged(TraceValidator.GIVEN, Map.of(), coins("ann", 3)).logged(TraceValidator.GIVEN, Map.of(), coins("bob", 3));
     assertThat(logged("Guard").validate().given()).isEqualTo(Map.of("coins", 2L));
   }
