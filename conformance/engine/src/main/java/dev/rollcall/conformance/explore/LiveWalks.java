@@ -92,8 +92,7 @@ final class LiveWalks {
     TransitionGraph all = graph.build();
     for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
       walks++;
-      RefusalPass first = new RefusalPass();
-      Optional<Divergence> found = take(walk, all, first).or(() -> first.repeat(pass -> take(walk, all, pass)));
+      Optional<Divergence> found = RefusalPass.runAll(pass -> take(walk, all, pass));
       if (found.isPresent()) {
         return found;
       }
@@ -168,13 +167,8 @@ final class LiveWalks {
       return Optional.empty();
     }
     List<ActionInstance> all = disabled.computeIfAbsent(at.fingerprint(), any -> disabled(at, system));
-    for (ActionInstance step : pass.select(all, each -> each)) {
-      Optional<Mismatch> mismatch = check.refuse(step, system.fingerprint(), at.values(), new RefusalCounts());
-      if (mismatch.isPresent()) {
-        return Optional.of(Diverged.trying(step, way.get(way.size() - 1), noted(mismatch.get(), pass)));
-      }
-    }
-    return Optional.empty();
+    return pass.tryDisabled(all, step -> check.refuse(step, system.fingerprint(), at.values(), new RefusalCounts())
+        .map(mismatch -> Diverged.trying(step, way.get(way.size() - 1), noted(mismatch, pass))));
   }
 
   private static List<ActionInstance> disabled(StateHandle at, SystemUnderTest system) {

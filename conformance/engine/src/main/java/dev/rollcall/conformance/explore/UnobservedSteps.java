@@ -30,7 +30,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -202,6 +201,7 @@ final class UnobservedSteps {
         Optional<Divergence> notRefused =
             walks > 0 && replays ? tryDisabled(system, seen.next(), pass) : Optional.empty();
         if (notRefused.isPresent()) {
+          length = seen.next().length() + 1;
           return notRefused;
         }
         // The system may have made other choices than during exploration, so the step may not apply.
@@ -218,16 +218,10 @@ final class UnobservedSteps {
   /** Tries the steps that no possible state enables, so that later steps can expose side effects of refusals. */
   private Optional<Divergence> tryDisabled(ExplorableSystem system, PossibleStates possible, RefusalPass pass) {
     // Omit disabled choices: a system may ignore the choice and perform the step, which would leave this state.
-    List<Move> disabled = tracker.moves(system, possible).stream()
-        .filter(move -> move.wanted().isEmpty() && move.request().equals(move.step())).toList();
-    for (Move move : pass.select(disabled, Move::step)) {
-      Optional<Divergence> divergence = tracker.take(system, possible, move).divergence();
-      if (divergence.isPresent()) {
-        length = possible.length() + 1;
-        return divergence;
-      }
-    }
-    return Optional.empty();
+    List<ActionInstance> disabled = tracker.moves(system, possible).stream()
+        .filter(move -> move.wanted().isEmpty() && move.request().equals(move.step())).map(Move::step).toList();
+    return pass.tryDisabled(disabled,
+        step -> tracker.take(system, possible, new Move(step, step, Map.of())).divergence());
   }
 
   private void rejectStore(ExplorableSystem system, Node node, Move move) {
@@ -274,10 +268,8 @@ final class UnobservedSteps {
       List<Move> way =
           IntStream.range(0, walk.length()).mapToObj(i -> moves.get(Integer.parseInt(all.label(walk.edge(i)))))
               .toList();
-      Function<RefusalPass, Optional<Divergence>> take = pass -> follow(starts.get(all.key(walk.start())), way, pass)
-          .map(found -> new Divergence(Check.LIVE_WALK, found.trace(), pass.noted(found.diverged())));
-      RefusalPass first = new RefusalPass();
-      Optional<Divergence> divergence = take.apply(first).or(() -> first.repeat(take));
+      Optional<Divergence> divergence = RefusalPass.runAll(pass -> follow(starts.get(all.key(walk.start())), way, pass)
+          .map(found -> new Divergence(Check.LIVE_WALK, found.trace(), pass.noted(found.diverged()))));
       if (divergence.isPresent()) {
         return divergence;
       }

@@ -38,8 +38,24 @@ public final class RefusalPass {
     return index == ALL;
   }
 
-  /** Returns the steps to try in the next state of the path, of those that are disabled there. */
-  public <T> List<T> select(List<T> disabled, Function<T, ActionInstance> step) {
+  /** Runs a path once for each pass, and returns the first failure. */
+  public static <T> Optional<T> runAll(Function<RefusalPass, Optional<T>> path) {
+    RefusalPass first = new RefusalPass();
+    return path.apply(first).or(() -> first.repeat(path));
+  }
+
+  /** Tries this pass's share of a state's disabled steps, and returns the first failure. Call it once per state. */
+  public <T> Optional<T> tryDisabled(List<ActionInstance> disabled, Function<ActionInstance, Optional<T>> check) {
+    for (ActionInstance step : select(disabled)) {
+      Optional<T> failure = check.apply(step);
+      if (failure.isPresent()) {
+        return failure;
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<ActionInstance> select(List<ActionInstance> disabled) {
     int state = position++;
     if (isFirst()) {
       widths[state % SPACING] = Math.max(widths[state % SPACING], disabled.size());
@@ -47,12 +63,12 @@ public final class RefusalPass {
     } else if (state % SPACING != offset || index >= disabled.size()) {
       return List.of();
     }
-    tried.add(step.apply(disabled.get(index)) + " in state " + state);
+    tried.add(disabled.get(index) + " in state " + state);
     return List.of(disabled.get(index));
   }
 
   /** Runs the remaining passes after the first one has ended, and returns the first failure. */
-  public <T> Optional<T> repeat(Function<RefusalPass, Optional<T>> path) {
+  <T> Optional<T> repeat(Function<RefusalPass, Optional<T>> path) {
     for (int start = 0; start < SPACING; start++) {
       for (int step = 0; step < widths[start]; step++) {
         Optional<T> found = path.apply(new RefusalPass(start, step));

@@ -197,13 +197,8 @@ public final class Replayer {
       }
       List<ActionInstance> disabled = Stream.concat(instances.stream(), unlisted(system).stream())
           .filter(step -> !isEnabled(step, system)).toList();
-      for (ActionInstance instance : pass.select(disabled, step -> step)) {
-        Optional<Mismatch> mismatch = check.refuse(instance, before, state.vars(), coverage.refusals());
-        if (mismatch.isPresent()) {
-          return Optional.of(Diverged.trying(instance, state, mismatch.get()));
-        }
-      }
-      return Optional.empty();
+      return pass.tryDisabled(disabled, step -> check.refuse(step, before, state.vars(), coverage.refusals())
+          .map(mismatch -> Diverged.trying(step, state, mismatch)));
     }
 
     private List<ActionInstance> unlisted(SystemUnderTest system) {
