@@ -3,6 +3,7 @@ package dev.rollcall.conformance.explore;
 import dev.rollcall.conformance.explore.Exploration.StepCounts;
 import dev.rollcall.conformance.explore.Exploration.Walked;
 import dev.rollcall.conformance.explore.TraceReconstruction.StepFinding;
+import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.CheckResult.ActionCount;
 import dev.rollcall.conformance.tlc.Outcome;
@@ -189,12 +190,7 @@ public final class ClosedExplorer implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while exploring", e);
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException failure) {
-        throw failure;
-      } else if (e.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw new IllegalStateException(e.getCause());
+      throw TaskFailures.unchecked(e.getCause());
     }
   }
 

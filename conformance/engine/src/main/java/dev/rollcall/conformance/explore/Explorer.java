@@ -8,6 +8,7 @@ import dev.rollcall.conformance.explore.VariantDriver.VariantKills;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
 import dev.rollcall.conformance.tlc.ActionLabel;
@@ -284,10 +285,8 @@ public final class Explorer implements TransitionListener {
       return spec.actions().stream()
           .filter(action -> action.name().equals(unknown.action()) && !action.unnamedAt().isEmpty()).findFirst()
           .map(action -> new UnknownActionException(unknown, action.unnamedAt())).orElse(unknown);
-    } else if (broken instanceof Error error) {
-      throw error;
     }
-    return (RuntimeException) broken;
+    return TaskFailures.unchecked(broken);
   }
 
   @Override

@@ -131,10 +131,8 @@ public final class ReplaySuite {
     } catch (ExecutionException e) {
       if (e.getCause() instanceof IOException io) {
         throw io;
-      } else if (e.getCause() instanceof Error error) {
-        throw error;
       }
-      throw (RuntimeException) e.getCause();
+      throw TaskFailures.unchecked(e.getCause());
     }
   }
 
