@@ -23,7 +23,7 @@ public enum Check {
     this.title = title;
   }
 
-  /** Its name in reports. */
+  /** Returns the check's name in {@code verdict.json}. */
   public String title() {
     return title;
   }

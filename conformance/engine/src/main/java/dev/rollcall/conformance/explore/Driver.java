@@ -160,8 +160,8 @@ final class Driver {
     Object again = pathReplayer.reach(fingerprint);
     system.restore(again);
     if (check.compare(state.values()).isPresent()) {
-      throw new IllegalStateException("a state whose snapshot was given up cannot be reached again, because the system"
-          + " chose another way than before; a larger heap keeps the snapshots");
+      throw new IllegalStateException("a state whose snapshot was dropped cannot be rebuilt, because the system"
+          + " made a different choice this time; a larger heap keeps the snapshots");
     }
     return again;
   }

@@ -422,7 +422,7 @@ public final class Explorer implements TransitionListener {
     private static final long serialVersionUID = 1L;
 
     Stop() {
-      super("exploration has found what it looks for", null, false, false);
+      super("exploration stopped at a divergence", null, false, false);
     }
   }
 

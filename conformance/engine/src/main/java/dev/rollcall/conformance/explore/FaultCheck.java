@@ -67,7 +67,7 @@ final class FaultCheck {
       return remembered.equals(hidden)
           ? Optional.empty()
           : different(Kind.NOT_ONE_EXECUTION, fault, expected, "")
-              .map(mismatch -> mismatch.withNote(hiddenStates("taken once", hidden, "settled", remembered)));
+              .map(mismatch -> mismatch.withNote(hiddenStates("fault-free", hidden, "resolved", remembered)));
     } catch (RuntimeException | Error e) {
       return StepCheck.crashed(e).map(mismatch -> mismatch.withNote(said(fault)));
     }
@@ -119,7 +119,7 @@ final class FaultCheck {
   }
 
   private static String said(StoreFault fault) {
-    return "The store: " + fault + ".";
+    return "Injected failure: " + fault + ".";
   }
 
   static String hiddenStates(String one, Object first, String other, Object second) {

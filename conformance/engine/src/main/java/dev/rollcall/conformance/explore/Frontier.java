@@ -79,8 +79,8 @@ final class Frontier {
     if (!spilled) {
       spilled = true;
       options.notices().accept(String.format(Locale.ROOT,
-          "The snapshots of %,d waiting states fill the heap of %,d MiB. From here on states are reached again by their"
-              + " steps, which is slower; a larger heap avoids it.",
+          "The snapshots of %,d waiting states fill the heap of %,d MiB. From here on states are rebuilt by"
+              + " replay, which is slower; a larger heap avoids it.",
           waiting.size(), Runtime.getRuntime().maxMemory() >> 20));
       waiting.clear();
       waiting.putAll(initial);

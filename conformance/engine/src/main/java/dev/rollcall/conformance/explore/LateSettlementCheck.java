@@ -181,15 +181,15 @@ final class LateSettlementCheck {
         .withNote(said(fault, meanwhile));
     if (!seen.other().equals(expected.other())) {
       mismatch = mismatch.withNote(
-          meanwhile.step() + " was " + seen.other() + ", but " + expected.other() + " without the doubt");
+          meanwhile.step() + " was " + seen.other() + ", but " + expected.other() + " in a serial execution");
     }
     Object hiddenSeen = seen.then().hidden();
     Object hiddenExpected = expected.then().hidden();
     return Optional.of(hiddenSeen.equals(hiddenExpected) ? mismatch : mismatch.withNote(
-        FaultCheck.hiddenStates("one after the other", hiddenExpected, "settled late", hiddenSeen)));
+        FaultCheck.hiddenStates("serial execution", hiddenExpected, "resolved late", hiddenSeen)));
   }
 
   private static String said(StoreFault fault, ActionInstance other) {
-    return "The store: " + fault + ", and " + other.step() + " came before the outcome was found out.";
+    return "Injected failure: " + fault + ", and " + other.step() + " ran before the outcome was resolved.";
   }
 }

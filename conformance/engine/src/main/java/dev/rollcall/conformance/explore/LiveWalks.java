@@ -38,8 +38,8 @@ import java.util.stream.Stream;
  */
 final class LiveWalks {
   private static final String AFTER_REFUSALS =
-      "In each state on the way, the same object was also asked for the steps that"
-          + " the spec disables. One of these refusals may have changed it.";
+      "In each state on the way, the same object was also asked for the"
+      + " steps that the spec disables. One of these refusals may have changed it.";
   private static final int MOST_STATES = 100_000;
   private static final int MOST_REPLAYS = 200;
 

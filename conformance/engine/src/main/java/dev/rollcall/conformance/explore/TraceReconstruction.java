@@ -65,7 +65,7 @@ record TraceReconstruction(
       ActionLabel label = labels.apply(step.label());
       at = at.steps().stream().filter(s -> s.label().id() == label.id()).map(Transition::to)
           .filter(to -> to.fingerprint() == step.state()).findFirst()
-          .orElseThrow(() -> new IllegalStateException("the way to a state cannot be found again"));
+          .orElseThrow(() -> new IllegalStateException("the path to a state cannot be reconstructed"));
       add(states, label.action(), label.params(), at);
     }
   }

@@ -223,7 +223,7 @@ public final class Summary {
     killed(table, "the implementation", verdict.productionMutants(), "each by exploration");
     Map<String, Long> byCheck = new TreeMap<>();
     verdict.productionMutants().forEach(m -> m.checks().forEach(check -> byCheck.merge(check, 1L, Long::sum)));
-    byCheck.forEach((check, count) -> table.row(NOTE + count + " killed by " + check));
+    byCheck.forEach((check, count) -> table.row(NOTE + count + " killed by " + CheckNames.of(check)));
     return table;
   }
 

@@ -46,7 +46,7 @@ public record Rejection(
     if (!mismatch.isEmpty()) {
       out.hanging("", mismatch);
     } else if (guards.isEmpty() && effects.isEmpty()) {
-      out.line("The action is impossible here because of conjuncts that speak of the next state.");
+      out.line("The action is impossible here because of conjuncts that refer to the next state.");
     }
     if (!guards.isEmpty()) {
       out.line("The action needs, but does not have:").blank();

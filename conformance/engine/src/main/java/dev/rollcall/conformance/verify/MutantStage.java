@@ -7,6 +7,7 @@ import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.replay.ReplaySuite;
 import dev.rollcall.conformance.replay.Replayer;
+import dev.rollcall.conformance.report.CheckNames;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.TraceSource;
@@ -56,7 +57,8 @@ public final class MutantStage {
       tried.add(model.name() + (conforms ? "" : " (fails without the mutation, so it kills nothing)"));
       if (conforms) {
         explored.exploration().noticed().forEach((name, by) -> by.forEach(
-            (check, step) -> killed.putIfAbsent(name, check.title() + ": " + step + " in " + model.name())));
+            (check, step) -> killed.putIfAbsent(name,
+                CheckNames.of(check.title()) + ": " + step + " in " + model.name())));
       }
     }
     progress.done(system);

@@ -3,6 +3,7 @@ package dev.rollcall.conformance.verify;
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.report.CheckNames;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.TraceFiles;
@@ -176,7 +177,8 @@ final class SystemFindings {
     Map<String, Map<Check, String>> noticed = spec.noticed();
     return implementation.mutants().stream().map(mutant -> {
       Map<Check, String> checks = noticed.getOrDefault(mutant.name(), Map.of());
-      String by = checks.entrySet().stream().findFirst().map(first -> first.getKey().title() + ": " + first.getValue())
+      String by = checks.entrySet().stream().findFirst()
+          .map(first -> CheckNames.of(first.getKey().title()) + ": " + first.getValue())
           .orElse("tried in no model, or survived them all");
       return new Verdict.MutantRow(
           mutant.name(), !checks.isEmpty(), by, checks.keySet().stream().map(Check::title).toList());

@@ -133,7 +133,7 @@ class MeterTest {
 
     assertThatThrownBy(() -> Conformance.check(SPEC, CFG, MeterSpec.class, Careless::new))
         .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("after an unknown outcome", "The store: UNKNOWN_COMMITTED");
+        .hasMessageContainingAll("after an unknown outcome", "Injected failure: UNKNOWN_COMMITTED");
   }
 
   @Test
@@ -155,7 +155,7 @@ class MeterTest {
 
     Conformance torn = Conformance.of(SPEC, CFG, MeterSpec.class, Chatty::new).without(Check.UNKNOWN_OUTCOME);
     assertThatThrownBy(torn::check).isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll("the step failed on an injected store failure", "The store: ");
+        .hasMessageContainingAll("the step failed on an injected store failure", "Injected failure: ");
   }
 
   @Test

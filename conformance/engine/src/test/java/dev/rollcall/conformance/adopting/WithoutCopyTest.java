@@ -175,7 +175,7 @@ class WithoutCopyTest {
   void store_failures_are_injected_without_snapshots() {
     assertThat(of(() -> new StoredLocks(false)).without(Check.UNKNOWN_OUTCOME).check().faults().total()).isPositive();
     assertThatThrownBy(of(() -> new StoredLocks(true)).without(Check.UNKNOWN_OUTCOME)::check)
-        .isInstanceOf(AssertionError.class).hasMessageContaining("The store:");
+        .isInstanceOf(AssertionError.class).hasMessageContaining("Injected failure:");
   }
 
   @Test

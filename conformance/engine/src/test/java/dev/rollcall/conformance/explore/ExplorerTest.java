@@ -124,7 +124,7 @@ class ExplorerTest {
     assertThat(report(divergence(Flaw.TORN)))
         .contains("the step failed on an injected store failure", "UNAVAILABLE at store call 1");
     assertThat(report(divergence(Flaw.APPLIES_TWICE)))
-        .contains("after an unknown outcome", "The store: UNKNOWN_COMMITTED");
+        .contains("after an unknown outcome", "Injected failure: UNKNOWN_COMMITTED");
     assertThat(report(divergence(Flaw.COUNTS_RELEASES)))
         .contains("hidden state depends on the path taken", "the first time:", "this time:", "@MayDiffer");
   }
@@ -132,10 +132,10 @@ class ExplorerTest {
   @Test
   void a_report_names_the_step_that_ran_before_an_unknown_outcome_was_resolved() {
     assertThat(report(divergence(Flaw.OVERWRITES)))
-        .contains("in state 1, trying Release(c = ", "and Acquire(c = ", "came before the outcome was found out");
-    assertThat(report(divergence(Flaw.RESTLESS_IN_DOUBT))).contains("one after the other: 0", "settled late: 1");
+        .contains("in state 1, trying Release(c = ", "and Acquire(c = ", "ran before the outcome was resolved");
+    assertThat(report(divergence(Flaw.RESTLESS_IN_DOUBT))).contains("serial execution: 0", "resolved late: 1");
     assertThat(report(divergence(Flaw.THROWS_IN_DOUBT)))
-        .contains("the door jammed", "and Release(c = ", "came before the outcome was found out");
+        .contains("the door jammed", "and Release(c = ", "ran before the outcome was resolved");
   }
 
   @Test

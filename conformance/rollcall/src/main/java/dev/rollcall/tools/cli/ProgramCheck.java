@@ -9,6 +9,7 @@ import dev.rollcall.conformance.model.Counterexamples;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.replay.DivergenceReport;
+import dev.rollcall.conformance.report.CheckNames;
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
@@ -141,7 +142,8 @@ final class ProgramCheck {
     List<String> groups = new ArrayList<>();
     for (String reason : omitted.values().stream().distinct().toList()) {
       groups.add(omitted.entrySet().stream().filter(entry -> entry.getValue().equals(reason))
-          .map(entry -> entry.getKey().title()).collect(Collectors.joining(", ", "", " (" + reason + ")")));
+          .map(entry -> CheckNames.of(entry.getKey().title()))
+          .collect(Collectors.joining(", ", "", " (" + reason + ")")));
     }
     return groups;
   }

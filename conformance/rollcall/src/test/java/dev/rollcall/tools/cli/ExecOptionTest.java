@@ -63,7 +63,7 @@ class ExecOptionTest {
     CommandRun run = run("explore", "none");
 
     assertThat(run.out()).as(run.err()).contains("ok   Counter: 9 of 9 states, 18 steps performed, 18 refused",
-        "steps/s", "not checked: hidden state", "torn steps (store failures cannot be injected)");
+        "steps/s", "not checked: hidden state", "store failures (store failures cannot be injected)");
     assertThat(run.exit()).isZero();
     assertThat(child()).isEmpty();
   }
