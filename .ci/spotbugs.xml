@@ -83,7 +83,7 @@
   <!-- The default does nothing. A system that implements the method takes the step. -->
   <Match>
     <Bug pattern="RV_RETURN_VALUE_IGNORED_NO_SIDE_EFFECT"/>
-    <Class name="dev.rollcall.conformance.explore.LateSettlementCheck"/>
+    <Class name="dev.rollcall.conformance.explore.LateResolutionCheck"/>
   </Match>
   <!-- Null is how Map.merge removes. -->
   <Match><Bug pattern="NP_BOOLEAN_RETURN_NULL"/><Class name="dev.rollcall.conformance.trace.ItfReader"/></Match>

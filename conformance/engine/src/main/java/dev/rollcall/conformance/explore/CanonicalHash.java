@@ -22,7 +22,7 @@ import java.util.function.Function;
 final class CanonicalHash {
   private static final long HIGH = 0x9E3779B97F4A7C15L;
   private static final long LOW = 0xC2B2AE3D27D4EB4FL;
-  private static final int MOST_OBJECTS = 20_000;
+  private static final int MAX_OBJECTS = 20_000;
 
   private final List<Map<Value, Value>> permutations = new ArrayList<>();
   private final Map<String, Hash> names = new HashMap<>();
@@ -131,7 +131,7 @@ final class CanonicalHash {
       if (known == null) {
         known = byValue.computeIfAbsent(value,
             key -> underEach(permuted -> name.then(hash(key, permuted))));
-        if (byObject.size() >= MOST_OBJECTS) {
+        if (byObject.size() >= MAX_OBJECTS) {
           byObject.clear();
         }
         byObject.put(value, known);

@@ -50,7 +50,7 @@ public final class ClosedExplorer implements AutoCloseable {
   private final ClosedModel model;
   private final Options options;
   private final Frontier frontier;
-  private final Optional<HiddenAudit> audit;
+  private final Optional<HiddenStateCheck> audit;
   private final AtomicReference<StepFinding> finding = new AtomicReference<>();
   private final List<ClosedWorker> workers = new ArrayList<>();
   private final ExecutorService pool;
@@ -93,12 +93,12 @@ public final class ClosedExplorer implements AutoCloseable {
       return new Options(threads, names, progress, cancelled, time, states);
     }
 
-    public Options withTime(Duration most) {
-      return new Options(threads, properties, progress, cancelled, Optional.of(most), states);
+    public Options withTime(Duration limit) {
+      return new Options(threads, properties, progress, cancelled, Optional.of(limit), states);
     }
 
-    public Options withStates(long most) {
-      return new Options(threads, properties, progress, cancelled, time, most);
+    public Options withStates(long limit) {
+      return new Options(threads, properties, progress, cancelled, time, limit);
     }
   }
 
@@ -109,7 +109,7 @@ public final class ClosedExplorer implements AutoCloseable {
     this.options = options;
     this.frontier = new Frontier(checks);
     this.audit = checks.has(Check.HIDDEN_STATE)
-        ? Optional.of(new HiddenAudit()) : Optional.empty();
+        ? Optional.of(new HiddenStateCheck()) : Optional.empty();
     this.pool = Executors.newFixedThreadPool(options.threads());
     for (int i = 0; i < options.threads(); i++) {
       workers.add(new ClosedWorker(model, model.start(factory), frontier, audit, options.properties(), listener));
@@ -151,7 +151,7 @@ public final class ClosedExplorer implements AutoCloseable {
     for (ClosedWorker worker : workers) {
       running.add(pool.submit(() -> {
         for (int from = next.getAndAdd(BATCH); from < level.length; from = next.getAndAdd(BATCH)) {
-          cut(level.length - from, depth).ifPresent(outcome::set);
+          checkLimits(level.length - from, depth).ifPresent(outcome::set);
           if (finding.get() != null || !(outcome.get() instanceof Outcome.Passed)) {
             return;
           }
@@ -166,7 +166,7 @@ public final class ClosedExplorer implements AutoCloseable {
   }
 
   /** Reports progress, and returns an outcome if a limit is reached. Synchronized to serialize the callbacks. */
-  private synchronized Optional<Outcome> cut(int queued, int depth) {
+  private synchronized Optional<Outcome> checkLimits(int queued, int depth) {
     if (System.nanoTime() - reported > REPORT_NANOS) {
       reported = System.nanoTime();
       long generated = workers.stream().mapToLong(ClosedWorker::performed).sum();
@@ -198,12 +198,12 @@ public final class ClosedExplorer implements AutoCloseable {
     long performed = workers.stream().mapToLong(ClosedWorker::performed).sum();
     StepCounts counts = new StepCounts();
     workers.forEach(worker -> counts.add(worker.counts()));
-    TraceReconstruction ways = new TraceReconstruction(
+    TraceReconstruction traces = new TraceReconstruction(
         model.header(), frontier, workers.get(0)::label, Map.of(initial.fingerprint(), initial));
     RunStats stats =
         new RunStats(performed + 1, performed - counts.excluded, frontier.reached(), 1, depth, seconds());
     return new Exploration(new CheckResult(model.spec(), outcome, stats, taken(), ""),
-        Optional.ofNullable(finding.get()).map(ways::to), counts, new TreeMap<>(), new Walked(0, 0, ""), frontier,
+        Optional.ofNullable(finding.get()).map(traces::to), counts, new TreeMap<>(), new Walked(0, 0, ""), frontier,
         audit,
         Optional.of(workers.stream().map(ClosedWorker::digest).reduce(GraphDigest.EMPTY, GraphDigest::plus)));
   }

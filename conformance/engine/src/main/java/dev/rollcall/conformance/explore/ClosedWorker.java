@@ -27,7 +27,7 @@ final class ClosedWorker {
   private final ClosedModel model;
   private final ClosedSystem system;
   private final Frontier frontier;
-  private final Optional<HiddenAudit> audit;
+  private final Optional<HiddenStateCheck> audit;
   private final Set<String> properties;
   private final Optional<TransitionListener> listener;
   private final CanonicalHash hash;
@@ -56,7 +56,7 @@ final class ClosedWorker {
     }
   }
 
-  ClosedWorker(ClosedModel model, ClosedSystem system, Frontier frontier, Optional<HiddenAudit> audit,
+  ClosedWorker(ClosedModel model, ClosedSystem system, Frontier frontier, Optional<HiddenStateCheck> audit,
       Set<String> properties, Optional<TransitionListener> listener) {
     this.model = model;
     this.system = system;
@@ -85,9 +85,9 @@ final class ClosedWorker {
     Reached initial = new Reached(hash.high(), state, system.snapshot());
     frontier.addInitial(initial.fingerprint, initial.snapshot);
     audit.ifPresent(hidden -> hidden.check(hash.plain(), system.hiddenState()));
-    listener.ifPresent(heard -> {
-      heard.onLoaded(model.spec());
-      heard.onInitial(initial);
+    listener.ifPresent(each -> {
+      each.onLoaded(model.spec());
+      each.onInitial(initial);
     });
     return initial;
   }
@@ -107,7 +107,7 @@ final class ClosedWorker {
         return finding;
       }
     }
-    listener.ifPresent(heard -> heard.onExpanded(source.state, List.copyOf(source.transitions)));
+    listener.ifPresent(each -> each.onExpanded(source.state, List.copyOf(source.transitions)));
     return Optional.empty();
   }
 
@@ -186,7 +186,7 @@ final class ClosedWorker {
       step.excluded++;
       return false;
     }
-    if (!frontier.find(hash.high(), source.state.fingerprint, step.label.id())) {
+    if (!frontier.discover(hash.high(), source.state.fingerprint, step.label.id())) {
       return false;
     }
     step.newStates++;
@@ -221,7 +221,7 @@ final class ClosedWorker {
   }
 
   /** A state of the implementation, presented through the same interface as a TLC state. */
-  private final class Reached implements Driver.Expanded {
+  private final class Reached implements TransitionWorker.Expanded {
     private final long fingerprint;
     private final VariableMap values;
     private final Object snapshot;

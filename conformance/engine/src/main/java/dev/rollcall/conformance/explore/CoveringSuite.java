@@ -11,7 +11,7 @@ import java.util.Locale;
  *
  * <p>The search is greedy. It takes an uncovered edge, preferring one that leads to more. If there is none, it takes a
  * shortest path to the nearest one, or starts a new walk if that is shorter. The result is not optimal (that is the
- * directed rural postman problem); {@link #leastSteps} gives a lower bound.
+ * directed rural postman problem); {@link #minSteps} gives a lower bound.
  */
 public final class CoveringSuite {
   private final TransitionGraph graph;
@@ -61,7 +61,7 @@ public final class CoveringSuite {
    * Returns a lower bound on the steps of any covering suite. A suite must enter each state at least as often as its
    * in-degree and, unless the state is initial, as its out-degree.
    */
-  public long leastSteps() {
+  public long minSteps() {
     int[] arrivals = new int[graph.states()];
     for (int edge = 0; edge < graph.edges(); edge++) {
       arrivals[graph.target(edge)]++;
@@ -82,7 +82,7 @@ public final class CoveringSuite {
   public String toString() {
     double stepsPerEdge = graph.edges() == 0 ? 1 : (double) steps() / graph.edges();
     return String.format(Locale.ROOT, "%d walks, %d steps for %d edges (%.2f steps an edge; at least %d steps needed)",
-        walks.size(), steps(), graph.edges(), stepsPerEdge, leastSteps());
+        walks.size(), steps(), graph.edges(), stepsPerEdge, minSteps());
   }
 
   /** A sequence of consecutive edges that starts at an initial state. Immutable. */
@@ -113,7 +113,7 @@ public final class CoveringSuite {
   /** The greedy search for a suite. Used once, by one thread. */
   private static final class Search {
     /** The maximum number of uncovered edges compared in one state. Bounds the time at a high out-degree. */
-    private static final int LOOKED_AT = 16;
+    private static final int MAX_COMPARED = 16;
 
     private final TransitionGraph graph;
     private final Options options;
@@ -187,13 +187,13 @@ public final class CoveringSuite {
     private int bestOpenEdge(int state) {
       int first = graph.firstEdge(state);
       int best = edges[first];
-      int most = -1;
-      for (int i = first; i < first + Math.min(open[state], LOOKED_AT); i++) {
+      int maxOnward = -1;
+      for (int i = first; i < first + Math.min(open[state], MAX_COMPARED); i++) {
         int target = graph.target(edges[i]);
         // A self-loop is itself one of its target's uncovered edges, so subtract it.
         int onward = target == state ? open[state] - 1 : open[target];
-        if (onward > most) {
-          most = onward;
+        if (onward > maxOnward) {
+          maxOnward = onward;
           best = edges[i];
         }
       }

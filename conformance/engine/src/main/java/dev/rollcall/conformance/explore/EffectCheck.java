@@ -17,18 +17,18 @@ final class EffectCheck {
   private final StoreEffects system;
   private final Map<String, Value> initial;
   private final StepCheck check;
-  private final Map<String, Seen> actions = new HashMap<>();
+  private final Map<String, ActionSituations> actions = new HashMap<>();
   private final IdentityHashMap<StoreEffects.Mutant, String> mutants = new IdentityHashMap<>();
 
   /** The situations in which one action has been taken. */
-  private static final class Seen {
+  private static final class ActionSituations {
     boolean hadAnotherNode;
     /** Stored variables that some step left unchanged. */
     final Set<String> unchanged = new HashSet<>();
     /** Stored variables that no step has left unchanged at a non-initial value. */
     final List<String> open;
 
-    Seen(Set<String> stored) {
+    ActionSituations(Set<String> stored) {
       this.open = new ArrayList<>(stored);
     }
   }
@@ -36,10 +36,10 @@ final class EffectCheck {
   EffectCheck(StoreEffects system, Map<String, Value> initial) {
     this.system = system;
     this.initial = initial;
-    this.check = new StepCheck(system, new KnownEquals());
+    this.check = new StepCheck(system, new CachedEquals());
     // Register every action now, so that one that is never taken is reported too.
     system.instances().forEach(
-        step -> actions.computeIfAbsent(step.action(), action -> new Seen(system.storedVariables(action))));
+        step -> actions.computeIfAbsent(step.action(), action -> new ActionSituations(system.storedVariables(action))));
   }
 
   /** Records coverage and tests mutants for the step just taken. Leaves the system in an arbitrary state. */
@@ -51,7 +51,7 @@ final class EffectCheck {
         }
       }
     }
-    Seen seen = actions.get(step.action());
+    ActionSituations seen = actions.get(step.action());
     Map<String, Value> after = successors.wanted().to().values();
     seen.open.removeIf(variable -> {
       Value value = before.get(variable);

@@ -4,7 +4,7 @@ import dev.rollcall.conformance.explore.Exploration.Divergence;
 import dev.rollcall.conformance.explore.Exploration.StepCounts;
 import dev.rollcall.conformance.explore.Exploration.Walked;
 import dev.rollcall.conformance.explore.TraceReconstruction.StepFinding;
-import dev.rollcall.conformance.explore.VariantDriver.VariantKills;
+import dev.rollcall.conformance.explore.VariantCheck.VariantKills;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
@@ -49,7 +49,7 @@ public final class Explorer implements TransitionListener {
   final ExplorableSystem.Factory factory;
   final ExploreOptions options;
   final Frontier frontier;
-  final Optional<HiddenAudit> audit;
+  final Optional<HiddenStateCheck> audit;
   /** Whether to record guard coverage. Off in a verification, where mutants show that each guard is tested. */
   final boolean readsGuards;
   /** The properties that TLC checks. Empty without TLC, where the closed explorer checks their Java versions. */
@@ -60,10 +60,10 @@ public final class Explorer implements TransitionListener {
   private final AtomicReference<StepFinding> finding = new AtomicReference<>();
   private final AtomicInteger nextNumber = new AtomicInteger();
   private final AtomicReference<Throwable> broken = new AtomicReference<>();
-  private final Queue<Driver> drivers = new ConcurrentLinkedQueue<>();
+  private final Queue<TransitionWorker> workers = new ConcurrentLinkedQueue<>();
   private final Queue<ExplorableSystem> open = new ConcurrentLinkedQueue<>();
   @SuppressWarnings("ThreadLocalUsage") // One worker per thread and run.
-  private final ThreadLocal<Driver> mine = ThreadLocal.withInitial(this::newDriver);
+  private final ThreadLocal<TransitionWorker> threadWorker = ThreadLocal.withInitial(this::newWorker);
 
   private final String module;
   private final String model;
@@ -87,7 +87,7 @@ public final class Explorer implements TransitionListener {
     this.options = options.without(factory.impossibleChecks().keySet().toArray(Check[]::new));
     this.kills = new VariantKills(variants);
     this.frontier = new Frontier(options);
-    this.audit = this.options.has(Check.HIDDEN_STATE) ? Optional.of(new HiddenAudit()) : Optional.empty();
+    this.audit = this.options.has(Check.HIDDEN_STATE) ? Optional.of(new HiddenStateCheck()) : Optional.empty();
   }
 
   /**
@@ -135,7 +135,7 @@ public final class Explorer implements TransitionListener {
         if (!factory.unobserved().isEmpty()) {
           return trackPossibleStates(run, result);
         }
-        Optional<Outcome> cut = result.passed() ? goOn(run, result.stats().seconds()) : Optional.empty();
+        Optional<Outcome> cut = result.passed() ? exploreDetours(run, result.stats().seconds()) : Optional.empty();
         Exploration found = exploration(cut.map(result::withOutcome).orElse(result), Optional.empty());
         return found.divergence().map(first -> found.with(shortest(run, first, searches))).orElse(found);
       }).without(factory::skips);
@@ -145,24 +145,24 @@ public final class Explorer implements TransitionListener {
   }
 
   private Divergence shortest(TlcRun run, Divergence found, boolean searches) {
-    int length = ShortestPath.length(found);
+    int length = CounterexampleSearch.length(found);
     if (length <= 1) {
       return found;
     } else if (found.check() == Check.LIVE_WALK) {
       return shorten(run, found, length);
     } else if (run.workers() > 1) {
-      return ShortestPath.notKnown(found, "it was found with several workers");
+      return CounterexampleSearch.markNotMinimal(found, "it was found with several workers");
     } else if (!frontier.hasDetours() && (audit.isPresent() || !searches)) {
       return found;
     }
     return searches && (found.check() == Check.TRANSITION || found.check() == Check.REFUSAL)
-        ? shorten(run, found, length) : ShortestPath.notKnown(found, "only one path to each state was taken");
+        ? shorten(run, found, length) : CounterexampleSearch.markNotMinimal(found, "only one path to each state was taken");
   }
 
   private Divergence shorten(TlcRun run, Divergence found, int length) {
     // A fault that only a live walk finds is invisible in hidden state, so paths must not be merged by that state.
     boolean mergesPaths = audit.isPresent() && found.check() != Check.LIVE_WALK;
-    return new ShortestPath(tracker(), mergesPaths, run.cancelled()).shorten(found, length);
+    return new CounterexampleSearch(tracker(), mergesPaths, run.cancelled()).shorten(found, length);
   }
 
   private StateTracker tracker() {
@@ -177,7 +177,7 @@ public final class Explorer implements TransitionListener {
     }
     Supplier<Optional<Outcome>> cut = limits(run, result.stats().seconds());
     AtomicReference<Optional<Outcome>> end = new AtomicReference<>(Optional.empty());
-    UnobservedSteps steps = new UnobservedSteps(tracker(), options, counts, replays());
+    UnobservedExplorer steps = new UnobservedExplorer(tracker(), options, counts, replays());
     Optional<Divergence> divergence;
     try {
       divergence = result.passed() && !initials.isEmpty()
@@ -237,7 +237,7 @@ public final class Explorer implements TransitionListener {
   }
 
   /** Explores the states that the system reached outside TLC's order. Returns an outcome if a limit is reached. */
-  private Optional<Outcome> goOn(TlcRun run, double seconds) {
+  private Optional<Outcome> exploreDetours(TlcRun run, double seconds) {
     Supplier<Optional<Outcome>> limits = limits(run, seconds);
     try {
       for (StateHandle state = frontier.nextDetour(); state != null; state = frontier.nextDetour()) {
@@ -245,7 +245,7 @@ public final class Explorer implements TransitionListener {
         if (cut.isPresent()) {
           return cut;
         }
-        mine.get().explore(state, state.steps());
+        threadWorker.get().explore(state, state.steps());
       }
     } catch (Stop e) {
       // The finding has been recorded, and is reported with the result.
@@ -267,7 +267,7 @@ public final class Explorer implements TransitionListener {
     if (broken.get() != null) {
       throw failure(broken.get(), result.spec());
     }
-    drivers.forEach(driver -> counts.add(driver.counts()));
+    workers.forEach(worker -> counts.add(worker.counts()));
     Optional<Divergence> divergence = finding.get() != null
         ? Optional.of(new TraceReconstruction(header, frontier, labels::get, initials).to(finding.get()))
         : result.passed() ? walks.flatMap(LiveWalks::take) : Optional.empty();
@@ -296,7 +296,7 @@ public final class Explorer implements TransitionListener {
     properties = spec.properties();
     if (!factory.unobserved().isEmpty()) {
       try {
-        UnobservedSteps.validate(factory, spec);
+        UnobservedExplorer.validate(factory, spec);
       } catch (UnreplayableTraceException e) {
         broken.compareAndSet(null, e);
       }
@@ -326,7 +326,7 @@ public final class Explorer implements TransitionListener {
       if (first == null) {
         start();
       }
-      mine.get().explore(state, steps);
+      threadWorker.get().explore(state, steps);
     } catch (Stop e) {
       throw e;
     } catch (RuntimeException | Error e) {
@@ -353,7 +353,7 @@ public final class Explorer implements TransitionListener {
         if (at == null) {
           system.checkRepeatable();
           throw found(new StepFinding(Check.TRANSITION, wanted, Optional.empty(), Optional.empty(),
-              lacksStates ? elsewhere(mismatch.orElseThrow()) : mismatch.orElseThrow()));
+              lacksStates ? withSymmetryNote(mismatch.orElseThrow()) : mismatch.orElseThrow()));
         }
         if (started.add(at)) {
           begin(at, system);
@@ -366,7 +366,7 @@ public final class Explorer implements TransitionListener {
     first = started.iterator().next();
   }
 
-  private static Mismatch elsewhere(Mismatch mismatch) {
+  private static Mismatch withSymmetryNote(Mismatch mismatch) {
     return mismatch.withNote("The configuration uses SYMMETRY or a VIEW, so that TLC keeps only some of the initial"
         + " states. Start the implementation in the one above, as with @SpecInit, or leave them out.");
   }
@@ -385,15 +385,15 @@ public final class Explorer implements TransitionListener {
     return new TraceState(0, TraceState.INIT, Map.of(), initial.values());
   }
 
-  private Driver newDriver() {
+  private TransitionWorker newWorker() {
     TraceState start = traceOf(first);
-    List<VariantDriver> variants = kills.variants().stream()
-        .map(variant -> new VariantDriver(variant, variant.factory().start(header, start), kills, options)).toList();
+    List<VariantCheck> variants = kills.variants().stream()
+        .map(variant -> new VariantCheck(variant, variant.factory().start(header, start), kills, options)).toList();
     ExplorableSystem system = factory.start(header, start);
     open.add(system);
-    Driver driver = new Driver(this, system, first.values(), variants);
-    drivers.add(driver);
-    return driver;
+    TransitionWorker worker = new TransitionWorker(this, system, first.values(), variants);
+    workers.add(worker);
+    return worker;
   }
 
   /** Returns the number under which a label is stored in paths. Labels with different choices differ in number. */

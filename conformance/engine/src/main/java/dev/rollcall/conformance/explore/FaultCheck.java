@@ -41,11 +41,11 @@ final class FaultCheck {
    * must equal those after one fault-free execution.
    */
   Optional<Mismatch> unknownOutcomes(ActionInstance step, Object from, Successors successors, Object hidden) {
-    return settled(step, StoreFault.UNKNOWN_COMMITTED, from, successors, hidden)
-        .or(() -> settled(step, StoreFault.UNKNOWN_NOT_COMMITTED, from, successors, hidden));
+    return unknownOutcome(step, StoreFault.UNKNOWN_COMMITTED, from, successors, hidden)
+        .or(() -> unknownOutcome(step, StoreFault.UNKNOWN_NOT_COMMITTED, from, successors, hidden));
   }
 
-  private Optional<Mismatch> settled(
+  private Optional<Mismatch> unknownOutcome(
       ActionInstance step, StoreFault fault, Object from, Successors successors, Object hidden) {
     Map<String, Value> expected = successors.wanted().to().values();
     try {
@@ -63,18 +63,18 @@ final class FaultCheck {
             ? Optional.empty()
             : different(Kind.NOT_ONE_EXECUTION, fault, expected, "");
       }
-      Object remembered = system.hiddenState();
-      return remembered.equals(hidden)
+      Object actual = system.hiddenState();
+      return actual.equals(hidden)
           ? Optional.empty()
           : different(Kind.NOT_ONE_EXECUTION, fault, expected, "")
-              .map(mismatch -> mismatch.withNote(hiddenStates("fault-free", hidden, "resolved", remembered)));
+              .map(mismatch -> mismatch.withNote(hiddenStates("fault-free", hidden, "resolved", actual)));
     } catch (RuntimeException | Error e) {
-      return StepCheck.crashed(e).map(mismatch -> mismatch.withNote(said(fault)));
+      return StepCheck.crashed(e).map(mismatch -> mismatch.withNote(describe(fault)));
     }
   }
 
   /** Injects a conflict, then an outage at each store call in turn. The step must leave no partial effect. */
-  Optional<Mismatch> tornSteps(
+  Optional<Mismatch> storeFailures(
       ActionInstance step, Object from, Map<String, Value> before, Map<String, Value> wanted) {
     StoreFault fault = StoreFault.CONFLICT;
     try {
@@ -82,43 +82,43 @@ final class FaultCheck {
       if (taken == null) {
         return Optional.empty();
       }
-      if (taken.struck() && !isLeftAlone(taken, from)) {
-        return torn(fault, from, before, taken);
+      if (taken.struck() && !isUnchanged(taken, from)) {
+        return partialEffect(fault, from, before, taken);
       }
-      Object left = null;
+      Object afterFirstFailure = null;
       for (int call = 0;; call++) {
         fault = StoreFault.unavailableAt(call);
         taken = perform(step, fault, from, wanted);
         if (!taken.struck()) {
           return Optional.empty();
         }
-        boolean isWhole = left != null ? left.equals(system.snapshot())
-            : isLeftAlone(taken, from) || actWithoutStore.contains(step.action());
-        if (!isWhole) {
-          return torn(fault, from, before, taken);
+        boolean isAtomic = afterFirstFailure != null ? afterFirstFailure.equals(system.snapshot())
+            : isUnchanged(taken, from) || actWithoutStore.contains(step.action());
+        if (!isAtomic) {
+          return partialEffect(fault, from, before, taken);
         }
-        left = left == null ? system.snapshot() : left;
+        afterFirstFailure = afterFirstFailure == null ? system.snapshot() : afterFirstFailure;
       }
     } catch (RuntimeException | Error e) {
-      String said = said(fault);
-      return StepCheck.crashed(e).map(mismatch -> mismatch.withNote(said));
+      String describe = describe(fault);
+      return StepCheck.crashed(e).map(mismatch -> mismatch.withNote(describe));
     }
   }
 
-  private boolean isLeftAlone(FaultedStep taken, Object from) {
+  private boolean isUnchanged(FaultedStep taken, Object from) {
     return taken.result() instanceof StepResult.Refused && from.equals(system.snapshot());
   }
 
-  private Optional<Mismatch> torn(StoreFault fault, Object from, Map<String, Value> vars, FaultedStep taken) {
+  private Optional<Mismatch> partialEffect(StoreFault fault, Object from, Map<String, Value> vars, FaultedStep taken) {
     String reason = taken.result() instanceof StepResult.Refused refused ? refused.reason() : "";
-    return Optional.of(new Mismatch(Kind.TORN, check.changed(from, vars, reason)).withNote(said(fault)));
+    return Optional.of(new Mismatch(Kind.TORN, check.changed(from, vars, reason)).withNote(describe(fault)));
   }
 
   private Optional<Mismatch> different(Kind kind, StoreFault fault, Map<String, Value> vars, String reason) {
-    return Optional.of(new Mismatch(kind, check.seen(vars, reason)).withNote(said(fault)));
+    return Optional.of(new Mismatch(kind, check.seen(vars, reason)).withNote(describe(fault)));
   }
 
-  private static String said(StoreFault fault) {
+  private static String describe(StoreFault fault) {
     return "Injected failure: " + fault + ".";
   }
 

@@ -28,7 +28,7 @@ final class Frontier {
   private final StateTable steps = new StateTable();
   private final Map<Long, Detour> detours = new LinkedHashMap<>();
   private final AtomicLong found = new AtomicLong();
-  private volatile boolean spilled;
+  private volatile boolean dropped;
   private volatile boolean full;
   private volatile boolean hasDetours;
 
@@ -43,28 +43,28 @@ final class Frontier {
   }
 
   /** Adds a state with the step that led to it, and returns whether it is new. */
-  boolean find(long state, long source, int label) {
+  boolean discover(long state, long source, int label) {
     return steps.putIfAbsent(state, source, label + 1) < 0;
   }
 
   void add(long state, long source, int label, Object snapshot) {
-    find(state, source, label);
+    discover(state, source, label);
     keep(state, snapshot);
   }
 
   /** Stores the snapshot of a new state, unless snapshots have been dropped to save memory. */
   void keep(long state, Object snapshot) {
-    if (!spilled) {
+    if (!dropped) {
       waiting.put(state, snapshot);
     }
     if (!full && found.incrementAndGet() % POLL_EVERY == 0 && options.heapIsFull().getAsBoolean()) {
-      if (spilled) {
+      if (dropped) {
         full = true;
         options.notices().accept(String.format(Locale.ROOT,
             "%,d states fill the heap of %,d MiB even without snapshots; a larger heap has room for more",
             reached(), Runtime.getRuntime().maxMemory() >> 20));
       } else {
-        spill();
+        dropSnapshots();
       }
     }
   }
@@ -75,9 +75,9 @@ final class Frontier {
   }
 
   /** Drops all snapshots except those of initial states, and stops storing new ones. */
-  synchronized void spill() {
-    if (!spilled) {
-      spilled = true;
+  synchronized void dropSnapshots() {
+    if (!dropped) {
+      dropped = true;
       options.notices().accept(String.format(Locale.ROOT,
           "The snapshots of %,d waiting states fill the heap of %,d MiB. From here on states are rebuilt by"
               + " replay, which is slower; a larger heap avoids it.",
@@ -137,22 +137,22 @@ final class Frontier {
   }
 
   /** The path by which a state was first reached. */
-  record Way(long initial, List<Step> steps) {}
+  record StatePath(long initial, List<Step> steps) {}
 
   /** One step of a path, with its target state. */
   record Step(int label, long state) {}
 
-  Way wayTo(long state) {
-    List<Step> way = new ArrayList<>();
+  StatePath pathTo(long state) {
+    List<Step> path = new ArrayList<>();
     long at = state;
     StateTable.Entry entry = steps.get(at);
     while (entry.number() != NO_STEP) {
-      way.add(new Step(entry.number() - 1, at));
+      path.add(new Step(entry.number() - 1, at));
       at = entry.link();
       entry = steps.get(at);
     }
-    Collections.reverse(way);
-    return new Way(at, way);
+    Collections.reverse(path);
+    return new StatePath(at, path);
   }
 
   /**
@@ -178,11 +178,11 @@ final class Frontier {
     /** Replays the path to a known state, and returns the state's snapshot. */
     Object reach(long state) {
       reached++;
-      Way way = frontier.wayTo(state);
-      int known = begin(way);
-      cut(known);
+      StatePath path = frontier.pathTo(state);
+      int known = sharedPrefix(path);
+      truncate(known);
       system.restore(snapshots.get(known - 1));
-      List<Step> steps = way.steps();
+      List<Step> steps = path.steps();
       for (Step step : steps.subList(known - 1, steps.size())) {
         take(instances.apply(step.label()));
         states.add(step.state());
@@ -192,21 +192,21 @@ final class Frontier {
     }
 
     /** Returns the number of leading states that this path shares with the cached one, at least 1. */
-    private int begin(Way way) {
-      if (states.isEmpty() || states.get(0) != way.initial()) {
-        cut(0);
-        states.add(way.initial());
-        snapshots.add(frontier.initial(way.initial()));
+    private int sharedPrefix(StatePath path) {
+      if (states.isEmpty() || states.get(0) != path.initial()) {
+        truncate(0);
+        states.add(path.initial());
+        snapshots.add(frontier.initial(path.initial()));
       }
       int known = 1;
-      while (known < states.size() && known <= way.steps().size()
-          && states.get(known) == way.steps().get(known - 1).state()) {
+      while (known < states.size() && known <= path.steps().size()
+          && states.get(known) == path.steps().get(known - 1).state()) {
         known++;
       }
       return known;
     }
 
-    private void cut(int length) {
+    private void truncate(int length) {
       states.subList(length, states.size()).clear();
       snapshots.subList(length, snapshots.size()).clear();
     }

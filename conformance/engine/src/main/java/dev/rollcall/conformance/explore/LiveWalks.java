@@ -40,8 +40,8 @@ final class LiveWalks {
   private static final String AFTER_REFUSALS =
       "In each state on the way, the same object was also asked for the"
       + " steps that the spec disables. One of these refusals may have changed it.";
-  private static final int MOST_STATES = 100_000;
-  private static final int MOST_REPLAYS = 200;
+  private static final int MAX_STATES = 100_000;
+  private static final int MAX_REPLAYS = 200;
 
   private final TraceHeader header;
   private final ExplorableSystem.Factory factory;
@@ -71,7 +71,7 @@ final class LiveWalks {
       states.putIfAbsent(to.fingerprint(), to);
       steps.putIfAbsent(request.step(), new Move(step, request, Map.of()));
       graph.edge(from.fingerprint(), to.fingerprint(), request.step());
-      if (states.size() > MOST_STATES) {
+      if (states.size() > MAX_STATES) {
         isTooLarge = true;
         states.clear();
         graph = new TransitionGraphBuilder();
@@ -81,7 +81,7 @@ final class LiveWalks {
 
   synchronized Walked walked() {
     return new Walked(walks, taken,
-        isTooLarge ? String.format(Locale.ROOT, "the model has more than %,d states", MOST_STATES) : "");
+        isTooLarge ? String.format(Locale.ROOT, "the model has more than %,d states", MAX_STATES) : "");
   }
 
   /** Runs the walks, and returns the first divergence. */
@@ -101,19 +101,19 @@ final class LiveWalks {
   }
 
   private Optional<Divergence> take(Walk walk, TransitionGraph all, RefusalPass pass) {
-    List<TraceState> way = new ArrayList<>();
+    List<TraceState> path = new ArrayList<>();
     // Shrinks only when the walk's system is closed: it may hold files or ports that the next one needs.
-    return take(walk, all, pass, way).map(diverged -> shrunk(way, pass.noted(diverged)));
+    return take(walk, all, pass, path).map(diverged -> shrunk(path, pass.noted(diverged)));
   }
 
   /** Runs one walk on a new system, and appends the visited states to {@code path}. */
-  private synchronized Optional<Diverged> take(Walk walk, TransitionGraph all, RefusalPass pass, List<TraceState> way) {
+  private synchronized Optional<Diverged> take(Walk walk, TransitionGraph all, RefusalPass pass, List<TraceState> path) {
     StateHandle at = states.get(all.key(walk.start()));
-    way.add(state(0, TraceState.INIT, Map.of(), at));
-    try (SystemUnderTest system = factory.start(header, way.get(0))) {
-      StepCheck check = new StepCheck(system, new KnownEquals());
+    path.add(state(0, TraceState.INIT, Map.of(), at));
+    try (SystemUnderTest system = factory.start(header, path.get(0))) {
+      StepCheck check = new StepCheck(system, new CachedEquals());
       for (int i = 0; i < walk.length(); i++) {
-        Optional<Diverged> notRefused = tryDisabled(system, check, at, pass, way);
+        Optional<Diverged> notRefused = tryDisabled(system, check, at, pass, path);
         if (notRefused.isPresent()) {
           return notRefused;
         }
@@ -140,9 +140,9 @@ final class LiveWalks {
           mismatch = Successors.compare(check.returned().get(), allowed, to);
           params = factory.takesChoices() ? params : params(allowed, to, check.returned().get());
         }
-        way.add(state(way.size(), step.action(), params, to));
+        path.add(state(path.size(), step.action(), params, to));
         if (mismatch.isPresent()) {
-          return Optional.of(Diverged.at(way.get(way.size() - 1), noted(mismatch.get(), pass)));
+          return Optional.of(Diverged.at(path.get(path.size() - 1), noted(mismatch.get(), pass)));
         }
         taken += pass.isFirst() ? 1 : 0;
         if (choice.isPresent() && choice.get().isExcluded()) {
@@ -162,13 +162,13 @@ final class LiveWalks {
 
   /** Tries steps that the spec disables, on the system that then takes the next step. */
   private Optional<Diverged> tryDisabled(
-      SystemUnderTest system, StepCheck check, StateHandle at, RefusalPass pass, List<TraceState> way) {
+      SystemUnderTest system, StepCheck check, StateHandle at, RefusalPass pass, List<TraceState> path) {
     if (!triesRefusals) {
       return Optional.empty();
     }
     List<ActionInstance> all = disabled.computeIfAbsent(at.fingerprint(), any -> disabled(at, system));
     return pass.tryDisabled(all, step -> check.refuse(step, system.fingerprint(), at.values(), new RefusalCounts())
-        .map(mismatch -> Diverged.trying(step, way.get(way.size() - 1), noted(mismatch, pass))));
+        .map(mismatch -> Diverged.trying(step, path.get(path.size() - 1), noted(mismatch, pass))));
   }
 
   private static List<ActionInstance> disabled(StateHandle at, SystemUnderTest system) {
@@ -201,9 +201,9 @@ final class LiveWalks {
         .filter(to -> ActionInstance.asked(system, to.label().action(), to.label().params()).equals(step));
   }
 
-  private Divergence shrunk(List<TraceState> way, Diverged diverged) {
-    Failure shortest = new PrefixShrinker(new Replayer(factory), MOST_REPLAYS)
-        .shrink(new Trace(TraceReconstruction.header(header, way.get(0)), way), diverged);
+  private Divergence shrunk(List<TraceState> path, Diverged diverged) {
+    Failure shortest = new PrefixShrinker(new Replayer(factory), MAX_REPLAYS)
+        .shrink(new Trace(TraceReconstruction.header(header, path.get(0)), path), diverged);
     return new Divergence(Check.LIVE_WALK, shortest.trace(), shortest.diverged());
   }
 }

@@ -26,16 +26,16 @@ import java.util.stream.Collectors;
  * @param refusals the refusals that ruled out states, as sentences for a report
  */
 record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List<String> refusals) {
-  static final int MOST = 1_000;
-  private static final int MOST_SHOWN = 10;
+  static final int MAX_STATES = 1_000;
+  private static final int MAX_SHOWN = 10;
 
   PossibleStates {
-    if (states.size() > MOST) {
+    if (states.size() > MAX_STATES) {
       throw new UnreplayableTraceException(String.format(Locale.ROOT,
           "more than %,d states of the spec are possible at once, which is the limit. Observe more variables or use"
               + " smaller constants. Bound unobserved variables with guards in Next, as a CONSTRAINT does not bound"
               + " the implementation",
-          MOST));
+          MAX_STATES));
     }
   }
 
@@ -75,12 +75,12 @@ record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List
     }
 
     List<TraceState> behaviour() {
-      Deque<Possible> way = new ArrayDeque<>();
+      Deque<Possible> path = new ArrayDeque<>();
       for (Possible at = this; at != null; at = at.before) {
-        way.push(at);
+        path.push(at);
       }
       List<TraceState> states = new ArrayList<>();
-      for (Possible at : way) {
+      for (Possible at : path) {
         states.add(new TraceState(states.size(), at.label == null ? TraceState.INIT : at.label.action(),
             at.label == null ? Map.of() : at.label.params(), at.state.values()).withEnabled(at.state.enabled()));
       }
@@ -129,11 +129,11 @@ record PossibleStates(Map<Map<String, Value>, Possible> states, int length, List
     lines.add("Not observed: " + String.join(", ", variables) + ". The table shows one behaviour that agrees with the"
         + " implementation until its last row. Before that row, "
         + (states.size() == 1 ? "1 state was" : states.size() + " states were") + " possible:");
-    states.keySet().stream().limit(MOST_SHOWN).forEach(state -> lines
+    states.keySet().stream().limit(MAX_SHOWN).forEach(state -> lines
         .add(variables.stream().map(name -> name + " = " + state.get(name))
             .collect(Collectors.joining(", ", "  ", ""))));
-    if (states.size() > MOST_SHOWN) {
-      lines.add("  and " + (states.size() - MOST_SHOWN) + " more");
+    if (states.size() > MAX_SHOWN) {
+      lines.add("  and " + (states.size() - MAX_SHOWN) + " more");
     }
     return String.join("\n", lines);
   }

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class SpecDigest implements TransitionListener {
   private final Queue<Sum> sums = new ConcurrentLinkedQueue<>();
   @SuppressWarnings("ThreadLocalUsage") // One sum per thread and run.
-  private final ThreadLocal<Sum> mine = ThreadLocal.withInitial(this::newSum);
+  private final ThreadLocal<Sum> threadSum = ThreadLocal.withInitial(this::newSum);
   private volatile SpecInfo spec = SpecInfo.NONE;
 
   /** The partial digest of the transitions that one TLC worker has found. */
@@ -62,7 +62,7 @@ public final class SpecDigest implements TransitionListener {
 
   @Override
   public void onExpanded(StateHandle state, List<Transition> steps) {
-    mine.get().add(state, steps);
+    threadSum.get().add(state, steps);
   }
 
   private Sum newSum() {

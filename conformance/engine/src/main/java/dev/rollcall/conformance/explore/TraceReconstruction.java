@@ -41,7 +41,7 @@ record TraceReconstruction(
     if (finding.step().isEmpty()) {
       add(states, TraceState.INIT, Map.of(), finding.in());
     } else {
-      addWay(states, finding.in());
+      addPath(states, finding.in());
       finding.to().ifPresent(to -> add(states, finding.step().get().action(), finding.step().get().params(), to));
     }
     TraceState last = states.get(states.size() - 1);
@@ -57,11 +57,11 @@ record TraceReconstruction(
         .withConstants(of.constants());
   }
 
-  private void addWay(List<TraceState> states, StateHandle target) {
-    Frontier.Way way = frontier.wayTo(target.fingerprint());
-    StateHandle at = initials.get(way.initial());
+  private void addPath(List<TraceState> states, StateHandle target) {
+    Frontier.StatePath path = frontier.pathTo(target.fingerprint());
+    StateHandle at = initials.get(path.initial());
     add(states, TraceState.INIT, Map.of(), at);
-    for (Frontier.Step step : way.steps()) {
+    for (Frontier.Step step : path.steps()) {
       ActionLabel label = labels.apply(step.label());
       at = at.steps().stream().filter(s -> s.label().id() == label.id()).map(Transition::to)
           .filter(to -> to.fingerprint() == step.state()).findFirst()

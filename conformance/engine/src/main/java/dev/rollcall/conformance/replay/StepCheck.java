@@ -16,7 +16,7 @@ import java.util.function.BiPredicate;
 
 /** Runs one step on the implementation and compares the result with the spec. Not thread-safe. */
 public final class StepCheck {
-  private static final int MOST_CHANGES = 20;
+  private static final int MAX_CHANGES = 20;
 
   private final SystemUnderTest system;
   private final BiPredicate<Map<String, Value>, Map<String, Value>> same;
@@ -176,9 +176,9 @@ public final class StepCheck {
       return seen;
     }
     List<String> changes = system.changesSince(before);
-    int more = changes.size() - MOST_CHANGES;
+    int more = changes.size() - MAX_CHANGES;
     return changes.isEmpty() ? seen : seen.withNote(
-        listed("What changed outside the spec's variables:", changes.stream().limit(MOST_CHANGES).toList())
+        listed("What changed outside the spec's variables:", changes.stream().limit(MAX_CHANGES).toList())
             + (more > 0 ? "\n  and " + more + " more" : ""));
   }
 

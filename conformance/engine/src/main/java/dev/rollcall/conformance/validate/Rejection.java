@@ -27,7 +27,7 @@ public record Rejection(
     TraceState event, List<TraceState> recent, List<FalseConjunct> guards, List<VariableDifference> effects,
     String mismatch) {
   private static final int WIDTH = 100;
-  private static final int MOST_LANES = 6;
+  private static final int MAX_LANES = 6;
 
   public Rejection {
     recent = List.copyOf(recent);
@@ -69,7 +69,7 @@ public record Rejection(
     List<TraceState> shown = new ArrayList<>(recent);
     shown.add(event);
     TreeSet<String> all = new TreeSet<>(shown.stream().map(Rejection::lane).toList());
-    boolean fits = all.size() <= MOST_LANES;
+    boolean fits = all.size() <= MAX_LANES;
     List<String> lanes = fits ? List.copyOf(all) : List.of("step");
     int width = Stream.concat(lanes.stream(), shown.stream().map(each -> fits ? inLane(each) : each.step()))
         .mapToInt(String::length).max().orElse(0);

@@ -35,8 +35,8 @@ class CoveringSuiteTest {
       assertThat(walk.length()).isLessThanOrEqualTo(Math.max(maxLength, states));
     }
     assertThat(covered.cardinality()).isEqualTo(graph.edges());
-    assertThat(suite.steps()).isGreaterThanOrEqualTo(suite.leastSteps());
-    assertThat(suite.leastSteps()).isGreaterThanOrEqualTo(graph.edges());
+    assertThat(suite.steps()).isGreaterThanOrEqualTo(suite.minSteps());
+    assertThat(suite.minSteps()).isGreaterThanOrEqualTo(graph.edges());
   }
 
   private static int[][] edges(CoveringSuite suite) {
@@ -75,7 +75,7 @@ class CoveringSuiteTest {
     }
     CoveringSuite suite = CoveringSuite.of(builder.build(), CoveringSuite.Options.DEFAULT);
     assertThat(suite.walks()).hasSize(5);
-    assertThat(suite.steps()).isEqualTo(suite.leastSteps()).isEqualTo(10);
+    assertThat(suite.steps()).isEqualTo(suite.minSteps()).isEqualTo(10);
   }
 
   @Test

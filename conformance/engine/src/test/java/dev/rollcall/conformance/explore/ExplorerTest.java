@@ -145,7 +145,7 @@ class ExplorerTest {
     Explorer explorer = new Explorer(run().rootModule(), "Small", Door.factory(),
         ExploreOptions.ALL.withHeapIsFull(() -> asked.incrementAndGet() > 0).withNotices(notices::add), List.of(),
         false);
-    explorer.frontier.spill();
+    explorer.frontier.dropSnapshots();
     Exploration found = explorer.run(run());
     assertThat(found.passed()).isTrue();
     assertThat(found.reachedAgain()).isEqualTo(20);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class PathReplayerTest {
   /** A system whose state is the sequence of its steps, and which records every request. */
-  private static final class Steps implements ExplorableSystem {
+  private static final class StepRecorder implements ExplorableSystem {
     private String taken = "";
     private final List<String> asked = new ArrayList<>();
     private String refuses = "";
@@ -50,7 +50,7 @@ class PathReplayerTest {
 
   // The graph: 1 -a-> 2 -b-> 3, 2 -c-> 4, and 9 -a-> 10.
   private final Frontier frontier = new Frontier(ExploreOptions.ALL.withNotices(notice -> {}));
-  private final Steps system = new Steps();
+  private final StepRecorder system = new StepRecorder();
   private final PathReplayer pathReplayer = new PathReplayer(
       frontier, system, label -> new ActionInstance(String.valueOf((char) ('a' + label)), Map.of()));
 
@@ -61,7 +61,7 @@ class PathReplayerTest {
     frontier.add(3, 2, 1, "ab");
     frontier.add(4, 2, 2, "ac");
     frontier.add(10, 9, 0, "other a");
-    frontier.spill();
+    frontier.dropSnapshots();
   }
 
   private List<String> stepsTo(long state, String expected) {

@@ -21,13 +21,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplaySuiteTest {
 
   private static ReplaySuite.Summary run(
-      int threads, boolean stop, List<TraceSource> traces, List<String> heard)
+      int threads, boolean stop, List<TraceSource> traces, List<String> progress)
       throws Exception {
     var replayer = new Replayer(ToyLock.factory(ToyLock.Fault.UNFAIR));
     return new ReplaySuite(replayer, new ReplaySuite.Options(threads, stop))
         .run(
             traces,
-            (done, steps, failures) -> heard.add(done + "/" + steps + "/" + failures));
+            (done, steps, failures) -> progress.add(done + "/" + steps + "/" + failures));
   }
 
   /** Every third trace has two waiters, which the unfair lock serves in the wrong order. */
@@ -43,15 +43,15 @@ class ReplaySuiteTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 4})
   void all_traces_are_replayed_and_failures_come_in_order(int threads) throws Exception {
-    List<String> heard = new ArrayList<>();
-    var summary = run(threads, false, traces(100), heard);
+    List<String> progress = new ArrayList<>();
+    var summary = run(threads, false, traces(100), progress);
     assertThat(summary.passed()).isFalse();
     assertThat(summary.traces()).isEqualTo(100);
     assertThat(summary.steps()).isEqualTo(67 * 2 + 33 * 2);
     assertThat(summary.coverage().counts()).isEqualTo(Map.of("Ask", 133L, "Grant", 67L));
     assertThat(summary.failures()).hasSize(33);
     assertThat(summary.failures().get(1).trace().name()).isEqualTo("t5");
-    assertThat(heard).hasSize(100).startsWith("1/2/0", "2/4/0", "3/6/1").endsWith("100/200/33");
+    assertThat(progress).hasSize(100).startsWith("1/2/0", "2/4/0", "3/6/1").endsWith("100/200/33");
   }
 
   @ParameterizedTest

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * result must equal a serial execution of both steps: the pending step first if its commit was applied, otherwise last.
  * Exploration checks those serial executions against the spec separately. Not thread-safe.
  */
-final class LateSettlementCheck {
+final class LateResolutionCheck {
   private final ExplorableSystem system;
   private final StepCheck check;
   private final FaultCounts counts;
@@ -28,12 +28,12 @@ final class LateSettlementCheck {
   private List<ActionInstance> taken = List.of();
   private List<ActionInstance> disabled = List.of();
   /** The fault-free execution of each enabled step, computed lazily. */
-  private First[] firsts = {};
+  private FirstStep[] firsts = {};
 
   /** The most recent step of another process, which is named in the report of a crash. */
   private ActionInstance latest;
 
-  LateSettlementCheck(ExplorableSystem system, StepCheck check, FaultCounts counts) {
+  LateResolutionCheck(ExplorableSystem system, StepCheck check, FaultCounts counts) {
     this.system = system;
     this.check = check;
     this.counts = counts;
@@ -42,39 +42,39 @@ final class LateSettlementCheck {
   private record SystemState(Map<String, Value> vars, Object hidden) {}
 
   /** The result of the other process's step, and the system's state after both steps. */
-  private record Seen(StepResult other, SystemState then) {}
+  private record PairResult(StepResult other, SystemState then) {}
 
   /** A fault-free execution of a step, with the lazily computed result of each step that may follow it. */
-  private record First(StepResult result, Object snapshot, SystemState then, Seen[] followed) {}
+  private record FirstStep(StepResult result, Object snapshot, SystemState then, PairResult[] followed) {}
 
   /** Moves to a new state, given its snapshot and the steps that the spec enables and disables in it. */
   void begin(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
     this.from = from;
     this.taken = taken;
     this.disabled = disabled;
-    this.firsts = new First[taken.size()];
+    this.firsts = new FirstStep[taken.size()];
   }
 
   /** Tries each step of other processes while the outcome of the enabled step with this index is unresolved. */
   Optional<Mismatch> check(int step) {
     // If the commit was not applied, the store is unchanged, so disabled steps are still refused and can be skipped.
-    return settleLate(StoreFault.UNKNOWN_NOT_COMMITTED, step, taken.size())
-        .or(() -> settleLate(StoreFault.UNKNOWN_COMMITTED, step, taken.size() + disabled.size()));
+    return resolveLate(StoreFault.UNKNOWN_NOT_COMMITTED, step, taken.size())
+        .or(() -> resolveLate(StoreFault.UNKNOWN_COMMITTED, step, taken.size() + disabled.size()));
   }
 
-  private Optional<Mismatch> settleLate(StoreFault fault, int step, int count) {
+  private Optional<Mismatch> resolveLate(StoreFault fault, int step, int count) {
     List<Integer> others = IntStream.range(0, count)
         .filter(other -> system.mayHappenMeanwhile(instance(other), taken.get(step))).boxed().toList();
     if (others.isEmpty()) {
       return Optional.empty();
     }
     List<Integer> alone = new ArrayList<>();
-    Optional<Mismatch> together = settleAfter(others, alone, step, fault);
+    Optional<Mismatch> together = resolveAfter(others, alone, step, fault);
     if (together.filter(mismatch -> mismatch.kind() != Kind.CRASHED).isPresent()) {
       return together;
     }
     for (int other : alone) {
-      Optional<Mismatch> mismatch = settleAfter(List.of(other), new ArrayList<>(), step, fault);
+      Optional<Mismatch> mismatch = resolveAfter(List.of(other), new ArrayList<>(), step, fault);
       if (mismatch.isPresent()) {
         return mismatch;
       }
@@ -82,8 +82,8 @@ final class LateSettlementCheck {
     return together;
   }
 
-  private ActionInstance instance(int place) {
-    return place < taken.size() ? taken.get(place) : disabled.get(place - taken.size());
+  private ActionInstance instance(int index) {
+    return index < taken.size() ? taken.get(index) : disabled.get(index - taken.size());
   }
 
   /**
@@ -92,7 +92,7 @@ final class LateSettlementCheck {
    *
    * @param alone receives the steps to check individually: those that were undone, or all after a crash
    */
-  private Optional<Mismatch> settleAfter(List<Integer> others, List<Integer> alone, int step, StoreFault fault) {
+  private Optional<Mismatch> resolveAfter(List<Integer> others, List<Integer> alone, int step, StoreFault fault) {
     try {
       List<StepResult> results = unsettled(fault, step, others, alone);
       SystemState then = results.isEmpty() ? null : state();
@@ -100,10 +100,10 @@ final class LateSettlementCheck {
         latest = instance(others.get(i));
         if (results.get(i) != null) {
           counts.count(taken.get(step).action(), fault.kind());
-          Seen seen = new Seen(results.get(i), then);
-          Seen expected = oneAfterTheOther(fault, step, others.get(i));
+          PairResult seen = new PairResult(results.get(i), then);
+          PairResult expected = serialResult(fault, step, others.get(i));
           if (!seen.equals(expected)) {
-            return different(fault, step, others.get(i), seen, expected);
+            return mismatch(fault, step, others.get(i), seen, expected);
           }
         }
       }
@@ -113,7 +113,7 @@ final class LateSettlementCheck {
         alone.clear();
         alone.addAll(others);
       }
-      return StepCheck.crashed(e).map(mismatch -> mismatch.withNote(said(fault, latest)));
+      return StepCheck.crashed(e).map(mismatch -> mismatch.withNote(describe(fault, latest)));
     }
   }
 
@@ -138,29 +138,29 @@ final class LateSettlementCheck {
     return results;
   }
 
-  private Seen oneAfterTheOther(StoreFault fault, int step, int other) {
+  private PairResult serialResult(StoreFault fault, int step, int other) {
     return fault.equals(StoreFault.UNKNOWN_COMMITTED)
         ? followed(step, other)
-        : new Seen(first(other).result(), followed(other, step).then());
+        : new PairResult(first(other).result(), followed(other, step).then());
   }
 
-  private First first(int step) {
+  private FirstStep first(int step) {
     if (firsts[step] == null) {
       system.restore(from);
       StepResult result = perform(taken.get(step));
       firsts[step] =
-          new First(result, system.snapshot(), state(), new Seen[taken.size() + disabled.size()]);
+          new FirstStep(result, system.snapshot(), state(), new PairResult[taken.size() + disabled.size()]);
     }
     return firsts[step];
   }
 
-  private Seen followed(int step, int next) {
-    First first = first(step);
+  private PairResult followed(int step, int next) {
+    FirstStep first = first(step);
     if (first.followed()[next] == null) {
       system.restore(first.snapshot());
       StepResult result = perform(instance(next));
       first.followed()[next] =
-          new Seen(result, first.snapshot().equals(system.snapshot()) ? first.then() : state());
+          new PairResult(result, first.snapshot().equals(system.snapshot()) ? first.then() : state());
     }
     return first.followed()[next];
   }
@@ -174,11 +174,11 @@ final class LateSettlementCheck {
   }
 
   /** Repeats a failing interleaving, so that the differences can be read from the system for the report. */
-  private Optional<Mismatch> different(StoreFault fault, int step, int other, Seen seen, Seen expected) {
+  private Optional<Mismatch> mismatch(StoreFault fault, int step, int other, PairResult seen, PairResult expected) {
     ActionInstance meanwhile = instance(other);
     unsettled(fault, step, List.of(other), new ArrayList<>());
     Mismatch mismatch = new Mismatch(Kind.NOT_ONE_EXECUTION, check.seen(expected.then().vars(), ""))
-        .withNote(said(fault, meanwhile));
+        .withNote(describe(fault, meanwhile));
     if (!seen.other().equals(expected.other())) {
       mismatch = mismatch.withNote(
           meanwhile.step() + " was " + seen.other() + ", but " + expected.other() + " in a serial execution");
@@ -189,7 +189,7 @@ final class LateSettlementCheck {
         FaultCheck.hiddenStates("serial execution", hiddenExpected, "resolved late", hiddenSeen)));
   }
 
-  private static String said(StoreFault fault, ActionInstance other) {
+  private static String describe(StoreFault fault, ActionInstance other) {
     return "Injected failure: " + fault + ", and " + other.step() + " ran before the outcome was resolved.";
   }
 }

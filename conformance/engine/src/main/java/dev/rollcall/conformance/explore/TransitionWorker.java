@@ -26,20 +26,20 @@ import java.util.Set;
 import java.util.function.IntSupplier;
 
 /** One thread of an exploration: runs all selected checks on the transitions of each state. Not thread-safe. */
-final class Driver {
+final class TransitionWorker {
   private final Explorer explorer;
   private final ExplorableSystem system;
   private final StepCheck check;
   private final FaultCheck faults;
-  private final LateSettlementCheck late;
-  private final List<VariantDriver> variants;
-  private final Map<String, List<VariantDriver>> byAction = new HashMap<>();
+  private final LateResolutionCheck late;
+  private final List<VariantCheck> variants;
+  private final Map<String, List<VariantCheck>> byAction = new HashMap<>();
   /** Present only if mutants are tested and the system implements {@link StoreEffects}. */
   private final Optional<EffectCheck> effects;
-  private final Optional<EqualSteps> equalSteps;
+  private final Optional<FootprintCache> equalSteps;
   private final List<ActionInstance> instances;
   private final Map<String, Integer> instanceOf = new HashMap<>();
-  private final Steps steps = new Steps();
+  private final StepCache steps = new StepCache();
   private final StepCounts counts = new StepCounts();
   private final CanonicalHash hash = new CanonicalHash(List.of());
   private final PathReplayer pathReplayer;
@@ -54,7 +54,7 @@ final class Driver {
   /** The step in progress, which is named in the message of an adapter error. */
   private ActionInstance current;
 
-  Driver(Explorer explorer, ExplorableSystem system, Map<String, Value> initial, List<VariantDriver> variants) {
+  TransitionWorker(Explorer explorer, ExplorableSystem system, Map<String, Value> initial, List<VariantCheck> variants) {
     this.explorer = explorer;
     this.system = system;
     this.variants = variants;
@@ -62,12 +62,12 @@ final class Driver {
         .forEach(action -> byAction.computeIfAbsent(action, any -> new ArrayList<>()).add(variant)));
     this.effects = !variants.isEmpty() && system instanceof StoreEffects writer
         ? Optional.of(new EffectCheck(writer, initial)) : Optional.empty();
-    this.check = new StepCheck(system, new KnownEquals());
+    this.check = new StepCheck(system, new CachedEquals());
     this.faults = new FaultCheck(system, check, explorer.factory.actWithoutStore(), counts.faults);
-    this.late = new LateSettlementCheck(system, check, counts.faults);
+    this.late = new LateResolutionCheck(system, check, counts.faults);
     boolean injectsFailures = explorer.options.has(Check.UNKNOWN_OUTCOME) || explorer.options.has(Check.TORN_STEP);
     this.equalSteps = injectsFailures && explorer.options.skipsEqualWork() && system instanceof Footprints tracked
-        ? Optional.of(new EqualSteps(tracked)) : Optional.empty();
+        ? Optional.of(new FootprintCache(tracked)) : Optional.empty();
     this.instances = system.instances();
     this.pathReplayer = new PathReplayer(explorer.frontier, system, this::request);
     for (int i = 0; i < instances.size(); i++) {
@@ -82,36 +82,36 @@ final class Driver {
   }
 
   /** Caches the request for each of TLC's action labels, by label id. */
-  private final class Steps {
+  private final class StepCache {
     /** A step as requested from the system. Labels that differ only in system-chosen parameters share one. */
-    private static final class Known {
+    private static final class CachedStep {
       final ActionInstance instance;
       /** The index in the system's action instances, or -1 for an environment step. */
-      final int place;
+      final int index;
       long performed;
 
-      Known(ActionInstance instance, int place) {
+      CachedStep(ActionInstance instance, int index) {
         this.instance = instance;
-        this.place = place;
+        this.index = index;
       }
     }
 
-    private final List<Known> byLabel = new ArrayList<>();
-    private final Map<String, Known> byStep = new LinkedHashMap<>();
+    private final List<CachedStep> byLabel = new ArrayList<>();
+    private final Map<String, CachedStep> byStep = new LinkedHashMap<>();
 
-    private Known known(ActionInstance instance) {
+    private CachedStep known(ActionInstance instance) {
       int place = instanceOf.getOrDefault(instance.step(), -1);
       if (place < 0 && instances.stream().anyMatch(other -> other.action().equals(instance.action()))) {
         throw new UnaskedStepException(instance);
       }
-      return new Known(instance, place);
+      return new CachedStep(instance, place);
     }
 
-    Known of(ActionLabel label) {
+    CachedStep of(ActionLabel label) {
       while (byLabel.size() <= label.id()) {
         byLabel.add(null);
       }
-      Known step = byLabel.get(label.id());
+      CachedStep step = byLabel.get(label.id());
       if (step == null) {
         ActionInstance instance = ActionInstance.asked(system, label.action(), label.params());
         step = byStep.computeIfAbsent(instance.step(), key -> known(instance));
@@ -130,7 +130,7 @@ final class Driver {
       return; // The system has not reached this state. If it does later, the state is explored then.
     }
     if (snapshot == null) {
-      snapshot = reachAgain();
+      snapshot = rebuild();
     }
     enabled.clear();
     taken.clear();
@@ -144,10 +144,10 @@ final class Driver {
             .forEach(offer -> tryChoice(offer, allowed));
       }
     } catch (UnreplayableTraceException e) {
-      List<String> way = explorer.frontier.wayTo(fingerprint).steps().stream()
+      List<String> path = explorer.frontier.pathTo(fingerprint).steps().stream()
           .map(step -> request(step.label()).step()).toList();
       e.locate((current == null ? "" : "trying " + current + " ")
-          + (way.isEmpty() ? "at the start" : "after " + String.join(", ", way)), way.size());
+          + (path.isEmpty() ? "at the start" : "after " + String.join(", ", path)), path.size());
       throw e;
     }
   }
@@ -156,7 +156,7 @@ final class Driver {
     return ActionInstance.asked(system, explorer.label(label).action(), explorer.label(label).params());
   }
 
-  private Object reachAgain() {
+  private Object rebuild() {
     Object again = pathReplayer.reach(fingerprint);
     system.restore(again);
     if (check.compare(state.values()).isPresent()) {
@@ -166,12 +166,12 @@ final class Driver {
     return again;
   }
 
-  private Map<Steps.Known, List<Transition>> byStep(List<Transition> allowed) {
-    Map<Steps.Known, List<Transition>> grouped = new LinkedHashMap<>();
+  private Map<StepCache.CachedStep, List<Transition>> byStep(List<Transition> allowed) {
+    Map<StepCache.CachedStep, List<Transition>> grouped = new LinkedHashMap<>();
     for (Transition transition : allowed) {
-      Steps.Known step = steps.of(transition.label());
-      if (step.place >= 0) {
-        enabled.set(step.place);
+      StepCache.CachedStep step = steps.of(transition.label());
+      if (step.index >= 0) {
+        enabled.set(step.index);
       }
       boolean mayStutter = transition.label().anonymous() || explorer.factory.skips(step.instance.action());
       if (!mayStutter || !transition.to().values().equals(state.values())) {
@@ -182,7 +182,7 @@ final class Driver {
   }
 
   /** Performs a step once for each of its successors in the spec. */
-  private void take(Steps.Known step, List<Transition> allowed) {
+  private void take(StepCache.CachedStep step, List<Transition> allowed) {
     Map<Map<String, Value>, Transition> states = allowed.size() == 1 ? Map.of() : Successors.byState(allowed);
     if (states.size() <= 1) {
       taken.add(step.instance);
@@ -197,13 +197,13 @@ final class Driver {
     step.performed += allowed.size();
   }
 
-  private List<Transition> take(Steps.Known step, List<Transition> allowed, Successors successors) {
+  private List<Transition> take(StepCache.CachedStep step, List<Transition> allowed, Successors successors) {
     return Successors.requests(explorer.factory, step.instance, state, successors.wanted()).stream()
         .map(request -> take(step, request, allowed, successors)).toList();
   }
 
   /** Performs and checks a step once, and returns the transition that the system took. */
-  private Transition take(Steps.Known step, ActionInstance instance, List<Transition> allowed, Successors successors) {
+  private Transition take(StepCache.CachedStep step, ActionInstance instance, List<Transition> allowed, Successors successors) {
     current = instance;
     requested.add(instance);
     system.restore(snapshot);
@@ -235,17 +235,17 @@ final class Driver {
       arrive(landed, step.instance, instance);
     }
     Successors settled = new Successors(landed, successors.allowed());
-    if (step.place >= 0 && effects.isPresent()) {
+    if (step.index >= 0 && effects.isPresent()) {
       effects.get().examine(instance, snapshot, state.values(), settled);
     }
-    Object remembered = hidden;
-    Runnable failures = () -> injectFailures(instance, settled, remembered);
-    if (step.place >= 0 && equalSteps.isPresent() && successors.allowed().isEmpty()) {
-      equalSteps.get().unlessDone(instance, snapshot, failures);
+    Object hiddenAfter = hidden;
+    Runnable failures = () -> injectFailures(instance, settled, hiddenAfter);
+    if (step.index >= 0 && equalSteps.isPresent() && successors.allowed().isEmpty()) {
+      equalSteps.get().runOnce(instance, snapshot, failures);
     } else {
       failures.run();
     }
-    for (VariantDriver variant : variantsOf(instance)) {
+    for (VariantCheck variant : variantsOf(instance)) {
       variant.take(instance, snapshot, settled, hidden);
     }
     return landed;
@@ -258,9 +258,9 @@ final class Driver {
     }
     if (explorer.options.has(Check.TORN_STEP)) {
       fail(Check.TORN_STEP, instance, Optional.empty(),
-          faults.tornSteps(instance, snapshot, state.values(), settled.wanted().to().values()));
+          faults.storeFailures(instance, snapshot, state.values(), settled.wanted().to().values()));
     }
-    for (VariantDriver variant : variantsOf(instance)) {
+    for (VariantCheck variant : variantsOf(instance)) {
       variant.injectFailures(instance, snapshot, state.values(), settled, hidden);
     }
   }
@@ -303,7 +303,7 @@ final class Driver {
       for (int step = 0; step < taken.size(); step++) {
         fail(Check.LATE_SETTLEMENT, taken.get(step), Optional.empty(), late.check(step));
       }
-      variants.forEach(variant -> variant.settleLate(snapshot, taken, disabled));
+      variants.forEach(variant -> variant.resolveLate(snapshot, taken, disabled));
     }
   }
 
@@ -346,12 +346,12 @@ final class Driver {
     } else {
       counts.coverage.refusals().count(step.action(), reason);
     }
-    for (VariantDriver variant : variantsOf(step)) {
+    for (VariantCheck variant : variantsOf(step)) {
       variant.refuse(step, reason, snapshot, state.values());
     }
   }
 
-  private List<VariantDriver> variantsOf(ActionInstance step) {
+  private List<VariantCheck> variantsOf(ActionInstance step) {
     return byAction.getOrDefault(step.action(), List.of());
   }
 

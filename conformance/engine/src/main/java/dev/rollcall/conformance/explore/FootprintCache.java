@@ -13,19 +13,19 @@ import java.util.Set;
  * execution reads the same values, so it writes the same values and touches nothing else. A failed execution therefore
  * changes nothing there either, and a resolved one ends like the fault-free one, which is checked in every state.
  */
-final class EqualSteps {
+final class FootprintCache {
   private static final List<StoreFault> UNKNOWN =
       List.of(StoreFault.UNKNOWN_COMMITTED, StoreFault.UNKNOWN_NOT_COMMITTED);
 
   private final Footprints system;
   private final Set<Object> done = new HashSet<>();
 
-  EqualSteps(Footprints system) {
+  FootprintCache(Footprints system) {
     this.system = system;
   }
 
   /** Runs {@code check}, which throws on failure, unless it has already passed for the same step and footprint. */
-  void unlessDone(ActionInstance step, Object from, Runnable check) {
+  void runOnce(ActionInstance step, Object from, Runnable check) {
     system.restore(from);
     Object before = system.footprint(step);
     if (done.contains(before)) {

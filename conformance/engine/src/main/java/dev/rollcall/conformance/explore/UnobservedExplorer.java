@@ -36,9 +36,9 @@ import java.util.stream.IntStream;
  * Explores a system with unobserved variables. Its exact spec state is unknown, so it cannot follow TLC state by state.
  * Instead, sets of {@link PossibleStates} are searched breadth first after TLC has finished. Used once, by one thread.
  */
-final class UnobservedSteps {
-  private static final int MOST_TRACKED = 1_000_000;
-  private static final int MOST_SETS = 100_000;
+final class UnobservedExplorer {
+  private static final int MAX_TRACKED = 1_000_000;
+  private static final int MAX_SETS = 100_000;
 
   private final StateTracker tracker;
   private final ExploreOptions options;
@@ -61,7 +61,7 @@ final class UnobservedSteps {
   private int length;
 
   /** Set {@code replays} if a restored system may have made other hidden choices than the saved one. */
-  UnobservedSteps(StateTracker tracker, ExploreOptions options, StepCounts counts, boolean replays) {
+  UnobservedExplorer(StateTracker tracker, ExploreOptions options, StepCounts counts, boolean replays) {
     this.replays = replays;
     this.tracker = tracker;
     this.options = options;
@@ -70,17 +70,17 @@ final class UnobservedSteps {
   }
 
   /** A queued set of possible states. {@code steered} is the one that the system was asked to choose. */
-  private record Node(long number, PossibleStates possible, Possible steered, Object snapshot, Way way) {}
+  private record Node(long number, PossibleStates possible, Possible steered, Object snapshot, MoveChain path) {}
 
   /** The moves since an initial state, as a linked list. {@code before} and {@code last} are null at its root. */
-  private record Way(StateHandle initial, Way before, Move last) {
-    Way then(Move move) {
-      return new Way(initial, this, move);
+  private record MoveChain(StateHandle initial, MoveChain before, Move last) {
+    MoveChain then(Move move) {
+      return new MoveChain(initial, this, move);
     }
 
     List<Move> moves() {
       Deque<Move> moves = new ArrayDeque<>();
-      for (Way at = this; at.before != null; at = at.before) {
+      for (MoveChain at = this; at.before != null; at = at.before) {
         moves.push(at.last);
       }
       return List.copyOf(moves);
@@ -107,7 +107,7 @@ final class UnobservedSteps {
   }
 
   /** Explores until the first divergence, or until {@code isOver}, polled before each set, returns true. */
-  Optional<Divergence> explore(BooleanSupplier isOver) {
+  Optional<Divergence> explore(BooleanSupplier shouldStop) {
     for (StateHandle initial : tracker.initials()) {
       try (ExplorableSystem system = tracker.start(initial)) {
         Observation begun = tracker.begin(system, initial);
@@ -115,25 +115,25 @@ final class UnobservedSteps {
           system.checkRepeatable();
           return begun.divergence();
         }
-        long number = add(system, begun.next(), initial.values(), new Way(initial, null, null));
+        long number = add(system, begun.next(), initial.values(), new MoveChain(initial, null, null));
         graph.initial(number);
         starts.putIfAbsent(number, initial);
       }
     }
     try (ExplorableSystem system = tracker.start(tracker.initials().iterator().next())) {
-      for (Node node = queue.poll(); node != null && !isOver.getAsBoolean(); node = queue.poll()) {
+      for (Node node = queue.poll(); node != null && !shouldStop.getAsBoolean(); node = queue.poll()) {
         for (Move move : moves(system, node)) {
           Optional<Divergence> divergence = take(system, node, move);
           if (divergence.isPresent()) {
             length = node.possible.length() + 1;
             system.checkRepeatable();
-            return replays ? Optional.of(confirmed(divergence.get(), node.way.then(move))) : divergence;
+            return replays ? Optional.of(confirmed(divergence.get(), node.path.then(move))) : divergence;
           }
         }
       }
       system.checkRepeatable();
     }
-    return options.has(Check.LIVE_WALK) && !isOver.getAsBoolean() ? walk() : Optional.empty();
+    return options.has(Check.LIVE_WALK) && !shouldStop.getAsBoolean() ? walk() : Optional.empty();
   }
 
   /** Returns the moves to try. If hidden state is invisible, prefers those of the state that was last requested. */
@@ -170,7 +170,7 @@ final class UnobservedSteps {
       }
       if (next.length() > node.possible.length() && next.isInModel()) {
         long number = add(system, next, seen.refusal().isPresent() ? node.steered.state.values() : move.wanted(),
-            node.way.then(move));
+            node.path.then(move));
         graph.edge(node.number, number, Integer.toString(moves.size()));
         moves.add(move);
       }
@@ -179,25 +179,25 @@ final class UnobservedSteps {
       }
       return Optional.empty();
     } catch (UnreplayableTraceException e) {
-      List<String> way = node.steered.behaviour().stream().skip(1).map(TraceState::step).toList();
-      e.locate("trying " + step + (way.isEmpty() ? " at the start" : " after " + String.join(", ", way)), way.size());
+      List<String> path = node.steered.behaviour().stream().skip(1).map(TraceState::step).toList();
+      e.locate("trying " + step + (path.isEmpty() ? " at the start" : " after " + String.join(", ", path)), path.size());
       throw e;
     }
   }
 
   /** Reproduces a divergence on one instance, because replay may have used a different instance for each step. */
-  private Divergence confirmed(Divergence found, Way way) {
-    return follow(way.initial, way.moves(), new RefusalPass())
-        .orElseThrow(() -> new UnreplayableTraceException("a divergence at step " + ShortestPath.length(found)
+  private Divergence confirmed(Divergence found, MoveChain path) {
+    return follow(path.initial, path.moves(), new RefusalPass())
+        .orElseThrow(() -> new UnreplayableTraceException("a divergence at step " + CounterexampleSearch.length(found)
             + " does not recur on a new instance, so the implementation is not deterministic in what is not observed."
             + " Let the engine steer its choices with @Wanted, or copy its state with @SpecState"));
   }
 
   /** Runs a sequence of moves on a new system, without restoring snapshots. */
-  private Optional<Divergence> follow(StateHandle initial, List<Move> way, RefusalPass pass) {
+  private Optional<Divergence> follow(StateHandle initial, List<Move> path, RefusalPass pass) {
     try (ExplorableSystem system = tracker.start(initial)) {
       Observation seen = tracker.begin(system, initial);
-      for (int i = 0; i < way.size() && seen.divergence().isEmpty() && seen.next().isInModel(); i++) {
+      for (int i = 0; i < path.size() && seen.divergence().isEmpty() && seen.next().isInModel(); i++) {
         Optional<Divergence> notRefused =
             walks > 0 && replays ? tryDisabled(system, seen.next(), pass) : Optional.empty();
         if (notRefused.isPresent()) {
@@ -205,9 +205,9 @@ final class UnobservedSteps {
           return notRefused;
         }
         // The system may have made other choices than during exploration, so the step may not apply.
-        if (tracker.canTake(system, seen.next(), way.get(i).step())) {
+        if (tracker.canTake(system, seen.next(), path.get(i).step())) {
           length = seen.next().length() + 1;
-          seen = tracker.take(system, seen.next(), way.get(i));
+          seen = tracker.take(system, seen.next(), path.get(i));
           walked += walks > 0 && pass.isFirst() ? 1 : 0;
         }
       }
@@ -238,7 +238,7 @@ final class UnobservedSteps {
   }
 
   /** Queues a node if it is new, and returns its number. One set may have a node for each hidden state. */
-  private long add(ExplorableSystem system, PossibleStates possible, Map<String, Value> wanted, Way way) {
+  private long add(ExplorableSystem system, PossibleStates possible, Map<String, Value> wanted, MoveChain path) {
     Possible steered = possible.states().getOrDefault(wanted, possible.states().values().iterator().next());
     Object key = List.of(possible.key(), seesHiddenState ? system.hiddenState() : steered.state.values());
     long next = numbers.size();
@@ -247,16 +247,16 @@ final class UnobservedSteps {
       return known;
     }
     tracked += possible.states().size();
-    if (tracked > MOST_TRACKED || numbers.size() > MOST_SETS) {
+    if (tracked > MAX_TRACKED || numbers.size() > MAX_SETS) {
       throw new UnreplayableTraceException(String.format(Locale.ROOT,
           "the limit for unobserved variables is %,d sets of possible states, with %,d states in all. Observe more"
               + " variables or use smaller constants. If the implementation has a field that no step depends on,"
               + " such as a counter, annotate it with @MayDiffer",
-          MOST_SETS, MOST_TRACKED));
+          MAX_SETS, MAX_TRACKED));
     }
     possible.states().values().stream().filter(each -> each.isInModel)
         .forEach(each -> reached.add(each.state.fingerprint()));
-    queue.add(new Node(next, possible, steered, system.snapshot(), way));
+    queue.add(new Node(next, possible, steered, system.snapshot(), path));
     return next;
   }
 
@@ -265,10 +265,10 @@ final class UnobservedSteps {
     TransitionGraph all = graph.build();
     for (Walk walk : CoveringSuite.of(all, CoveringSuite.Options.DEFAULT).walks()) {
       walks++;
-      List<Move> way =
+      List<Move> path =
           IntStream.range(0, walk.length()).mapToObj(i -> moves.get(Integer.parseInt(all.label(walk.edge(i)))))
               .toList();
-      Optional<Divergence> divergence = RefusalPass.runAll(pass -> follow(starts.get(all.key(walk.start())), way, pass)
+      Optional<Divergence> divergence = RefusalPass.runAll(pass -> follow(starts.get(all.key(walk.start())), path, pass)
           .map(found -> new Divergence(Check.LIVE_WALK, found.trace(), pass.noted(found.diverged()))));
       if (divergence.isPresent()) {
         return divergence;

@@ -15,21 +15,21 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Runs the checks on a mutant, from snapshots of the original system, and records its kills. Not thread-safe. */
-final class VariantDriver {
+final class VariantCheck {
   private final Variant variant;
   private final ExplorableSystem system;
   private final StepCheck check;
   private final FaultCheck faults;
-  private final LateSettlementCheck late;
+  private final LateResolutionCheck late;
   private final VariantKills kills;
   private final ExploreOptions options;
 
-  VariantDriver(Variant variant, ExplorableSystem system, VariantKills kills, ExploreOptions options) {
+  VariantCheck(Variant variant, ExplorableSystem system, VariantKills kills, ExploreOptions options) {
     this.variant = variant;
     this.system = system;
-    this.check = new StepCheck(system, new KnownEquals());
+    this.check = new StepCheck(system, new CachedEquals());
     this.faults = new FaultCheck(system, check, variant.factory().actWithoutStore(), new FaultCounts());
-    this.late = new LateSettlementCheck(system, check, new FaultCounts());
+    this.late = new LateResolutionCheck(system, check, new FaultCounts());
     this.kills = kills;
     this.options = options;
   }
@@ -40,7 +40,7 @@ final class VariantDriver {
 
   private boolean wants(Check what, ActionInstance step) {
     return options.has(what) && variant.checks().contains(what) && variant.actions().contains(step.action())
-        && !(options.skipsEqualWork() ? kills.isNoticed(variant) : kills.isNoticed(variant, what));
+        && !(options.skipsEqualWork() ? kills.isKilled(variant) : kills.isKilled(variant, what));
   }
 
   /** Takes an enabled step, and compares the result with the spec and with the original's {@code hidden} state. */
@@ -65,13 +65,13 @@ final class VariantDriver {
       kills.add(variant, Check.UNKNOWN_OUTCOME, step);
     }
     if (wants(Check.TORN_STEP, step)
-        && faults.tornSteps(step, from, before, successors.wanted().to().values()).isPresent()) {
+        && faults.storeFailures(step, from, before, successors.wanted().to().values()).isPresent()) {
       kills.add(variant, Check.TORN_STEP, step);
     }
   }
 
   /** Takes each enabled step with an unknown outcome, which is resolved only after a step of another process. */
-  void settleLate(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
+  void resolveLate(Object from, List<ActionInstance> taken, List<ActionInstance> disabled) {
     late.begin(from, taken, disabled);
     for (int i = 0; i < taken.size(); i++) {
       if (wants(Check.LATE_SETTLEMENT, taken.get(i)) && late.check(i).isPresent()) {
@@ -94,33 +94,33 @@ final class VariantDriver {
   /** Records the checks that killed each variant, and the first step at which they did. Thread-safe. */
   static final class VariantKills {
     private final List<Variant> variants;
-    private final Map<String, Map<Check, String>> noticed = new ConcurrentHashMap<>();
+    private final Map<String, Map<Check, String>> kills = new ConcurrentHashMap<>();
 
     VariantKills(List<Variant> variants) {
       this.variants = List.copyOf(variants);
-      variants.forEach(variant -> noticed.put(variant.name(), new ConcurrentHashMap<>()));
+      variants.forEach(variant -> kills.put(variant.name(), new ConcurrentHashMap<>()));
     }
 
     List<Variant> variants() {
       return variants;
     }
 
-    boolean isNoticed(Variant variant) {
-      return !noticed.get(variant.name()).isEmpty();
+    boolean isKilled(Variant variant) {
+      return !kills.get(variant.name()).isEmpty();
     }
 
-    boolean isNoticed(Variant variant, Check check) {
-      return noticed.get(variant.name()).containsKey(check);
+    boolean isKilled(Variant variant, Check check) {
+      return kills.get(variant.name()).containsKey(check);
     }
 
     void add(Variant variant, Check check, ActionInstance step) {
-      noticed.get(variant.name()).putIfAbsent(check, step.step());
+      kills.get(variant.name()).putIfAbsent(check, step.step());
     }
 
     /** Returns the first killing step, by variant name and check. */
     SortedMap<String, Map<Check, String>> all() {
       SortedMap<String, Map<Check, String>> all = new TreeMap<>();
-      noticed.forEach((name, checks) -> all.put(name, new TreeMap<>(checks)));
+      kills.forEach((name, checks) -> all.put(name, new TreeMap<>(checks)));
       return all;
     }
   }

@@ -22,30 +22,30 @@ import java.util.function.BooleanSupplier;
  * may depend on the path. This search takes all paths breadth first, each on a new system without snapshots. The number
  * of paths grows exponentially, so steps and time are limited. Used once, by one thread.
  */
-final class ShortestPath {
-  private static final long MOST_STEPS = 200_000;
-  private static final Duration MOST_TIME = Duration.ofSeconds(20);
+final class CounterexampleSearch {
+  private static final long MAX_STEPS = 200_000;
+  private static final Duration MAX_TIME = Duration.ofSeconds(20);
 
   private final StateTracker tracker;
   private final boolean mergesPaths;
   private final BooleanSupplier cancelled;
-  private final Queue<Way> queue = new ArrayDeque<>();
+  private final Queue<MovePath> queue = new ArrayDeque<>();
   private final Set<Object> seen = new HashSet<>();
   private final long start = System.nanoTime();
   private long steps;
   private boolean isRepeatable = true;
 
   /** Set {@code mergesPaths} if systems with equal hidden state are known to behave the same. */
-  ShortestPath(StateTracker tracker, boolean mergesPaths, BooleanSupplier cancelled) {
+  CounterexampleSearch(StateTracker tracker, boolean mergesPaths, BooleanSupplier cancelled) {
     this.tracker = tracker;
     this.mergesPaths = mergesPaths;
     this.cancelled = cancelled;
   }
 
-  private record Way(StateHandle initial, List<Move> moves, PossibleStates end) {}
+  private record MovePath(StateHandle initial, List<Move> moves, PossibleStates end) {}
 
   /** Returns the same divergence, with a note that there may be a shorter one. */
-  static Divergence notKnown(Divergence found, String why) {
+  static Divergence markNotMinimal(Divergence found, String why) {
     Diverged at = found.diverged();
     Mismatch noted = new Mismatch(at.kind(), at.details())
         .withNote("This counterexample is not known to be a shortest one: " + why + ".");
@@ -68,7 +68,7 @@ final class ShortestPath {
       return search(found, length);
     } catch (UnreplayableTraceException e) {
       // The original counterexample is still valid.
-      return notKnown(found, "the search for one failed, because " + e.getMessage());
+      return markNotMinimal(found, "the search for one failed, because " + e.getMessage());
     }
   }
 
@@ -77,44 +77,44 @@ final class ShortestPath {
       try (ExplorableSystem system = tracker.start(initial)) {
         Observation begun = tracker.begin(system, initial);
         if (begun.divergence().isEmpty()) {
-          add(new Way(initial, List.of(), begun.next()), system);
+          add(new MovePath(initial, List.of(), begun.next()), system);
         }
       }
     }
-    for (Way way = queue.poll(); way != null && way.moves.size() + 1 < length; way = queue.poll()) {
+    for (MovePath path = queue.poll(); path != null && path.moves.size() + 1 < length; path = queue.poll()) {
       List<Move> moves;
-      try (ExplorableSystem system = tracker.start(way.initial)) {
-        moves = tracker.moves(system, way.end);
+      try (ExplorableSystem system = tracker.start(path.initial)) {
+        moves = tracker.moves(system, path.end);
       }
       for (Move move : moves) {
-        if (steps > MOST_STEPS || System.nanoTime() - start > MOST_TIME.toNanos() || cancelled.getAsBoolean()) {
-          return notKnown(found, "the search for one reached its limit after all paths of up to " + way.moves.size()
+        if (steps > MAX_STEPS || System.nanoTime() - start > MAX_TIME.toNanos() || cancelled.getAsBoolean()) {
+          return markNotMinimal(found, "the search for one reached its limit after all paths of up to " + path.moves.size()
               + " steps");
         }
-        Optional<Divergence> shorter = extend(way, move);
+        Optional<Divergence> shorter = extend(path, move);
         if (shorter.isPresent()) {
           Divergence best = shorter.get();
-          return judged(
+          return markIfUnrepeatable(
               found.check() == Check.LIVE_WALK ? new Divergence(Check.LIVE_WALK, best.trace(), best.diverged()) : best);
         }
       }
     }
-    return judged(found);
+    return markIfUnrepeatable(found);
   }
 
-  private Divergence judged(Divergence best) {
-    return isRepeatable ? best : notKnown(best, "the implementation does not always do the same on the same path");
+  private Divergence markIfUnrepeatable(Divergence best) {
+    return isRepeatable ? best : markNotMinimal(best, "the implementation does not always do the same on the same path");
   }
 
-  private Optional<Divergence> extend(Way way, Move last) {
-    List<Move> moves = new ArrayList<>(way.moves);
+  private Optional<Divergence> extend(MovePath path, Move last) {
+    List<Move> moves = new ArrayList<>(path.moves);
     moves.add(last);
-    try (ExplorableSystem system = tracker.start(way.initial)) {
-      Observation seenLast = tracker.begin(system, way.initial);
+    try (ExplorableSystem system = tracker.start(path.initial)) {
+      Observation seenLast = tracker.begin(system, path.initial);
       PossibleStates before = seenLast.next();
       for (int i = 0; i < moves.size() && seenLast.divergence().isEmpty(); i++) {
         before = seenLast.next();
-        if (i == way.moves.size() && !before.key().equals(way.end.key())) {
+        if (i == path.moves.size() && !before.key().equals(path.end.key())) {
           isRepeatable = false;
         }
         if (!tracker.canTake(system, before, moves.get(i).step())) {
@@ -125,15 +125,15 @@ final class ShortestPath {
         seenLast = tracker.take(system, before, moves.get(i));
       }
       if (seenLast.divergence().isEmpty() && seenLast.next().length() > before.length()) {
-        add(new Way(way.initial, moves, seenLast.next()), system);
+        add(new MovePath(path.initial, moves, seenLast.next()), system);
       }
       return seenLast.divergence();
     }
   }
 
-  private void add(Way way, ExplorableSystem system) {
-    if (way.end.isInModel() && (!mergesPaths || seen.add(List.of(way.end.key(), system.hiddenState())))) {
-      queue.add(way);
+  private void add(MovePath path, ExplorableSystem system) {
+    if (path.end.isInModel() && (!mergesPaths || seen.add(List.of(path.end.key(), system.hiddenState())))) {
+      queue.add(path);
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Checks that the implementation has the same hidden state on every visit to a spec state. States are identified by
  * their {@linkplain CanonicalHash#plain() plain} hashes, so symmetric states are distinct. Thread-safe.
  */
-final class HiddenAudit {
+final class HiddenStateCheck {
   private final StateTable firstSeen = new StateTable();
   private final Map<Object, Integer> hiddenStates = new ConcurrentHashMap<>();
   private final AtomicInteger nextNumber = new AtomicInteger();

@@ -10,8 +10,8 @@ import java.util.function.BiPredicate;
  * A fast equality test for states. Both the spec and the system reuse most value objects between states, so this class
  * caches, by identity, the spec value that each system value last equalled. Not thread-safe.
  */
-final class KnownEquals implements BiPredicate<Map<String, Value>, Map<String, Value>> {
-  private static final int MOST = 100_000;
+final class CachedEquals implements BiPredicate<Map<String, Value>, Map<String, Value>> {
+  private static final int MAX_CACHED = 100_000;
 
   private final IdentityHashMap<Value, Value> equal = new IdentityHashMap<>();
   private VariableMap.Names specNames;
@@ -49,7 +49,7 @@ final class KnownEquals implements BiPredicate<Map<String, Value>, Map<String, V
     if (!expected.equals(actual)) {
       return false;
     }
-    if (equal.size() > MOST) {
+    if (equal.size() > MAX_CACHED) {
       equal.clear();
     }
     equal.put(actual, expected);
