@@ -83,7 +83,7 @@
   <!-- The default does nothing. A system that implements the method takes the step. -->
   <Match>
     <Bug pattern="RV_RETURN_VALUE_IGNORED_NO_SIDE_EFFECT"/>
-    <Class name="dev.rollcall.conformance.explore.LateResolutionCheck"/>
+    <Class name="dev.rollcall.conformance.explore.compare.LateResolutionCheck"/>
   </Match>
   <!-- Null is how Map.merge removes. -->
   <Match><Bug pattern="NP_BOOLEAN_RETURN_NULL"/><Class name="dev.rollcall.conformance.trace.ItfReader"/></Match>
@@ -97,7 +97,7 @@
   <Match><Bug pattern="DM_GC"/><Class name="~dev\.rollcall\.tools\.bench\.(ActorLoad|Scale|Comparison).*"/></Match>
   <!-- Lines of reports end alike on every platform, as those in golden files do. -->
   <Match>
-    <Bug pattern="VA_FORMAT_STRING_USES_NEWLINE"/><Class name="dev.rollcall.conformance.explore.FaultCheck"/>
+    <Bug pattern="VA_FORMAT_STRING_USES_NEWLINE"/><Class name="dev.rollcall.conformance.explore.compare.FaultCheck"/>
   </Match>
 
   <!-- Chance spreads load here, or draws a sample that a seed repeats; it keeps no secret. -->

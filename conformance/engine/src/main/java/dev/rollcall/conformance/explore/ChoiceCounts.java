@@ -26,7 +26,8 @@ public final class ChoiceCounts {
     }
   }
 
-  void count(ActionInstance step, StateHandle from, Collection<Transition> allowed, Collection<Transition> produced) {
+  public void count(
+      ActionInstance step, StateHandle from, Collection<Transition> allowed, Collection<Transition> produced) {
     String missed = counts.containsKey(step.action()) && !counts.get(step.action()).missed.isEmpty() ? ""
         : allowed.stream().filter(to -> !produced.contains(to)).findFirst()
             .map(to -> step + ": " + String.join(", ", Difference.changes(from.values(), to.to().values()))).orElse("");
@@ -43,7 +44,7 @@ public final class ChoiceCounts {
     counts.merge(action, more, Choice::plus);
   }
 
-  void add(ChoiceCounts other) {
+  public void add(ChoiceCounts other) {
     other.counts.forEach(this::add);
   }
 

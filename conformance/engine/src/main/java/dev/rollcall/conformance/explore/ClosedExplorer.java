@@ -1,8 +1,12 @@
 package dev.rollcall.conformance.explore;
 
-import dev.rollcall.conformance.explore.Exploration.StepCounts;
 import dev.rollcall.conformance.explore.Exploration.Walked;
-import dev.rollcall.conformance.explore.TraceReconstruction.StepFinding;
+import dev.rollcall.conformance.explore.compare.HiddenStateCheck;
+import dev.rollcall.conformance.explore.counterexample.TraceReconstruction;
+import dev.rollcall.conformance.explore.search.ClosedWorker;
+import dev.rollcall.conformance.explore.search.Frontier;
+import dev.rollcall.conformance.explore.search.StepCounts;
+import dev.rollcall.conformance.explore.search.StepFinding;
 import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.CheckResult.ActionCount;
@@ -112,7 +116,8 @@ public final class ClosedExplorer implements AutoCloseable {
         ? Optional.of(new HiddenStateCheck()) : Optional.empty();
     this.pool = Executors.newFixedThreadPool(options.threads());
     for (int i = 0; i < options.threads(); i++) {
-      workers.add(new ClosedWorker(model, model.start(factory), frontier, audit, options.properties(), listener));
+      workers.add(
+          new ClosedWorker(model.spec(), model.start(factory), frontier, audit, options.properties(), listener));
     }
   }
 
@@ -201,9 +206,9 @@ public final class ClosedExplorer implements AutoCloseable {
     TraceReconstruction traces = new TraceReconstruction(
         model.header(), frontier, workers.get(0)::label, Map.of(initial.fingerprint(), initial));
     RunStats stats =
-        new RunStats(performed + 1, performed - counts.excluded, frontier.reached(), 1, depth, seconds());
-    return new Exploration(new CheckResult(model.spec(), outcome, stats, taken(), ""),
-        Optional.ofNullable(finding.get()).map(traces::to), counts, new TreeMap<>(), new Walked(0, 0, ""), frontier,
+        new RunStats(performed + 1, performed - counts.excluded(), frontier.reached(), 1, depth, seconds());
+    return counts.result(new CheckResult(model.spec(), outcome, stats, taken(), ""),
+        Optional.ofNullable(finding.get()).map(traces::to), new TreeMap<>(), new Walked(0, 0, ""), frontier,
         audit,
         Optional.of(workers.stream().map(ClosedWorker::digest).reduce(GraphDigest.EMPTY, GraphDigest::plus)));
   }

@@ -1,17 +1,27 @@
 package dev.rollcall.conformance.explore;
 
 import dev.rollcall.conformance.explore.Exploration.Divergence;
-import dev.rollcall.conformance.explore.Exploration.StepCounts;
 import dev.rollcall.conformance.explore.Exploration.Walked;
-import dev.rollcall.conformance.explore.TraceReconstruction.StepFinding;
-import dev.rollcall.conformance.explore.VariantCheck.VariantKills;
+import dev.rollcall.conformance.explore.compare.CanonicalHash;
+import dev.rollcall.conformance.explore.compare.Divergences;
+import dev.rollcall.conformance.explore.compare.HiddenStateCheck;
+import dev.rollcall.conformance.explore.compare.StateTracker;
+import dev.rollcall.conformance.explore.counterexample.CounterexampleSearch;
+import dev.rollcall.conformance.explore.counterexample.TraceReconstruction;
+import dev.rollcall.conformance.explore.mutant.VariantCheck;
+import dev.rollcall.conformance.explore.mutant.VariantCheck.VariantKills;
+import dev.rollcall.conformance.explore.search.Frontier;
+import dev.rollcall.conformance.explore.search.LiveWalks;
+import dev.rollcall.conformance.explore.search.StepCounts;
+import dev.rollcall.conformance.explore.search.StepFinding;
+import dev.rollcall.conformance.explore.search.TransitionWorker;
+import dev.rollcall.conformance.explore.search.UnobservedExplorer;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepCheck;
 import dev.rollcall.conformance.replay.StepCheck.Mismatch;
 import dev.rollcall.conformance.replay.TaskFailures;
 import dev.rollcall.conformance.replay.UnreplayableTraceException;
 import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionException;
-import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.RunStats;
@@ -34,9 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -46,19 +54,16 @@ import java.util.function.Supplier;
  * receives only steps and its own snapshots, so every explored state was reached by execution, even with SYMMETRY.
  */
 public final class Explorer implements TransitionListener {
-  final ExplorableSystem.Factory factory;
-  final ExploreOptions options;
+  private final ExplorableSystem.Factory factory;
+  private final ExploreOptions options;
   final Frontier frontier;
-  final Optional<HiddenStateCheck> audit;
+  private final Optional<HiddenStateCheck> audit;
   /** Whether to record guard coverage. Off in a verification, where mutants show that each guard is tested. */
-  final boolean readsGuards;
+  private final boolean readsGuards;
   /** The properties that TLC checks. Empty without TLC, where the closed explorer checks their Java versions. */
-  volatile List<String> properties = List.of();
+  private volatile List<String> properties = List.of();
   private final VariantKills kills;
-  private final Map<Integer, ActionLabel> labels = new ConcurrentHashMap<>();
-  private final Map<ActionLabel, Integer> numbers = new ConcurrentHashMap<>();
   private final AtomicReference<StepFinding> finding = new AtomicReference<>();
-  private final AtomicInteger nextNumber = new AtomicInteger();
   private final AtomicReference<Throwable> broken = new AtomicReference<>();
   private final Queue<TransitionWorker> workers = new ConcurrentLinkedQueue<>();
   private final Queue<ExplorableSystem> open = new ConcurrentLinkedQueue<>();
@@ -145,7 +150,7 @@ public final class Explorer implements TransitionListener {
   }
 
   private Divergence shortest(TlcRun run, Divergence found, boolean searches) {
-    int length = CounterexampleSearch.length(found);
+    int length = Divergences.length(found);
     if (length <= 1) {
       return found;
     } else if (found.check() == Check.LIVE_WALK) {
@@ -155,8 +160,8 @@ public final class Explorer implements TransitionListener {
     } else if (!frontier.hasDetours() && (audit.isPresent() || !searches)) {
       return found;
     }
-    return searches && (found.check() == Check.TRANSITION || found.check() == Check.REFUSAL)
-        ? shorten(run, found, length) : CounterexampleSearch.markNotMinimal(found, "only one path to each state was taken");
+    return searches && (found.check() == Check.TRANSITION || found.check() == Check.REFUSAL) ? shorten(run, found, length)
+        : CounterexampleSearch.markNotMinimal(found, "only one path to each state was taken");
   }
 
   private Divergence shorten(TlcRun run, Divergence found, int length) {
@@ -167,7 +172,7 @@ public final class Explorer implements TransitionListener {
 
   private StateTracker tracker() {
     return new StateTracker(header, factory, initials.values(), options,
-        readsGuards ? Optional.of(counts.guards) : Optional.empty());
+        readsGuards ? Optional.of(counts.guards()) : Optional.empty());
   }
 
   /** Explores a system with unobserved variables, after TLC has checked the model. */
@@ -187,9 +192,7 @@ public final class Explorer implements TransitionListener {
     }
     divergence = divergence.map(
         found -> audit.isPresent() && found.check() != Check.LIVE_WALK ? found : shorten(run, found, steps.length()));
-    return new Exploration(end.get().map(result::withOutcome).orElse(result), divergence, counts.coverage,
-        counts.faults, kills.all(), counts.choices, steps.walked(), steps.reached(), counts.excluded, 0, 0, 0,
-        Optional.empty(), counts.effects, List.copyOf(factory.unobserved()), counts.guards.untried());
+    return steps.result(end.get().map(result::withOutcome).orElse(result), divergence, factory.unobserved());
   }
 
   /** Closes the workers' systems. A failure to do so does not replace an earlier finding. */
@@ -269,12 +272,12 @@ public final class Explorer implements TransitionListener {
     }
     workers.forEach(worker -> counts.add(worker.counts()));
     Optional<Divergence> divergence = finding.get() != null
-        ? Optional.of(new TraceReconstruction(header, frontier, labels::get, initials).to(finding.get()))
+        ? Optional.of(new TraceReconstruction(header, frontier, frontier::label, initials).to(finding.get()))
         : result.passed() ? walks.flatMap(LiveWalks::take) : Optional.empty();
     systems.forEach(ExplorableSystem::checkRepeatable);
     String noWalks = options.has(Check.LIVE_WALK) && lacksStates
         ? "the configuration uses SYMMETRY or a VIEW, under which TLC leaves states out" : "";
-    return new Exploration(result, divergence, counts, kills.all(),
+    return counts.result(result, divergence, kills.all(),
         walks.map(LiveWalks::walked).orElse(new Walked(0, 0, noWalks)), frontier, audit, digest);
   }
 
@@ -314,12 +317,9 @@ public final class Explorer implements TransitionListener {
   /** Checks all transitions of a state. Called by {@code tlc.engine.SearchObserver} or {@code ClosedWorker}. */
   @Override
   public void onExpanded(StateHandle state, List<Transition> steps) {
-    if (finding.get() != null) {
+    if (finding.get() != null || (broken.get() != null && !factory.unobserved().isEmpty())) {
       throw new Stop();
     } else if (!factory.unobserved().isEmpty()) {
-      if (broken.get() != null) {
-        throw new Stop();
-      }
       return;
     }
     try {
@@ -361,7 +361,7 @@ public final class Explorer implements TransitionListener {
       }
     }
     if (initials.size() > 1) {
-      counts.choices.countInitial(initials.size(), started.size());
+      counts.choices().countInitial(initials.size(), started.size());
     }
     first = started.iterator().next();
   }
@@ -391,34 +391,21 @@ public final class Explorer implements TransitionListener {
         .map(variant -> new VariantCheck(variant, variant.factory().start(header, start), kills, options)).toList();
     ExplorableSystem system = factory.start(header, start);
     open.add(system);
-    TransitionWorker worker = new TransitionWorker(this, system, first.values(), variants);
+    var shared =
+        new TransitionWorker.Shared(factory, options, frontier, audit, walks, properties, readsGuards, this::found);
+    TransitionWorker worker = new TransitionWorker(shared, system, first.values(), variants);
     workers.add(worker);
     return worker;
   }
 
-  /** Returns the number under which a label is stored in paths. Labels with different choices differ in number. */
-  int remember(ActionLabel label) {
-    int number = numbers.computeIfAbsent(label, any -> nextNumber.getAndIncrement());
-    labels.put(number, label);
-    return number;
-  }
-
-  ActionLabel label(int id) {
-    return labels.get(id);
-  }
-
-  Optional<LiveWalks> walks() {
-    return walks;
-  }
-
   /** Records a finding unless another worker was first. Returns the exception that the caller must throw. */
-  Stop found(StepFinding what) {
+  private Stop found(StepFinding what) {
     finding.compareAndSet(null, what);
     return new Stop();
   }
 
   /** Aborts the search after a finding. */
-  static final class Stop extends RuntimeException {
+  private static final class Stop extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     Stop() {

@@ -43,11 +43,11 @@ public record StoreFault(Kind kind, int call) {
   public static final class FaultCounts {
     private final Map<String, long[]> counts = new HashMap<>();
 
-    void count(String action, StoreFault.Kind kind) {
+    public void count(String action, StoreFault.Kind kind) {
       counts.computeIfAbsent(action, key -> new long[StoreFault.Kind.values().length])[kind.ordinal()]++;
     }
 
-    void add(FaultCounts other) {
+    public void add(FaultCounts other) {
       other.counts.forEach((action, theirs) -> {
         long[] ours = counts.computeIfAbsent(action, key -> new long[theirs.length]);
         for (int i = 0; i < theirs.length; i++) {

@@ -1,9 +1,9 @@
 package dev.rollcall.conformance.model;
 
-import dev.rollcall.conformance.explore.CoveringSuite;
-import dev.rollcall.conformance.explore.CoveringSuite.Walk;
-import dev.rollcall.conformance.explore.TransitionGraph;
-import dev.rollcall.conformance.explore.TransitionGraph.TransitionGraphBuilder;
+import dev.rollcall.conformance.explore.graph.CoveringSuite;
+import dev.rollcall.conformance.explore.graph.CoveringSuite.Walk;
+import dev.rollcall.conformance.explore.graph.TransitionGraph;
+import dev.rollcall.conformance.explore.graph.TransitionGraph.TransitionGraphBuilder;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.ProgressListener;

@@ -1,7 +1,7 @@
 package dev.rollcall.conformance.model;
 
 import dev.rollcall.conformance.explore.GraphDigest;
-import dev.rollcall.conformance.explore.SpecDigest;
+import dev.rollcall.conformance.explore.compare.SpecDigest;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Distributed;
 import dev.rollcall.conformance.tlc.Distributed.ClusterException;

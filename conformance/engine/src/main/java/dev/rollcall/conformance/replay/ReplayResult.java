@@ -100,12 +100,8 @@ public sealed interface ReplayResult {
    * @param crash the exception that the implementation threw
    * @param note additional text for the report; may be empty
    */
-  record Details(
-      String reason,
-      List<VariableDifference> differences,
-      List<InvariantViolation> violations,
-      Optional<Throwable> crash,
-      String note) {
+  record Details(String reason, List<VariableDifference> differences, List<InvariantViolation> violations,
+      Optional<Throwable> crash, String note) {
 
     public Details(
         String reason,

@@ -101,6 +101,12 @@ public final class StepCheck {
     return Optional.of(withExtraSteps(new Mismatch(kind, new Details("", differences, violations, Optional.empty()))));
   }
 
+  /** Returns a mismatch that lists the violated properties, if there are any. */
+  public static Optional<Mismatch> violation(List<InvariantViolation> violated) {
+    return violated.isEmpty() ? Optional.empty()
+        : Optional.of(new Mismatch(Kind.INVARIANT_VIOLATED, new Details("", List.of(), violated, Optional.empty())));
+  }
+
   /** Adds a note that lists any extra steps that the adapter took during the latest step. */
   public Mismatch withExtraSteps(Mismatch mismatch) {
     List<String> steps = system.extraSteps();

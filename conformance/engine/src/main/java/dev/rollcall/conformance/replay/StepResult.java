@@ -14,11 +14,7 @@ public sealed interface StepResult {
     }
   }
 
-  /**
-   * The value that an action returned.
-   *
-   * @param name the parameter of the action, or else the variable after the step, that must have this value
-   */
+  /** An action's return value, which must equal the parameter, or else the next-state variable, with this name. */
   record Returned(String name, Value value) {
     /**
      * Returns the value that the spec expects from a step with these parameters and this successor state.

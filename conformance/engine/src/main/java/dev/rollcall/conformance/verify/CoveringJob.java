@@ -1,7 +1,7 @@
 package dev.rollcall.conformance.verify;
 
-import dev.rollcall.conformance.explore.CoveringSuite;
-import dev.rollcall.conformance.explore.CoveringSuite.Walk;
+import dev.rollcall.conformance.explore.graph.CoveringSuite;
+import dev.rollcall.conformance.explore.graph.CoveringSuite.Walk;
 import dev.rollcall.conformance.model.CoveringTraces;
 import dev.rollcall.conformance.model.CoveringTraces.Enabled;
 import dev.rollcall.conformance.model.Hash;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.conformance.explore.Door.Flaw;
 import dev.rollcall.conformance.explore.Exploration.Divergence;
+import dev.rollcall.conformance.explore.compare.SpecDigest;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;

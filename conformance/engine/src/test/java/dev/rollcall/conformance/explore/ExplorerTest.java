@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.rollcall.conformance.explore.Door.Flaw;
 import dev.rollcall.conformance.explore.Exploration.Divergence;
+import dev.rollcall.conformance.explore.graph.StateTable;
 import dev.rollcall.conformance.replay.ActionInstance;
 import dev.rollcall.conformance.replay.ReplayResult.Kind;
 import dev.rollcall.conformance.replay.StepResult;

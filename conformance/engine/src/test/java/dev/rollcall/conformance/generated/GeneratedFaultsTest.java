@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.rollcall.conformance.adopt.AnnotatedSystem;
 import dev.rollcall.conformance.exec.ChildProcess;
-import dev.rollcall.conformance.explore.CoveringSuite;
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.explore.graph.CoveringSuite;
 import dev.rollcall.conformance.generated.AnnotatedProgram.Copied;
 import dev.rollcall.conformance.model.CoveringTraces;
 import dev.rollcall.conformance.prove.Proof;

@@ -3,7 +3,7 @@ package dev.rollcall.conformance.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.rollcall.conformance.explore.CoveringSuite;
+import dev.rollcall.conformance.explore.graph.CoveringSuite;
 import dev.rollcall.conformance.model.CoveringTraces.Enabled;
 import dev.rollcall.conformance.tlc.StateHandle;
 import dev.rollcall.conformance.tlc.Tlc;

@@ -2,7 +2,7 @@ package dev.rollcall.tools.cli;
 
 import dev.rollcall.conformance.diagram.SequenceDiagram;
 import dev.rollcall.conformance.diagram.ShivizLog;
-import dev.rollcall.conformance.explore.CoveringSuite;
+import dev.rollcall.conformance.explore.graph.CoveringSuite;
 import dev.rollcall.conformance.model.CoveringTraces;
 import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelCheck;

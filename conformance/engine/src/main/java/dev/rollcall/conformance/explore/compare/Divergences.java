@@ -1,0 +1,24 @@
+package dev.rollcall.conformance.explore.compare;
+
+import dev.rollcall.conformance.explore.Exploration.Divergence;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import java.util.List;
+
+/** Builds and measures the traces of divergences, in the same way for every search. */
+public final class Divergences {
+  private Divergences() {}
+
+  /** Returns the number of steps of a counterexample, including one that was only tried. */
+  public static int length(Divergence found) {
+    return found.diverged().step() + (found.diverged().tried().isPresent() ? 1 : 0);
+  }
+
+  /** Returns the states as a trace, with the model and the constants of the given header. */
+  public static Trace trace(TraceHeader of, List<TraceState> states) {
+    List<String> variables = List.copyOf(states.get(states.size() - 1).vars().keySet());
+    return new Trace(TraceHeader.of(of.module(), of.model(), "exploration", variables).withConstants(of.constants()),
+        states);
+  }
+}

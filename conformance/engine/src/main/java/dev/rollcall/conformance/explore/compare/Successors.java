@@ -1,0 +1,91 @@
+package dev.rollcall.conformance.explore.compare;
+
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.compare.PossibleStates.Move;
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.Difference;
+import dev.rollcall.conformance.replay.ReplayResult.Kind;
+import dev.rollcall.conformance.replay.StepCheck;
+import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.replay.StepResult.Returned;
+import dev.rollcall.conformance.replay.SystemUnderTest;
+import dev.rollcall.conformance.tlc.ActionLabel;
+import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.Transition;
+import dev.rollcall.conformance.trace.Value;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The successor states that the spec allows for one step. Immutable.
+ *
+ * @param wanted the successor that a nondeterministic system should choose
+ * @param allowed all successors, keyed by their variables; empty if {@code wanted} is the only one
+ */
+public record Successors(Transition wanted, Map<Map<String, Value>, Transition> allowed) {
+
+  public Successors(Transition only) {
+    this(only, Map.of());
+  }
+
+  /** Returns one transition for each distinct target state. */
+  public static Map<Map<String, Value>, Transition> byState(List<Transition> steps) {
+    Map<Map<String, Value>, Transition> states = new HashMap<>();
+    for (Transition step : steps) {
+      states.merge(step.to().values(), step, (first, second) -> first.isNew() ? first : second);
+    }
+    return states;
+  }
+
+  /** Returns one request per combination of choices that leads to a successor, or the step if none are passed. */
+  public static List<ActionInstance> requests(
+      ExplorableSystem.Factory factory, ActionInstance step, StateHandle from, Transition to) {
+    return !factory.takesChoices() ? List.of(step)
+        : from.choices(to.label(), Optional.of(to.to())).stream().map(all -> new ActionInstance(step.action(), all))
+            .toList();
+  }
+
+  /** Returns the combinations of choices that a state offers to a system, whether or not their guards hold. */
+  public static Stream<Move> offers(SystemUnderTest system, StateHandle from) {
+    return from.offered().stream().flatMap(label -> from.choices(label, Optional.empty()).stream()
+        .filter(all -> !all.equals(label.params())).map(all -> new Move(
+            new ActionInstance(label.action(), label.params()), new ActionInstance(label.action(), all), Map.of())))
+        .filter(move -> system.instances().contains(move.step()));
+  }
+
+  /** Returns the label of a transition with the choices of its request, without which a trace cannot be replayed. */
+  public static ActionLabel label(Transition step, ActionInstance request) {
+    Map<String, Value> params = new LinkedHashMap<>(step.label().params());
+    params.putAll(request.params());
+    return new ActionLabel(step.label().id(), step.label().action(), params, step.label().anonymous());
+  }
+
+  /** Compares a return value with the values that the spec allows on transitions to the reached state. */
+  public static Optional<Mismatch> compare(Returned returned, List<Transition> steps, StateHandle reached) {
+    return StepCheck.compare(returned, steps.stream().filter(step -> step.to().values().equals(reached.values()))
+        .map(step -> returned.expected(step.label().params(), reached.values())).toList());
+  }
+
+  /** Returns the successor with the fewest differences from the given state. */
+  public StateHandle nearest(Map<String, Value> actual) {
+    return allowed.values().stream().map(Transition::to)
+        .min(Comparator.comparingInt(to -> Difference.betweenStates(to.values(), actual).stream()
+            .mapToInt(variable -> variable.parts().size()).sum()))
+        .orElseThrow();
+  }
+
+  /**
+   * Returns the successor that the system chose instead of the wanted one, given its mismatch with the wanted one. The
+   * result is empty if the system is in no valid successor, or violates a property.
+   */
+  public Optional<Transition> choice(SystemUnderTest system, Optional<Mismatch> mismatch) {
+    boolean isElsewhere = mismatch.isPresent() && mismatch.get().kind() == Kind.STATE_DIFFERS
+        && mismatch.get().details().violations().isEmpty();
+    return isElsewhere && !allowed.isEmpty() ? Optional.ofNullable(allowed.get(system.project())) : Optional.empty();
+  }
+}

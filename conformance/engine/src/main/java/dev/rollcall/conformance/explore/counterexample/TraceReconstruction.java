@@ -1,0 +1,59 @@
+package dev.rollcall.conformance.explore.counterexample;
+
+import dev.rollcall.conformance.explore.Exploration.Divergence;
+import dev.rollcall.conformance.explore.compare.Divergences;
+import dev.rollcall.conformance.explore.search.Frontier;
+import dev.rollcall.conformance.explore.search.StepFinding;
+import dev.rollcall.conformance.replay.ReplayResult.Diverged;
+import dev.rollcall.conformance.tlc.ActionLabel;
+import dev.rollcall.conformance.tlc.StateHandle;
+import dev.rollcall.conformance.tlc.Transition;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.trace.TraceState;
+import dev.rollcall.conformance.trace.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+
+/**
+ * Rebuilds the trace that leads to a finding, after the search has ended.
+ *
+ * @param labels looks up an action label by its number
+ * @param initials the initial states, keyed by fingerprint
+ */
+public record TraceReconstruction(
+    TraceHeader header, Frontier frontier, IntFunction<ActionLabel> labels, Map<Long, StateHandle> initials) {
+
+  public Divergence to(StepFinding finding) {
+    List<TraceState> states = new ArrayList<>();
+    if (finding.step().isEmpty()) {
+      add(states, TraceState.INIT, Map.of(), finding.in());
+    } else {
+      addPath(states, finding.in());
+      finding.to().ifPresent(to -> add(states, finding.step().get().action(), finding.step().get().params(), to));
+    }
+    TraceState last = states.get(states.size() - 1);
+    Diverged diverged = finding.step().isPresent() && finding.to().isEmpty()
+        ? Diverged.trying(finding.step().get(), last, finding.mismatch())
+        : Diverged.at(last, finding.mismatch());
+    return new Divergence(finding.check(), Divergences.trace(header, states), diverged);
+  }
+
+  private void addPath(List<TraceState> states, StateHandle target) {
+    Frontier.StatePath path = frontier.pathTo(target.fingerprint());
+    StateHandle at = initials.get(path.initial());
+    add(states, TraceState.INIT, Map.of(), at);
+    for (Frontier.Step step : path.steps()) {
+      ActionLabel label = labels.apply(step.label());
+      at = at.steps().stream().filter(s -> s.label().id() == label.id()).map(Transition::to)
+          .filter(to -> to.fingerprint() == step.state()).findFirst()
+          .orElseThrow(() -> new IllegalStateException("the path to a state cannot be reconstructed"));
+      add(states, label.action(), label.params(), at);
+    }
+  }
+
+  private static void add(List<TraceState> states, String action, Map<String, Value> params, StateHandle state) {
+    states.add(new TraceState(states.size(), action, params, state.values()).withEnabled(state.enabled()));
+  }
+}

@@ -1,0 +1,17 @@
+package dev.rollcall.conformance.explore.search;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.replay.ActionInstance;
+import dev.rollcall.conformance.replay.StepCheck.Mismatch;
+import dev.rollcall.conformance.tlc.StateHandle;
+import java.util.Optional;
+
+/**
+ * A failed check, before its trace is reconstructed.
+ *
+ * @param in the source state of the step, or the initial state that did not match
+ * @param step the failing step; empty for an initial state
+ * @param to the target state, if the mismatch is relative to that state
+ */
+public record StepFinding(
+    Check check, StateHandle in, Optional<ActionInstance> step, Optional<StateHandle> to, Mismatch mismatch) {}
