@@ -18,8 +18,8 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.SimpleRemapper;
 
 /**
- * Leads calls that TLC makes, and uses of a class, to {@code engine.TlcHooks}, which says of each why. Uses of the JDK
- * are replaced wherever they occur. Any other patch has its place, and a jar without that place is rejected.
+ * Rewrites TLC's bytecode to call {@code engine.TlcHooks}, which documents the reason for each patch. JDK calls are
+ * redirected everywhere. Every other patch targets a specific site, and a jar that lacks the site is rejected.
  */
 final class ClassPatcher extends ClassVisitor {
   private static final String HOOKS = ClassPatcher.class.getPackageName().replace('.', '/') + "/engine/TlcHooks";
@@ -32,7 +32,7 @@ final class ClassPatcher extends ClassVisitor {
 
   private static final Map<String, String> CLASSES = Map.of("java/rmi/server/UnicastRemoteObject", HOOKS + "$Local");
 
-  /** Static methods of the JDK, whichever class of TLC calls them. */
+  /** Static JDK methods that are redirected in every TLC class. */
   private static final Set<String> STATIC_CALLS = Set.of(
       "java/lang/System.exit(I)V",
       "java/util/concurrent/Executors.newFixedThreadPool(I)Ljava/util/concurrent/ExecutorService;",
@@ -40,8 +40,8 @@ final class ClassPatcher extends ClassVisitor {
       "java/lang/management/ManagementFactory.getPlatformMBeanServer()Ljavax/management/MBeanServer;");
 
   /**
-   * Methods of objects, by the class that calls and the method's name. The type of the object differs between versions of
-   * TLC, so the hook takes a more general one, named here.
+   * Redirected instance calls: maps "calling class.method name" to the hook's receiver type. The hook takes a
+   * supertype, because the exact receiver type differs between TLC versions.
    */
   private static final Map<String, String> OBJECT_CALLS = Map.of(
       "tlc2/tool/Worker.getNextStates", "tlc2/tool/ITool",
@@ -55,7 +55,7 @@ final class ClassPatcher extends ClassVisitor {
       FUNCTION + ".takeExcept", "tlc2/value/impl/Value",
       "tlc2/value/impl/OpLambdaValue.eval", "tlc2/tool/ITool");
 
-  /** A predicate first asks this hook, and returns {@code result} if that says yes. The hook takes {@code Object}s. */
+  /** Makes a predicate return {@code result} early if the hook, which takes {@code Object}s, returns true. */
   private record Shortcut(String hook, boolean result) {}
 
   private static final Shortcut FINITE = new Shortcut("isFinite", true);
@@ -69,7 +69,7 @@ final class ClassPatcher extends ClassVisitor {
       "tlc2/tool/liveness/TBPar.isLocallyConsistent()Z", new Shortcut("containsFalse", false));
 
   private final String caller;
-  /** The places of the patches that have matched. */
+  /** The patch sites found so far. */
   private final Set<String> matched;
 
   private ClassPatcher(ClassVisitor next, String caller, Set<String> matched) {
@@ -79,9 +79,9 @@ final class ClassPatcher extends ClassVisitor {
   }
 
   /**
-   * Returns the patches that do not match a TLC. Without them, its bugs would be back unnoticed.
+   * Returns the patches whose sites are missing from a TLC jar. Skipping them would silently bring back TLC's bugs.
    *
-   * @param classFiles its unpatched classes, by name
+   * @param classFiles looks up the jar's unpatched classes by name
    */
   static List<String> unmatched(Function<String, Optional<byte[]>> classFiles) {
     List<String> places = Stream.of(OBJECT_CALLS.keySet(), PREDICATES.keySet(), Set.of(TO_TUPLE, TO_DNF))
@@ -106,8 +106,8 @@ final class ClassPatcher extends ClassVisitor {
   public MethodVisitor visitMethod(
       int access, String name, String descriptor, String signature, String[] exceptions) {
     if (name.equals("finalize") && descriptor.equals("()V")) {
-      // It would run during a later run of the same copy, and change static state while TlcCopy restores that.
-      // The only one closes files, which the JDK does for an unreachable file anyway.
+      // Drop finalizers: they could change static state while TlcCopy restores it for a later run. TLC's only finalizer
+      // closes files, which the JDK does anyway once they are unreachable.
       return null;
     }
     MethodVisitor next = super.visitMethod(access, name, descriptor, signature, exceptions);
@@ -152,17 +152,17 @@ final class ClassPatcher extends ClassVisitor {
       @Override
       public void visitMethodInsn(int opcode, String owner, String called, String type, boolean onInterface) {
         if (method.equals(TO_DNF) && called.equals("multiplyExact")) {
-          // Release 1.8.0 detects the overflow itself.
+          // TLC release 1.8.0 detects the overflow itself.
           matched.add(TO_DNF);
         }
-        // States are also written to traces, by methods of the same name.
+        // TLC's trace files also have writeState methods, which must not be redirected.
         boolean isOther = called.equals("writeState") && !owner.equals(WRITER);
         String object = isOther ? null : OBJECT_CALLS.get(caller + "." + called);
         if (STATIC_CALLS.contains(owner + "." + called + type)) {
           super.visitMethodInsn(opcode, HOOKS, called, type, false);
         } else if (object != null) {
           matched.add(caller + "." + called);
-          // The object becomes the first argument: the stack is the same.
+          // The receiver becomes the hook's first argument, so the operand stack is unchanged.
           super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, called, type.replace("(", "(L" + object + ";"), false);
         } else {
           super.visitMethodInsn(opcode, owner, called, type, onInterface);
@@ -183,7 +183,7 @@ final class ClassPatcher extends ClassVisitor {
     code.visitInsn(Opcodes.IRETURN);
     code.visitLabel(original);
     code.visitFrame(Opcodes.F_SAME, 0, null, 0, null);
-    // The original may begin with a frame, and no instruction may have two.
+    // The original code may begin with a stack map frame, and an instruction cannot have two.
     code.visitInsn(Opcodes.NOP);
   }
 }

@@ -3,11 +3,11 @@ package dev.rollcall.conformance.tlc;
 import java.util.List;
 
 /**
- * A definition of a spec. Immutable.
+ * A TLA+ operator definition, split into conjuncts. Immutable.
  *
- * @param module where it stands
+ * @param module the module that contains it
  * @param head its name with its parameters, such as {@code Acquire(c)}
- * @param parts its conjuncts in order; one if it is no conjunction
+ * @param parts its conjuncts in order, or the whole body if that is not a conjunction
  */
 public record Definition(String module, String head, List<Part> parts) {
   public Definition {
@@ -22,11 +22,11 @@ public record Definition(String module, String head, List<Part> parts) {
   public record Part(Kind kind, String text) {}
 
   public enum Kind {
-    /** A conjunct about the state before the step, in a definition that is about a step. */
+    /** A conjunct of an action that refers only to the current state. */
     GUARD,
-    /** A conjunct about the next state. */
+    /** A conjunct of an action that refers to the next state. */
     EFFECT,
-    /** Anything else. */
+    /** A local definition, or a conjunct of a definition that is not an action. */
     FORMULA
   }
 

@@ -7,21 +7,20 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * TLC's distributed mode: a server holds the queue of states, the fingerprints and the way back from each
- * state; workers in other processes expand states for it. For models that are beyond one machine. Stateless
- * and thread-safe.
+ * Runs TLC in distributed mode, for models too large for one machine. A server holds the state queue, the fingerprints
+ * and each state's predecessor; workers in other processes compute successors. Stateless and thread-safe.
  *
- * <p>It checks all that {@link Tlc#check} does but temporal properties, which it refuses. Distinct states,
- * transitions and coverage are exact. Depth is not, and a counterexample need not be a shortest one, as with
- * several workers in one process. There is no listener for transitions, and {@link ActionCount#newStates} is 0.
+ * <p>The checks are those of {@link Tlc#check}, except that temporal properties are rejected. State counts, transition
+ * counts and coverage are exact. As with several worker threads, the depth is approximate and a counterexample need not
+ * be the shortest. Transition listeners are not supported, and {@link ActionCount#newStates} is 0.
  */
 public final class Distributed {
   private Distributed() {}
 
   /**
-   * Serves a run to workers until it is decided. Processes that it started are gone when it returns.
+   * Runs the server until the check ends. All local worker processes have exited when this method returns.
    *
-   * @throws ClusterException if it cannot listen, or for longer than the run's patience there was no worker
+   * @throws ClusterException if the server cannot listen, or has no worker for longer than the run's timeout
    */
   public static CheckResult check(DistributedRun run) {
     try (LocalWorkers local = new LocalWorkers(run)) {
@@ -30,18 +29,18 @@ public final class Distributed {
   }
 
   /**
-   * Works for a server until that ends the run.
+   * Runs a worker until the server ends the run.
    *
    * @return the number of states expanded
-   * @throws ClusterException if the server cannot be reached, is lost, or gives this worker up
+   * @throws ClusterException if the server is unreachable, disconnects, or drops this worker
    */
   public static long work(WorkerRun run) {
     return Tlc.distributed((engine, scratch) -> engine.work(run, scratch));
   }
 
   /**
-   * Server and workers did not come together, or not for long enough: nothing is known about the model. The
-   * message says what happened, at which address, and what to do.
+   * Thrown if the server and its workers cannot connect or stay connected, so the run has no verdict. The message gives
+   * the problem, the address and the remedy.
    */
   public static final class ClusterException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -51,48 +50,47 @@ public final class Distributed {
     }
   }
 
-  /** Gets the workers that join and leave a distributed run. Called from several threads, but for workers one at a time. */
+  /** Notified when workers join or are lost. Those callbacks come from several threads, but never concurrently. */
   public interface ClusterListener {
     ClusterListener SILENT = new ClusterListener() {};
 
-    /** The server listens, and workers may come. */
+    /** Called once the server accepts connections from workers. */
     default void opened(String host, int port) {}
 
     /**
-     * A thread of a worker process has joined.
+     * Called when a worker thread has joined.
      *
      * @param worker its name: host, process and thread
-     * @param workers how many there are now
+     * @param workers the new number of workers
      */
     default void joined(String worker, int workers) {}
 
     /**
-     * A worker is gone. What it was busy with goes to others.
+     * Called when a worker is lost. Its unfinished states are reassigned.
      *
-     * @param workers how many are left
+     * @param workers the number of remaining workers
      */
     default void lost(String worker, String reason, int workers) {}
   }
 
   /**
-   * A run whose states are expanded by workers in other processes, on this machine or on others. Immutable;
-   * every {@code with…} method returns a changed copy.
+   * A run whose states are expanded by workers in other processes, on this machine or on others. Immutable; every
+   * {@code with…} method returns a changed copy.
    *
-   * @param run what to check; its workers and its transition listener are ignored
-   * @param host address of this machine on which to listen, and under which workers reach it
-   * @param port on which to listen, 0 for any that is free
+   * @param run the model to check; its worker count and transition listener are ignored
+   * @param host the address on which the server listens, and to which workers connect
+   * @param port the port to listen on, or 0 for any free port
    * @param localWorkers processes to start on this machine, each with one thread
    * @param localHeap their heap, as Java's {@code -Xmx} takes it, such as {@code 1g}
-   * @param patience how long to wait for a worker where there is none, and for a sign of life from one that is
-   *     busy; a process that was started here is waited for until it has joined or ended
+   * @param patience the timeout for running without any worker, and for a busy worker to answer a ping; a local process
+   *     may take any time to start
    */
   public record DistributedRun(
       TlcRun run, String host, int port, int localWorkers, String localHeap, Duration patience,
       ClusterListener listener) {
-    /** The port of TLC's own server. */
+    /** The default port of TLC's own server. */
     public static final int DEFAULT_PORT = 10997;
 
-    /** Other machines cannot reach it. */
     public static final String LOOPBACK = "127.0.0.1";
 
     public DistributedRun {
@@ -107,7 +105,7 @@ public final class Distributed {
       }
     }
 
-    /** A run on loopback, on any free port, with two processes of a heap of 1 GiB and a minute's patience. */
+    /** Returns a run on a free loopback port, with two local workers of 1 GiB each and a one-minute timeout. */
     public static DistributedRun of(TlcRun run) {
       return new DistributedRun(run, LOOPBACK, 0, 2, "1g", Duration.ofMinutes(1), ClusterListener.SILENT);
     }
@@ -130,17 +128,16 @@ public final class Distributed {
   }
 
   /**
-   * A worker process that expands states for a server.
+   * The settings of a worker process.
    *
-   * @param serverHost where the server is
-   * @param serverPort on which it listens
-   * @param threads that expand states; each joins as a worker of its own
-   * @param host address of this machine under which the server reaches it; empty for the one from which this
-   *     machine reaches the server
-   * @param port on which to listen for the server, 0 for any that is free
-   * @param patience how long to wait for the server, before it is there and while it is silent
-   * @param cancelled asked a few times a second; true ends the process's part in the run
-   * @param listener gets this process's own threads
+   * @param serverHost the server's address
+   * @param serverPort the server's port
+   * @param threads the number of threads; each joins as a separate worker
+   * @param host the address at which the server reaches this worker; empty for the local address of the connection
+   * @param port the port on which to listen for the server, or 0 for any free port
+   * @param patience the timeout for the server to start, and for it to answer a ping
+   * @param cancelled polled a few times a second; the worker stops when it returns true
+   * @param listener notified when this process's threads join
    */
   public record WorkerRun(
       String serverHost, int serverPort, int threads, Optional<String> host, int port, Duration patience,

@@ -4,11 +4,11 @@ import dev.rollcall.conformance.tlc.Distributed.DistributedRun;
 import dev.rollcall.conformance.tlc.Distributed.WorkerRun;
 import java.nio.file.Path;
 
-/** Like {@link Engine}, for the server and the workers of a distributed run; not for use from outside. */
+/** Internal: the counterpart of {@link Engine} for the server and the workers of a distributed run. */
 public interface DistributedEngine {
-  /** Explores the model exhaustively with workers elsewhere; starts those that are to be on this machine. */
+  /** Runs the server of an exhaustive search, and starts its local worker processes. */
   CheckResult serve(DistributedRun run, Path scratch, LocalWorkers local);
 
-  /** Expands states for a server elsewhere, and returns how many. */
+  /** Runs a worker, and returns the number of states that it expanded. */
   long work(WorkerRun run, Path scratch);
 }

@@ -4,12 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 
-/**
- * The side of this package that sees TLC's classes; not for use from outside. Each run finds TLC's
- * static state in its initial condition.
- */
+/** Internal: the entry point into TLC's isolated class loader. Each run starts with TLC's initial static state. */
 public interface Engine {
-  /** The name of threads that wait for tasks, and end by themselves soon after a run. */
+  /** The name of pool threads, which time out and exit soon after a run. */
   String POOL_THREAD = "tlc-pool";
 
   /** Explores the model exhaustively. {@code scratch} is an empty directory for TLC's files. */
@@ -17,12 +14,12 @@ public interface Engine {
 
   WalkResult walk(TlcRun run, WalkOptions options, Path scratch);
 
-  /** Loads the spec, and lets the body take its steps. */
+  /** Loads the spec and calls {@code body} with an evaluator for it. */
   <T> T evaluate(TlcRun run, Function<Evaluator, T> body, Path scratch);
 
   /** Evaluates the spec's formulas on the step. */
   List<GivenStep.Formula> evaluateStep(TlcRun run, GivenStep step, Path scratch);
 
-  /** Returns the spec's expressions. */
+  /** Parses the spec and returns its syntax tree. */
   Expression.Spec read(TlcRun run, Path scratch);
 }

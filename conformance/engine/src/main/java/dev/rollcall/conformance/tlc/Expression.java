@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** An expression of a spec, as TLC has parsed it: each name is resolved to what it stands for. */
+/** A node of a spec's syntax tree, with every name resolved to its declaration. */
 public sealed interface Expression {
   Place at();
 
-  /** Returns the expressions that this one is made of, without the definitions that it names. */
+  /** Returns the direct subexpressions, without following references to definitions. */
   default Stream<Expression> parts() {
     if (this instanceof Use use) {
       return use.args().stream();
@@ -24,7 +24,7 @@ public sealed interface Expression {
         ? Stream.concat(instance.substitutes().values().stream(), Stream.of(instance.body())) : Stream.empty();
   }
 
-  /** The place where an expression begins; the line is 1-based. */
+  /** The source location at which an expression begins; the line is 1-based. */
   record Place(String module, int line) {
     @Override
     public String toString() {
@@ -35,31 +35,30 @@ public sealed interface Expression {
   /** A number, a string, TRUE or FALSE. */
   record Literal(Value value, Place at) implements Expression {}
 
-  /** A name, with arguments if it is an operator that is applied. */
+  /** A reference to a symbol, with arguments if it is an operator call. */
   record Use(Symbol symbol, List<Expression> args, Place at) implements Expression {}
 
   /**
-   * An operator of TLA+ or of a standard module is applied.
+   * An application of a built-in operator, or of an operator of a standard module.
    *
-   * @param operator as TLC calls it, such as {@code +} or {@code $BoundedExists}
+   * @param operator TLC's name for the operator, such as {@code +} or {@code $BoundedExists}
    * @param bounds the names that it binds; they may occur in the arguments. A clause of an EXCEPT binds its {@code @}
    */
   record Apply(String operator, List<Expression> args, List<Bound> bounds, Place at) implements Expression {}
 
-  /** An expression of an instantiated module, whose constants and variables stand for others. */
+  /** An expression of an instantiated module, with the substitutions for its constants and variables. */
   record Instance(Map<Symbol, Expression> substitutes, Expression body, Place at) implements Expression {}
 
   /**
-   * Names that range over a set.
+   * Bound variables and the set that they range over.
    *
-   * @param isTuple whether they are the parts of one element
+   * @param isTuple whether the variables destructure one element of the set
    * @param set null in a quantifier without bounds, and for {@code @}
    */
   record Bound(List<Symbol> names, boolean isTuple, Expression set) {}
 
-  /** A declaration or definition that names refer to. Two symbols of one name are different. */
+  /** A declaration or definition. Symbols are compared by identity, not by name. */
   final class Symbol {
-    /** The kinds of names. */
     public enum Kind {
       CONSTANT, VARIABLE, DEFINITION,
       /** A parameter of a definition, or a name that a quantifier binds. */
@@ -105,7 +104,7 @@ public sealed interface Expression {
       return params;
     }
 
-    /** The body of a definition; null for all else. */
+    /** Returns the body of a definition, or null for any other kind of symbol. */
     public Expression body() {
       return body;
     }
@@ -115,7 +114,7 @@ public sealed interface Expression {
       return this == other;
     }
 
-    /** The same in each run, because the order of symbols in a map decides how much work a formula takes Z3. */
+    /** Returns a hash that is stable across runs, because the order of symbols affects Z3's running time. */
     @Override
     public int hashCode() {
       return name.hashCode();
@@ -128,23 +127,23 @@ public sealed interface Expression {
   }
 
   /**
-   * A spec with the names that its configuration gives.
+   * A parsed spec, with the formulas that its configuration selects.
    *
-   * @param constants with their values in the configuration, if they have any. Also the definitions that it gives model
-   *     values. A string that is spelled like a model value has quotes around it, here and in literals
+   * @param constants the constants with their configured values, if any, and the definitions overridden by model
+   *     values. A string that is spelled like a model value is quoted, here and in literals
    * @param modelValues the names of all model values
-   * @param assumptions what the modules ASSUME
-   * @param behavior under SPECIFICATION; null where the configuration has INIT and NEXT
-   * @param init null where it has SPECIFICATION
-   * @param next null where it has SPECIFICATION
-   * @param names all that have a meaning at the end of the root module, including those of standard modules
+   * @param assumptions the ASSUME formulas of all modules
+   * @param behavior the SPECIFICATION formula; null if the configuration uses INIT and NEXT
+   * @param init the INIT formula; null if the configuration uses SPECIFICATION
+   * @param next the NEXT formula; null if the configuration uses SPECIFICATION
+   * @param names all names in scope at the end of the root module, including those of standard modules
    * @param overrides the entries of the configuration that replace a definition in use, such as {@code Nat <- Few}
    */
   record Spec(Map<Symbol, Value> constants, Set<String> modelValues, Set<Symbol> variables,
       List<Expression> assumptions, Symbol behavior, Symbol init,
       Symbol next, List<Symbol> invariants, List<Symbol> properties, Set<String> names, List<String> overrides) {
 
-    /** A spec without overrides. */
+    /** Creates a spec without overrides. */
     public Spec(Map<Symbol, Value> constants, Set<String> modelValues, Set<Symbol> variables,
         List<Expression> assumptions, Symbol behavior, Symbol init, Symbol next, List<Symbol> invariants,
         List<Symbol> properties, Set<String> names) {
@@ -152,7 +151,7 @@ public sealed interface Expression {
           List.of());
     }
 
-    /** Returns the constants on which the behaviour or a property depends, by name. */
+    /** Returns the constants on which the behaviour or a property depends, sorted by name. */
     public List<Symbol> constantsInUse() {
       Set<Symbol> used = new HashSet<>();
       Stream.of(Stream.of(behavior, init, next), invariants.stream(), properties.stream()).flatMap(all -> all)

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A step or an initial state that TLC did not find itself, for {@link Tlc#evaluateStep}. It need not be reachable.
+ * A step or initial state that the caller supplies to {@link Tlc#evaluateStep}. It need not be reachable.
  *
- * @param constants replace those of the configuration; the value of an operator is a function of its arguments
- * @param modelValues the names that are not strings. A string may have quotes, as in {@link Expression.Spec}
+ * @param constants values that replace the configured ones; an operator is given as a function of its arguments
+ * @param modelValues the names that denote model values. A string may be quoted, as in {@link Expression.Spec}
  * @param states an initial state, or the states before and after a step
  */
 public record GivenStep(Map<Symbol, Value> constants, Set<String> modelValues, List<TraceState> states) {
-  /** What a formula says about the given states. */
+  /** The part of the spec that an evaluated formula belongs to. */
   public enum Role {
-    /** An ASSUME, named by its place. */
+    /** An ASSUME, named by its source location. */
     ASSUMPTION,
     /** An invariant, in the state before the step. */
     INVARIANT_BEFORE,
@@ -30,9 +30,9 @@ public record GivenStep(Map<Symbol, Value> constants, Set<String> modelValues, L
   }
 
   /**
-   * The value of a formula.
+   * The result of evaluating a formula.
    *
-   * @param error why TLC cannot evaluate it; empty if it can
+   * @param error TLC's evaluation error; empty if there was none
    */
   public record Formula(Role role, String name, boolean isTrue, String error) {
     public boolean isFalse() {

@@ -22,13 +22,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * Loads a copy of TLC and of the code that uses it. TLC keeps some hundred static
- * fields, among them the table that numbers strings: the numbers decide the order of sets and thereby
- * which counterexample is found. With a copy per run a result cannot depend on earlier runs, and runs
- * can go on side by side. {@link TlcCopy} says when a copy is used again.
+ * Loads a private copy of TLC and of the code that links against it. TLC has hundreds of static fields, including a
+ * string intern table that determines the order of sets, and thus which counterexample is found. A copy per run makes
+ * results independent of earlier runs, and allows concurrent runs. {@link TlcCopy} decides when a copy can be reused.
  */
 final class IsolatedLoader extends ClassLoader implements Closeable {
-  /** Names the jar to use instead of the one on the class path. */
+  /** The system property that selects a TLC jar other than the one on the class path. */
   static final String JAR_PROPERTY = "tla2tools.jar";
 
   private static final String ENGINE_PACKAGE = IsolatedLoader.class.getPackageName() + ".engine.";
@@ -38,7 +37,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
   private static final String DISTRIBUTED_ENGINE = DISTRIBUTED_PACKAGE + "RmiEngine";
   private static final Map<String, Optional<byte[]>> CLASS_FILES = new ConcurrentHashMap<>();
   private static final ClassLoader TLC_SOURCE = tlcSource();
-  // TLC asks where it was loaded from.
+  // TLC looks up the location of its jar through its protection domain.
   private static final ProtectionDomain TLC_DOMAIN = tlcDomain();
 
   static {
@@ -57,7 +56,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
         libraries.stream().map(IsolatedLoader::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 
-  /** Refuses a jar that lacks what {@code engine} uses or {@link ClassPatcher} changes. */
+  /** Throws if the TLC jar lacks code that {@code engine} uses or {@link ClassPatcher} patches. */
   static void requireUsableJar() {
     if (!Jar.MISSING.isEmpty()) {
       throw new BadJarException(isBundled() ? jar() : Path.of(System.getProperty(JAR_PROPERTY)), Jar.MISSING);
@@ -95,7 +94,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
     }
   }
 
-  /** Defines a class of TLC or of the engine, or one that the class path lacks and TLC's jar or a library brings. */
+  /** Defines a TLC or engine class, or a class that only TLC's jar or a spec library provides. */
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
     byte[] bytes = classFile(name).or(() -> read(name, libraries)).orElseThrow(() -> new ClassNotFoundException(name));
@@ -119,7 +118,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
     return found == null ? libraries.getResource(name) : found;
   }
 
-  /** TLC finds its version in the manifest of its jar. */
+  /** Searches TLC's jar, because TLC reads its version from the manifest. */
   @Override
   public Enumeration<URL> getResources(String name) throws IOException {
     return TLC_SOURCE.getResources(name);
@@ -139,7 +138,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
         || name.startsWith("pcal.") || name.startsWith("tla2tex.") || name.startsWith("model.");
   }
 
-  /** Returns a class as it is to be loaded; empty if there is none. */
+  /** Returns the bytecode of a class, patched if it belongs to TLC, or empty if the class does not exist. */
   static Optional<byte[]> classFile(String name) {
     return CLASS_FILES.computeIfAbsent(
         name, n -> read(n, usesTlc(n) ? IsolatedLoader.class.getClassLoader() : TLC_SOURCE));
@@ -181,7 +180,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
     try {
       return path.toUri().toURL();
     } catch (MalformedURLException e) {
-      throw new IllegalArgumentException("no local path: " + path, e);
+      throw new IllegalArgumentException("not a local path: " + path, e);
     }
   }
 
@@ -190,7 +189,7 @@ final class IsolatedLoader extends ClassLoader implements Closeable {
     libraries.close();
   }
 
-  /** Checks the jar once. The compiler has linked the engine with the bundled one, but knows nothing of patches. */
+  /** Checks the TLC jar once, lazily. For the bundled jar, the compiler has checked all but the patch sites. */
   private static final class Jar {
     static final List<String> MISSING = Stream.of(
         isBundled() ? List.<String>of() : LinkCheck.missing(ENGINE, DISTRIBUTED_ENGINE, LEXER),

@@ -18,8 +18,8 @@ import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
 /**
- * Finds the classes, methods and fields that {@code engine} and {@code distributed} use and this TLC does not have.
- * Without it a run would fail somewhere on its way, and TLC would take that for an error of the spec.
+ * Finds the classes, methods and fields that {@code engine} and {@code distributed} use but a TLC jar lacks. Without
+ * this check, a run would fail midway with a linkage error, which TLC would report as an error in the spec.
  */
 final class LinkCheck extends Remapper {
   private final Set<String> seen = new HashSet<>();
@@ -31,7 +31,7 @@ final class LinkCheck extends Remapper {
     super(Opcodes.ASM9);
   }
 
-  /** Returns what TLC lacks of all that these classes and the classes that they use need. */
+  /** Returns the missing TLC classes and members that the root classes refer to, directly or transitively. */
   static List<String> missing(String... roots) {
     LinkCheck check = new LinkCheck();
     for (String root : roots) {
@@ -44,7 +44,7 @@ final class LinkCheck extends Remapper {
     return List.copyOf(check.missing);
   }
 
-  /** Called for each class that is used. */
+  /** Called by ASM for each class reference. */
   @Override
   public String map(String type) {
     String name = type.replace('/', '.');
@@ -77,7 +77,7 @@ final class LinkCheck extends Remapper {
     }
   }
 
-  /** Also true where the class itself is missing, which is reported by itself. */
+  /** Returns whether a type has a member. Returns true for a missing type, which is reported separately. */
   private boolean has(String type, String member) {
     return IsolatedLoader.classFile(type).map(ClassReader::new).map(file -> members(type, file).contains(member)
         || file.getSuperName() != null && has(file.getSuperName().replace('/', '.'), member)

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The worker processes of a run that are on this machine. Each ends when its standard input does, so none
- * outlives this process, however that ends. Thread-safe.
+ * Manages the local worker processes of a distributed run. Each exits when its standard input closes, so none outlives
+ * this process, even after a crash. Thread-safe.
  */
 public final class LocalWorkers implements AutoCloseable {
   private static final long GRACE_SECONDS = 5;
@@ -57,7 +57,7 @@ public final class LocalWorkers implements AutoCloseable {
     return command;
   }
 
-  /** Returns the last line of output of a process that has ended; empty while all live. */
+  /** Returns the exit code and last output line of a worker that has exited, or empty if all are running. */
   public synchronized Optional<String> failure() {
     return members.stream().filter(member -> !member.process.isAlive()).findFirst()
         .map(member -> "a worker process on this machine ended with exit code " + member.process.exitValue() + ": "
@@ -71,13 +71,13 @@ public final class LocalWorkers implements AutoCloseable {
   private static String lastLine(Path log) {
     try {
       List<String> lines = Files.readAllLines(log).stream().filter(line -> !line.isBlank()).toList();
-      return lines.isEmpty() ? "it said nothing" : lines.get(lines.size() - 1);
+      return lines.isEmpty() ? "it printed no output" : lines.get(lines.size() - 1);
     } catch (IOException | UncheckedIOException e) {
       return "its output cannot be read";
     }
   }
 
-  /** Waits a little for them to end by themselves. */
+  /** Gives the workers a grace period to exit, and then kills them. */
   @Override
   public synchronized void close() {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(GRACE_SECONDS);
@@ -90,12 +90,12 @@ public final class LocalWorkers implements AutoCloseable {
         member.process.destroyForcibly();
         Thread.currentThread().interrupt();
       }
-      // What cannot be deleted now is deleted when this process ends.
+      // If this fails, the log is deleted when the JVM exits.
       member.log.toFile().delete();
     }
   }
 
-  /** A worker process that a server started for itself: host, port, and patience in milliseconds. */
+  /** The entry point of a local worker. Its arguments are the server's host, port, and timeout in milliseconds. */
   static final class LocalWorkerMain {
     private static final long GRACE_MILLIS = 3000;
 
@@ -114,16 +114,16 @@ public final class LocalWorkers implements AutoCloseable {
       }
     }
 
-    /** The parent never writes, so reading ends only when the parent does. */
+    /** Halts this JVM when standard input closes, which happens only when the parent process exits. */
     private static void endWithParent(AtomicBoolean orphaned) {
       Thread watch = new Thread(() -> {
         try {
           System.in.transferTo(OutputStream.nullOutputStream());
           orphaned.set(true);
-          // Time to delete its files.
+          // Give the worker time to delete its temporary files.
           Thread.sleep(GRACE_MILLIS);
         } catch (IOException | InterruptedException e) {
-          // The parent is gone, too.
+          // Treat a failed read as the exit of the parent process.
         }
         Runtime.getRuntime().halt(2);
       }, "end-with-parent");

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** How a run ended. */
+/** The verdict of a TLC run, or the reason why it has none. */
 public sealed interface Outcome {
 
   /** Every state within the model's bounds was explored and no property is violated. */
@@ -26,7 +26,7 @@ public sealed interface Outcome {
     ACTION_PROPERTY,
     /** A temporal formula: the counterexample is infinite, by its loop or its stuttering. */
     TEMPORAL,
-    /** A PROPERTY that is a whole specification; which of its parts fails shows in the trace. */
+    /** A PROPERTY that is itself a specification; the counterexample shows which part of it fails. */
     REFINEMENT,
     /** A state without successor. */
     DEADLOCK,
@@ -46,20 +46,20 @@ public sealed interface Outcome {
   record SpecError(String message, Optional<String> file, int line, int column, List<TraceState> trace)
       implements Outcome {}
 
-  /** The time limit was reached first: nothing is known about the rest. */
+  /** The run reached its time limit before the search was complete. */
   record TimedOut() implements Outcome {}
 
-  /** The caller cancelled the run: nothing is known about the rest. */
+  /** The caller cancelled the run before the search was complete. */
   record Cancelled() implements Outcome {}
 
   /**
-   * A behaviour that violates a property: every step is a real step of the spec between the two states
-   * shown, also under symmetry, where TLC's own printed trace need not be one.
+   * A behaviour that violates a property. Each pair of consecutive states is a step of the spec, even under symmetry,
+   * where TLC's own printed trace does not guarantee that.
    *
    * @param steps the states, the initial one first; empty for a violated assumption
-   * @param loopStart for a temporal property: index of the state to which the last one leads back
+   * @param loopStart for a temporal property: the index of the state that follows the last one
    * @param stuttering for a temporal property: whether the last state is repeated forever
-   * @param loopLabel the action that leads back, when there is a loop
+   * @param loopLabel the action that closes the loop, if there is one
    */
   record Counterexample(
       List<TraceState> steps, OptionalInt loopStart, boolean stuttering, Optional<ActionLabel> loopLabel) {
@@ -68,7 +68,7 @@ public sealed interface Outcome {
       steps = List.copyOf(steps);
     }
 
-    /** A finite behaviour. */
+    /** Returns a finite counterexample, without a loop or stuttering. */
     public static Counterexample of(List<TraceState> steps) {
       return new Counterexample(steps, OptionalInt.empty(), false, Optional.empty());
     }

@@ -1,11 +1,13 @@
 package dev.rollcall.conformance.tlc;
 
-/** Gets how far a run is, about once a second, from one thread that is not a worker. */
+/** Receives the progress of a TLC run about once a second, on a single thread that is not a TLC worker. */
 @FunctionalInterface
 public interface ProgressListener {
   void onProgress(Progress progress);
 
   /**
+   * A snapshot of the search's counters.
+   *
    * @param generated states generated, initial ones included; see {@link RunStats#generated}
    * @param distinct distinct states found
    * @param queued states waiting to be expanded

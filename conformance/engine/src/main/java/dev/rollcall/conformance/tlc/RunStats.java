@@ -1,10 +1,10 @@
 package dev.rollcall.conformance.tlc;
 
 /**
- * Counts of a run.
+ * The statistics of a model-checking run.
  *
- * @param generated states generated: every transition plus every initial state, including those that
- *     a CONSTRAINT then excludes
+ * @param generated states generated: every transition plus every initial state, including those that a CONSTRAINT then
+ *     excludes
  * @param transitions transitions between states within the CONSTRAINTs, initial states not counted
  * @param distinct distinct states within the CONSTRAINTs
  * @param initial distinct initial states
@@ -14,7 +14,7 @@ package dev.rollcall.conformance.tlc;
 public record RunStats(
     long generated, long transitions, long distinct, long initial, int depth, double seconds) {
 
-  /** Of a run that never began. */
+  /** Returns the statistics of a run that explored no states. */
   public static RunStats none(double seconds) {
     return new RunStats(0, 0, 0, 0, 0, seconds);
   }

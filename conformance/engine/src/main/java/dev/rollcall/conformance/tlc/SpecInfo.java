@@ -7,21 +7,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a spec with its configuration is made of, as TLC understands it. Immutable.
+ * Describes a spec and its configuration, as loaded by TLC. Immutable.
  *
- * @param constants the CONSTANTS, sorted by name, and the values of the run's {@linkplain TlcRun#sets sets} by their text; those
- *     without a finite value, such as operators and {@code Nat}, are left out
+ * @param constants the CONSTANTS, sorted by name, and the values of the run's {@linkplain TlcRun#sets sets} by their
+ *     text; those without a finite value, such as operators and {@code Nat}, are left out
  * @param variables sorted by name
- * @param actions what the next-state relation consists of, in the order of the spec
- * @param properties what the configuration checks, invariants first
+ * @param actions the actions of the next-state relation, in spec order
+ * @param properties the names of the checked properties, invariants first
  * @param constraints the names under CONSTRAINT
  * @param symmetry the permutations of the configuration's SYMMETRY, each from value to value, without the identity
- * @param lacksStates whether TLC takes different states for one, as the configuration has a SYMMETRY or a VIEW
+ * @param lacksStates whether TLC merges distinct states, because the configuration has a SYMMETRY or a VIEW
  */
 public record SpecInfo(
     Map<String, Value> constants, List<String> variables, List<ActionInfo> actions, List<String> properties,
     List<String> constraints, List<Map<Value, Value>> symmetry, boolean lacksStates) {
-  /** A spec that could not be loaded. */
+  /** The placeholder for a spec that could not be loaded. */
   public static final SpecInfo NONE =
       new SpecInfo(Map.of(), List.of(), List.of(), List.of(), List.of(), List.of(), false);
 
@@ -38,9 +38,8 @@ public record SpecInfo(
    * An action of the next-state relation.
    *
    * @param name its TLA+ name, or that of the next-state relation if it has none of its own
-   * @param unnamedAt where it stands in the spec if it has no name; empty if it has one
-   * @param sets the constant sets that its parameters range over, as the spec writes them; those of other parameters are
-   *     left out
+   * @param unnamedAt the source location of an unnamed action; empty for a named one
+   * @param sets the source text of each parameter's range, for the parameters that range over a constant set
    */
   public record ActionInfo(String name, String unnamedAt, Map<String, String> sets) {
     public ActionInfo {

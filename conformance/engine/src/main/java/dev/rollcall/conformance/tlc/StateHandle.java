@@ -8,51 +8,51 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * One state of a run, converted only when asked. Safe to keep after the callback and after the run;
- * it then keeps TLC's state alive.
+ * A TLC state whose values are converted lazily. A handle stays valid after the callback and after the run, and keeps
+ * the underlying state in memory.
  */
 public interface StateHandle {
-  /** TLC's fingerprint: the identity of the state. Under symmetry all its permutations share it. */
+  /** Returns TLC's fingerprint, which identifies the state. Under symmetry, all its permutations share it. */
   long fingerprint();
 
   /**
-   * Every variable by name, sorted. Computed at the first call; a variable that a transition leaves alone has
-   * the same {@code Value} object in its target as in its source.
+   * Returns the variables, sorted by name and converted on the first call. A variable that a transition leaves
+   * unchanged has the same {@code Value} instance in the source and target states.
    */
   VariableMap values();
 
   /**
-   * Every step that the spec allows in this state, none of them marked as new. Evaluated at each call, on the calling
-   * thread; one call at a time for states of one run.
+   * Returns all transitions from this state, none of them marked as new. Each call evaluates them on the calling
+   * thread. Calls on states of the same run must not be concurrent.
    */
   List<Transition> steps();
 
-  /** Returns the steps that the spec allows in this state, in its order, each as {@link ActionLabel#step} writes it. */
+  /** Returns the steps enabled in this state, in spec order, formatted by {@link ActionLabel#step}. */
   default List<String> enabled() {
     return steps().stream().map(step -> step.label().step()).distinct().toList();
   }
 
   /**
-   * Returns the named steps that the next-state relation offers in this state, whether or not their guards hold. All
-   * states return the same list object if only constants decide what is offered. Empty if that is not known.
+   * Returns the named steps of the next-state relation in this state, enabled or not, or an empty list if they are
+   * unknown. If the steps depend only on constants, all states return the same list instance.
    */
   default List<ActionLabel> offered() {
     return List.of();
   }
 
   /**
-   * Returns the parameters of a step with the choices inside its action, as {@code m} in {@code Ready /\ \E m \in inbox
-   * : ...}, once for each combination. Never empty.
+   * Returns a step's parameters, extended by each combination of the nondeterministic choices inside its action, such
+   * as {@code m} in {@code Ready /\ \E m \in inbox : ...}. The result is never empty.
    *
-   * @param to the successor to which they lead; empty for all that the sets have, whether or not the guards hold
+   * @param to the successor that the choices must lead to; empty for all choices, whether or not the guards hold
    */
   default List<Map<String, Value>> choices(ActionLabel step, Optional<StateHandle> to) {
     return List.of(step.params());
   }
 
   /**
-   * Returns the guards of an offered step, each as its text and place, with whether it alone disables the step in this
-   * state. A guard that cannot be evaluated counts as true.
+   * Maps each guard of an {@link #offered} step, identified by its text and location, to whether that guard alone
+   * disables the step in this state. A guard that cannot be evaluated counts as true.
    *
    * @param isWanted the guards for which the answer matters, which are evaluated first
    */

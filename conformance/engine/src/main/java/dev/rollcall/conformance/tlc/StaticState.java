@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A checkpoint of all that the static fields of some classes lead to: their objects, arrays, collections and counters.
- * Objects keep their identity, because constants refer to them. Other objects of the JDK, such as patterns and streams,
- * are not looked into.
+ * A checkpoint of the objects, arrays, collections and counters reachable from the static fields of some classes.
+ * Objects are restored in place, because final fields refer to them. Other JDK objects, such as patterns and streams,
+ * are not traversed.
  */
 final class StaticState {
   private final ClassLoader loader;
@@ -30,7 +30,7 @@ final class StaticState {
     void restore() throws IllegalAccessException;
   }
 
-  /** @param classes initialized, and defined by this loader */
+  /** Takes a checkpoint of the classes, which the loader must have defined and initialized. */
   StaticState(ClassLoader loader, List<Class<?>> classes) throws IllegalAccessException {
     this.loader = loader;
     for (Class<?> type : classes) {
@@ -41,7 +41,7 @@ final class StaticState {
     }
   }
 
-  /** Puts everything back as it was. No thread may use the classes meanwhile. */
+  /** Restores the checkpoint. No other thread may use the classes during this call. */
   void restore() throws IllegalAccessException {
     for (Saved part : saved) {
       part.restore();
@@ -64,7 +64,7 @@ final class StaticState {
     }
   }
 
-  /** @param owner null for the static fields */
+  /** Saves the instance fields of {@code owner}, or the static fields if {@code owner} is null. */
   private void saveFields(Class<?> type, Object owner) throws IllegalAccessException {
     for (Field field : type.getDeclaredFields()) {
       if (Modifier.isStatic(field.getModifiers()) == (owner == null)) {
@@ -90,7 +90,7 @@ final class StaticState {
     }
   }
 
-  /** Only what has changed is written: the map may be unmodifiable. */
+  /** Saves a map's entries. They are written back only if they changed, because the map may be unmodifiable. */
   private <K, V> void saveEntries(Map<K, V> map) {
     Map<K, V> copy = new LinkedHashMap<>(map);
     saved.add(() -> {

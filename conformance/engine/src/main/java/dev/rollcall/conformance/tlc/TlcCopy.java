@@ -14,10 +14,10 @@ import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.stream.Stream;
 
 /**
- * A copy of TLC's classes that serves one run at a time. Loading and compiling TLC takes longer than most runs, so a
- * copy is used again, after its static state has been put back to what it was before the first run. A copy is discarded
- * if that cannot be guaranteed: for another TLC than the bundled one, with libraries, if a class with unknown static
- * state was loaded, or if a thread of the last run is still at work.
+ * A copy of TLC's classes that serves one run at a time. Class loading and JIT compilation take longer than most runs,
+ * so copies are pooled, and their static state is reset before each reuse. A copy is discarded if the reset might be
+ * incomplete: if TLC is not the bundled version, the run has libraries, a class with unknown static state was loaded,
+ * or a thread of the last run is still busy.
  */
 final class TlcCopy implements AutoCloseable {
   /** The classes with static state that ordinary runs load. */
@@ -48,14 +48,14 @@ final class TlcCopy implements AutoCloseable {
       in(TlcCopy.class.getPackageName() + ".engine", "TlcHooks ValueConverter"))
       .flatMap(names -> names).toList();
 
-  /** The latest first: its code is compiled best. */
+  /** The pool of idle copies. The most recently used comes first, because the JIT has optimized it most. */
   private static final Deque<TlcCopy> IDLE = new ConcurrentLinkedDeque<>();
   private static final int MOST_IDLE = Math.max(2, Runtime.getRuntime().availableProcessors());
   private static final int END_MILLIS = 200;
 
   private final IsolatedLoader loader;
   private final boolean mayBeReused;
-  /** Taken before the first run; null until then. */
+  /** The checkpoint of TLC's static state before the first run; null until it is taken. */
   private volatile StaticState pristine;
   private ThreadGroup threads;
 
@@ -73,7 +73,7 @@ final class TlcCopy implements AutoCloseable {
     return new TlcCopy(libraries, false);
   }
 
-  /** Returns a copy that goes to another run when it is closed: nothing of this run may be used afterwards. */
+  /** Returns a copy that goes back to the pool when closed, which invalidates all TLC objects of the run. */
   static TlcCopy borrow(List<Path> libraries) {
     if (!libraries.isEmpty() || !IsolatedLoader.isBundled()) {
       return exclusive(libraries);
@@ -83,21 +83,21 @@ final class TlcCopy implements AutoCloseable {
   }
 
   /**
-   * Starts the first thread of a run; all others will be in its group. The borrower calls this, so that {@link #close}
-   * knows of the thread even if that has not begun to work.
+   * Starts the first thread of a run, whose thread group will contain all others. Called on the borrower's thread, so
+   * that {@link #close} sees the new thread even if it has not been scheduled yet.
    */
   void launch(Thread first) {
     threads = first.getThreadGroup();
     first.start();
   }
 
-  /** Returns the engine for a run. Only for the thread that was launched. */
+  /** Resets TLC's static state and returns an engine. Must run on the thread passed to {@link #launch}. */
   Engine start() {
     try {
       if (pristine != null) {
         pristine.restore();
       } else if (IsolatedLoader.isBundled()) {
-        // Also where the copy is not reused: initializers number strings, which decides the order of sets.
+        // Needed even without reuse: class initializers intern strings, which determines the order of sets.
         List<Class<?>> stateful = new ArrayList<>();
         for (String name : STATEFUL) {
           stateful.add(Class.forName(name, true, loader));
@@ -133,7 +133,7 @@ final class TlcCopy implements AutoCloseable {
         && Arrays.stream(type.getDeclaredFields()).anyMatch(TlcCopy::isState));
   }
 
-  /** The constants of this engine are immutable; those of TLC need not be. */
+  /** Returns whether a field may hold mutable static state. In TLC, even final fields refer to mutable objects. */
   private static boolean isState(Field field) {
     boolean isConstant = Modifier.isFinal(field.getModifiers()) && (field.getType().isPrimitive()
         || field.getType() == String.class || !IsolatedLoader.isTlc(field.getDeclaringClass().getName()));
@@ -158,7 +158,7 @@ final class TlcCopy implements AutoCloseable {
     }
   }
 
-  /** Threads of pools wait a while for more tasks, which this run will not give them. */
+  /** Returns whether a thread may still run TLC code. Idle pool threads do not: they get no further tasks. */
   private static boolean isAtWork(Thread thread) {
     return thread.isAlive() && !(thread instanceof ForkJoinWorkerThread)
         && !(thread.getName().equals(Engine.POOL_THREAD) && thread.getState() == Thread.State.TIMED_WAITING);

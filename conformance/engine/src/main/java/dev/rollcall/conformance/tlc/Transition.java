@@ -1,11 +1,11 @@
 package dev.rollcall.conformance.tlc;
 
 /**
- * A step that the spec allows in a state.
+ * An outgoing edge of a state in the spec's state graph.
  *
- * @param to where it leads; two actions that lead to the same state are two steps
- * @param isNew whether this is the first step of the run that reaches this state
- * @param isExcluded whether a CONSTRAINT excludes where it leads: the spec allows the step, but TLC neither counts it nor
- *     goes on from there
+ * @param to the target state; two actions with the same target are separate transitions
+ * @param isNew whether this transition is the first in the run to reach the target
+ * @param isExcluded whether a CONSTRAINT excludes the target: the spec allows the step, but TLC neither counts it nor
+ *     expands the target
  */
 public record Transition(StateHandle to, ActionLabel label, boolean isNew, boolean isExcluded) {}

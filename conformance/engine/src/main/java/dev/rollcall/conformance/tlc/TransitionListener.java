@@ -3,20 +3,20 @@ package dev.rollcall.conformance.tlc;
 import java.util.List;
 
 /**
- * Gets every transition of an exhaustive run. What it throws ends the run and is reported as {@link
- * Outcome.SpecError}. It must be quick: TLC waits.
+ * Receives every transition of an exhaustive run. Callbacks block TLC, so they should be fast. An exception ends the
+ * run and is reported as {@link Outcome.SpecError}.
  */
 public interface TransitionListener {
-  /** The spec is loaded; nothing of it has been evaluated. Called once, first. */
+  /** Called once, after the spec is loaded and before any state is computed. */
   default void onLoaded(SpecInfo spec) {}
 
-  /** An initial state; all come before any transition, from one thread, each distinct state once. */
+  /** Called once per distinct initial state, on a single thread, before any transition is reported. */
   void onInitial(StateHandle state);
 
   /**
-   * Every step from a state. Called by all workers at the same time, but for a state only after the step that first
-   * reaches it was reported. An action without a step here is disabled. A step that changes nothing is reported like any
-   * other; the stuttering of {@code [Next]_vars} is not. For a state at which TLC itself ends the run, this is not called.
+   * Called with all transitions from a state; an action without one is disabled. Workers call this concurrently, but
+   * only after the transition that discovered the state was reported. Self-loops are included, except for the
+   * stuttering of {@code [Next]_vars}. A state at which TLC aborts the run is not reported.
    */
   void onExpanded(StateHandle state, List<Transition> steps);
 }

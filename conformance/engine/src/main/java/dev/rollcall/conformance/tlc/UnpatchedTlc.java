@@ -12,10 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/**
- * Runs {@code tlc2.TLC} in a process of its own, with nothing of this engine, as a check of the engine's patches and of
- * its search. Stateless.
- */
+/** Runs an unmodified {@code tlc2.TLC} in a separate process, to cross-check the engine's patches and search. */
 public final class UnpatchedTlc {
   private static final Pattern COUNTS =
       Pattern.compile("(?m)^(\\d+ states generated, \\d+ distinct states found), \\d+ states left");
@@ -28,10 +25,10 @@ public final class UnpatchedTlc {
   private UnpatchedTlc() {}
 
   /**
-   * Returns how the unpatched TLC disagrees with a result of the engine; empty if it agrees. Counts are compared only
-   * after a complete search, and the depth only with one worker: otherwise they vary between runs.
+   * Describes how unpatched TLC disagrees with the engine's result, or returns empty if it agrees. Counts are compared
+   * only after a complete search, and the depth only with one worker: otherwise they vary between runs.
    *
-   * @param run without overlay and libraries
+   * @param run must have no overlay and no libraries
    */
   public static Optional<String> difference(TlcRun run, CheckResult patched) throws IOException {
     RunStats stats = patched.stats();
@@ -43,7 +40,7 @@ public final class UnpatchedTlc {
             + (run.workers() == 1 ? ", depth " + stats.depth() : "");
     Path scratch = Files.createTempDirectory("rollcall-unpatched");
     try {
-      // The limit ends a search that is infinite only without the patches.
+      // A time limit is needed because the search might terminate only with the patches.
       String found = check(run, scratch, 300 + 20 * (long) stats.seconds());
       return found.equals(expected) || (!patched.passed() && found.startsWith(expected)) ? Optional.empty()
           : Optional
@@ -68,7 +65,7 @@ public final class UnpatchedTlc {
       process.destroyForcibly();
     }
     String output = new String(Files.readAllBytes(log), StandardCharsets.UTF_8);
-    // The status alone is not enough: it is 0 after some errors.
+    // Check the output too, because TLC exits with status 0 after some errors.
     if (process.exitValue() == 0 && output.contains("No error has been found") && !ERROR.matcher(output).find()) {
       return PASSED + first(COUNTS, output) + (run.workers() == 1 ? ", depth " + first(DEPTH, output) : "");
     }
@@ -92,7 +89,7 @@ public final class UnpatchedTlc {
         "-Djava.io.tmpdir=" + Files.createDirectory(scratch.resolve("tmp")), "-cp", Tlc.jar().toString(), "tlc2.TLC",
         "-workers", String.valueOf(run.workers()), "-fp", String.valueOf(run.fingerprint()), "-config", "Model.cfg"));
     if (!run.checkDeadlock() && !ConfigFile.of(config).keywords().contains("CHECK_DEADLOCK")) {
-      command.add("-deadlock"); // Turns the check off.
+      command.add("-deadlock"); // This option disables the deadlock check.
     }
     command.add(run.rootModule());
     return command;

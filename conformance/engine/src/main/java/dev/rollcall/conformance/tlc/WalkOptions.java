@@ -1,12 +1,12 @@
 package dev.rollcall.conformance.tlc;
 
 /**
- * How to walk at random. Each step first draws an enabled action by its name, then one of its successors, so rare actions get
- * their share. The same options on the same spec give the same traces.
+ * Options for random walks. Each step first picks an enabled action name and then one of its successors, so actions
+ * with few successors are not starved. The same options and spec give the same traces.
  *
- * @param seed of the random numbers
- * @param count traces to produce
- * @param length most steps of a trace, the initial state not counted; a trace ends early where no action is enabled
+ * @param seed the random seed
+ * @param count the number of traces
+ * @param length the maximum number of steps per trace; a trace ends early if no action is enabled
  */
 public record WalkOptions(long seed, int count, int length) {
   public WalkOptions {

@@ -61,7 +61,7 @@ public final class EventLog implements Iterator<TraceState>, AutoCloseable {
       throw new TraceFormatException(name + ": not UTF-8 text, in line " + (line + 1)
           + " or later. Save it as UTF-8, or as UTF-16 with a byte order mark", e);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read on in " + name, e);
+      throw new UncheckedIOException("cannot continue reading " + name, e);
     }
   }
 
@@ -101,7 +101,7 @@ public final class EventLog implements Iterator<TraceState>, AutoCloseable {
           in.next();
           in.skip();
         }
-        // If it were skipped, a misspelt "state" would make the check weaker without notice.
+        // Reject unknown fields, because a misspelt "state" would silently weaken the check.
         default -> throw in.fail("unknown field \"" + field + '"',
             "An event has \"action\", \"params\" and \"state\"; put anything else in \"meta\"");
       }

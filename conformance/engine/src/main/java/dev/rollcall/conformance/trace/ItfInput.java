@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** The JSON of a trace, within {@link ItfLimits}: tokens, values, and errors that name their place. Not thread-safe. */
+/** Parses the JSON of a trace, enforcing {@link ItfLimits} and adding locations to errors. Not thread-safe. */
 final class ItfInput implements AutoCloseable {
   private static final String WRITE_AGAIN = "Write the trace again with the tool that produced it";
   static final String RAISE = "If the input is genuine, give validate or replay --limit %s=N (in Java, ItfLimits)";
 
-  /** BigInteger also takes a plus, and digits of other scripts. */
+  /** The syntax of an integer. BigInteger alone would also accept a plus sign and non-ASCII digits. */
   private static final Pattern INTEGER = Pattern.compile("-?[0-9]+");
 
   private final String name;
@@ -45,7 +45,7 @@ final class ItfInput implements AutoCloseable {
         .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(limits.depth())
             .maxStringLength(limits.textLength()).maxNameLength(limits.textLength())
             .maxNumberLength(limits.integerDigits()).build())
-        // The table of names lives as long as the parser, so endless input could fill memory.
+        // Jackson's table of field names lives as long as the parser, so unbounded input could exhaust memory.
         .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build().createParser(reader);
   }
@@ -54,7 +54,7 @@ final class ItfInput implements AutoCloseable {
     T read() throws IOException;
   }
 
-  /** Reads from this input, and gives every failure its place. */
+  /** Runs a parsing step, and converts parser failures to errors with a location and a remedy. */
   <T> T read(Reading<T> reading) {
     try {
       return reading.read();
@@ -75,11 +75,11 @@ final class ItfInput implements AutoCloseable {
     } catch (CharacterCodingException e) {
       throw fail("not UTF-8 text", WRITE_AGAIN, json.currentLocation(), e);
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read on in " + name, e);
+      throw new UncheckedIOException("cannot continue reading " + name, e);
     }
   }
 
-  /** Begins a state, which has limits of its own; -1 is what stands around the states. */
+  /** Starts a new state and resets the per-state limits. Index -1 denotes the header. */
   void enterState(int index) {
     stateIndex = index;
     part = "";
@@ -87,18 +87,18 @@ final class ItfInput implements AutoCloseable {
     chars = 0;
   }
 
-  /** Says that the input is only this line of its file; errors then advise the format of such lines. */
+  /** Marks the input as a single line of a file, so that errors cite that line and its expected format. */
   void onLine(int number, String format) {
     line = number;
     lineFormat = format;
   }
 
-  /** Names the part that is read from now on, such as "variable v". */
+  /** Sets the context shown in error messages, such as "variable v". */
   void inside(String newPart) {
     part = newPart;
   }
 
-  /** Moves to the next token; null after the last one. */
+  /** Advances to the next token and returns it, or null at the end of the input. */
   JsonToken next() throws IOException {
     if (++tokens > limits.tokensPerState()) {
       throw tooMuch("more than " + limits.tokensPerState() + " JSON tokens", "tokensPerState");
@@ -106,7 +106,7 @@ final class ItfInput implements AutoCloseable {
     return json.nextToken();
   }
 
-  /** Moves to the next token, which has to be this one. */
+  /** Advances to the next token, and throws unless it has the expected type. */
   void next(JsonToken wanted, String what) throws IOException {
     next();
     expect(wanted, what);
@@ -132,7 +132,7 @@ final class ItfInput implements AutoCloseable {
     return text;
   }
 
-  /** Returns the current number, or the number whose digits are the current text. */
+  /** Parses the current token, a JSON number or a string of digits, as an integer. */
   private BigInteger integer() throws IOException {
     if (json.currentToken() == JsonToken.VALUE_NUMBER_INT) {
       return json.getBigIntegerValue();
@@ -185,9 +185,9 @@ final class ItfInput implements AutoCloseable {
         yield new Value.Unserializable(text());
       }
       default -> throw fail("expected #bigint, #set, #tup or #map, found the unknown tag \"" + tag + '"',
-          "Record fields cannot begin with #; if a newer ITF has this tag, teach ItfInput");
+          "Record fields cannot begin with #; if a newer ITF has this tag, add it to ItfInput");
     };
-    next(JsonToken.END_OBJECT, "the end of the object, since \"" + tag + "\" stands alone");
+    next(JsonToken.END_OBJECT, "the end of the object, since \"" + tag + "\" must be the only key");
     return value;
   }
 
@@ -213,7 +213,7 @@ final class ItfInput implements AutoCloseable {
       Value key = value();
       next();
       if (entries.put(key, value()) != null) {
-        throw fail("the key " + key + " is twice in #map", "A function has one value a key");
+        throw fail("the key " + key + " occurs twice in #map", "A function has one value per key");
       }
       next(JsonToken.END_ARRAY, "the end of a [key, value] pair");
     }
@@ -226,7 +226,7 @@ final class ItfInput implements AutoCloseable {
     for (JsonToken token = json.currentToken(); token != JsonToken.END_OBJECT; token = next()) {
       String name = text();
       if (name.startsWith("#")) {
-        throw fail("\"" + name + "\" stands among record fields", "A tag stands alone");
+        throw fail("\"" + name + "\" is mixed with record fields", "A tag must be the only key");
       }
       next();
       fields.put(name, value());
@@ -249,7 +249,7 @@ final class ItfInput implements AutoCloseable {
     json.skipChildren();
   }
 
-  /** Says that something else was expected than the current token. */
+  /** Returns an "expected ..., found ..." error for the current token. */
   TraceFormatException wrong(String expected) throws IOException {
     return fail("expected " + expected + ", found " + found(), WRITE_AGAIN);
   }

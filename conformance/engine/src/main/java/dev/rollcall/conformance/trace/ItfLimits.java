@@ -4,18 +4,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How large a trace may be before reading it is refused. A trace may have any number of states; these limits bound what
- * one state, and so the reader, holds in memory. Immutable.
+ * Size limits for reading a trace. They bound the memory needed for one state, and thus for the reader; the number of
+ * states is unlimited. Immutable.
  *
- * @param depth how deep the JSON nests; also bounds recursion
+ * @param depth the JSON nesting depth; also bounds recursion
  * @param textLength characters in one string or name
  * @param integerDigits digits in one integer, a sign included
- * @param tokensPerState JSON tokens in one state, or around the states
- * @param charsPerState characters of text in one state, or around the states; also in one line of a log
+ * @param tokensPerState JSON tokens in one state, or in the header
+ * @param charsPerState characters of text in one state, in the header, or in one line of a log
  */
 public record ItfLimits(int depth, int textLength, int integerDigits, int tokensPerState, long charsPerState) {
 
-  /** Far above any state a model checker visits, far below a default heap. */
+  /** Limits that admit any realistic model-checker state, yet fit easily in a default heap. */
   public static final ItfLimits DEFAULT = new ItfLimits(300, 100_000, 1_000, 1_000_000, 16_000_000);
 
   /** Returns these limits with some replaced, by name. Throws IllegalArgumentException for a bad name or value. */

@@ -6,9 +6,9 @@ import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.util.Map;
 
-/** One JSON object on one line, whose fields are values in the Informal Trace Format. */
+/** Reads and writes a single-line JSON object whose fields are values in the Informal Trace Format. */
 public final class ItfLine {
-  /** The caller bounds the length of a line, and with it that of any text. */
+  /** Text length is unlimited here, because the caller bounds the length of the line. */
   private static final ItfLimits LIMITS = new ItfLimits(
       ItfLimits.DEFAULT.depth(), Integer.MAX_VALUE, ItfLimits.DEFAULT.integerDigits(), Integer.MAX_VALUE,
       Long.MAX_VALUE);
@@ -16,9 +16,9 @@ public final class ItfLine {
   private ItfLine() {}
 
   /**
-   * Returns the fields of the object, in their order.
+   * Parses a line, and returns the object's fields in order.
    *
-   * @throws TraceFormatException if the line is anything else
+   * @throws TraceFormatException if the line is not exactly one JSON object
    */
   public static Map<String, Value> read(String line) {
     try (ItfInput in = new ItfInput("line", new StringReader(line), LIMITS)) {
@@ -30,7 +30,7 @@ public final class ItfLine {
         in.next();
         Map<String, Value> fields = in.fields();
         if (in.next() != null) {
-          throw in.fail("something follows the object", "Write one object a line");
+          throw in.fail("something follows the object", "Write one object per line");
         }
         return fields;
       });
@@ -40,9 +40,9 @@ public final class ItfLine {
   }
 
   /**
-   * Returns the object without a line break.
+   * Formats the fields as a JSON object, without a line break.
    *
-   * @param fields each a text, a {@link Value}, or a map of such fields
+   * @param fields each a string, a {@link Value}, or a map of such fields
    */
   public static String write(Map<String, ?> fields) {
     return ItfWriter.line(fields);

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Which fields of a trace's states are no variables of the spec, and which of them name the steps. Immutable. Steps
- * that Quint records with {@code --mbt} are found without it.
+ * Selects the state fields that identify a step, and those to ignore, when reading a trace. Immutable. Steps that Quint
+ * records with {@code --mbt} are recognized by default.
  *
- * @param action the field that names the action; empty to read it from where the tool put it
+ * @param action the field that names the action; empty for the producing tool's standard location
  * @param params the field that holds the action's parameters; empty if the action's field holds them
  * @param ignored fields that are skipped
  */
 public record ItfOptions(String action, String params, Set<String> ignored) {
 
-  /** Every variable belongs to the spec. */
+  /** Treats every variable of the trace as a variable of the spec. */
   public static final ItfOptions DEFAULT = new ItfOptions("", "", Set.of());
 
   public ItfOptions {
@@ -22,20 +22,20 @@ public record ItfOptions(String action, String params, Set<String> ignored) {
   }
 
   /**
-   * Takes the action from a variable that the spec keeps for it. Its value is the action's name, or a record that has
-   * the name as {@code tag}, {@code name}, {@code action} or {@code type}. The record's other fields are the
-   * parameters; so are the fields of a record in {@code value} or {@code params}.
+   * Reads each step's action from a variable. Its value is the action's name, or a record with the name in {@code tag},
+   * {@code name}, {@code action} or {@code type}. The record's other fields are the parameters, as are the fields of a
+   * nested record in {@code value} or {@code params}.
    */
   public ItfOptions actionFrom(String variable) {
     return actionFrom(variable, "");
   }
 
-  /** As {@link #actionFrom(String)}, with the parameters in a variable of their own: a record. */
+  /** Like {@link #actionFrom(String)}, but reads the parameters from a record in a separate variable. */
   public ItfOptions actionFrom(String variable, String paramsVariable) {
     return new ItfOptions(variable, paramsVariable, ignored);
   }
 
-  /** Also skips these variables: nothing is compared with them, whatever they hold. */
+  /** Adds variables to ignore. They may hold any JSON, and are never compared. */
   public ItfOptions ignoring(String... variables) {
     Set<String> more = new HashSet<>(ignored);
     more.addAll(List.of(variables));

@@ -14,12 +14,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Reads a trace in the Informal Trace Format state by state, holding one state in memory. Takes what {@link ItfWriter}
- * writes, and what Apalache and Quint write: {@code #meta} may be missing or hold other things, and what is neither a
- * variable nor known is skipped. {@code states} may stand before the rest: the trace is then read twice. If nothing
- * says what the variables are, the first state decides.
+ * Streams a trace in the Informal Trace Format, holding one state in memory. Accepts the output of {@link ItfWriter},
+ * Apalache and Quint: {@code #meta} is optional, and unknown fields are skipped. If {@code states} precedes the header
+ * fields, the input is read twice. Without {@code vars}, the first state determines the variables.
  *
- * <p>Not safe for use by several threads. Closing it closes the input.
+ * <p>Not thread-safe. Closing the reader closes the input.
  */
 public final class ItfReader implements TraceStream {
   private final Text text;
@@ -30,7 +29,7 @@ public final class ItfReader implements TraceStream {
   private TraceState ready;
   private boolean isFinished;
 
-  /** Opens the text of a trace at its beginning, as often as it takes. */
+  /** Opens the input at its beginning. May be called several times. */
   @FunctionalInterface
   public interface Opening {
     Reader open() throws IOException;
@@ -47,7 +46,7 @@ public final class ItfReader implements TraceStream {
       }
     }
 
-    /** Returns what stands around the states; empty if the trace is malformed behind its beginning. */
+    /** Reads the whole header in a separate pass that skips the states. Returns empty if the trace is malformed. */
     Optional<Header> header() throws IOException {
       try (ItfInput ahead = new ItfInput(name, opening.open(), limits)) {
         return Optional.of(ahead.read(() -> {
@@ -57,13 +56,13 @@ public final class ItfReader implements TraceStream {
           return whole;
         }));
       } catch (TraceFormatException e) {
-        // Reading the states reports the place.
+        // The main pass reports the error, with the state in which it occurs.
         return Optional.empty();
       }
     }
   }
 
-  /** What stands around the states. */
+  /** The top-level fields of a trace other than {@code states}. */
   private static final class Header {
     private static final String A_TRACE = "a trace: {\"vars\": [...], \"states\": [...]}";
 
@@ -125,7 +124,7 @@ public final class ItfReader implements TraceStream {
       in.expect(JsonToken.START_OBJECT, "#meta as an object");
       while (in.next() != JsonToken.END_OBJECT) {
         String key = in.text();
-        // Tools put structured notes here, such as types; only plain ones can be kept as text.
+        // Keep only scalar entries. Other tools also store structured metadata here, such as types.
         if (in.next().isScalarValue() && in.token() != JsonToken.VALUE_NULL) {
           meta.put(key, in.text());
         } else {
@@ -134,13 +133,13 @@ public final class ItfReader implements TraceStream {
       }
     }
 
-    /** Returns an array of names, each kept once: Quint lists some of its own twice. */
+    /** Reads an array of names and drops duplicates, because Quint lists some of its variables twice. */
     private Set<String> names(String key) throws IOException {
       in.expect(JsonToken.START_ARRAY, "\"" + key + "\" as an array of names");
       return new LinkedHashSet<>(in.names("a name as a string"));
     }
 
-    /** Returns whether more may stand behind the states: what the trace is, or which fields are variables. */
+    /** Returns whether {@code #meta} or {@code vars} is still missing, and so may follow the states. */
     boolean isIncomplete() {
       return meta.isEmpty() || vars == null;
     }
@@ -170,7 +169,7 @@ public final class ItfReader implements TraceStream {
   /**
    * Opens a trace.
    *
-   * @param name the file, or what stands for it in messages
+   * @param name the name to show in error messages, usually the file's path
    * @throws IOException if it cannot be read
    * @throws TraceFormatException if it is malformed up to its first state
    */
@@ -178,7 +177,7 @@ public final class ItfReader implements TraceStream {
     return new Text(name, text, limits, options).read();
   }
 
-  /** As {@link #open}, of a text in memory. */
+  /** Opens a trace from a string, with the default limits and options. */
   public static ItfReader of(String name, String text) {
     try {
       return open(name, () -> new StringReader(text), ItfLimits.DEFAULT, ItfOptions.DEFAULT);
@@ -243,7 +242,7 @@ public final class ItfReader implements TraceStream {
     }
   }
 
-  /** Reads what stands behind the states; returns null, as there are no more. */
+  /** Validates the fields after the last state, and returns null to signal the end of the trace. */
   private TraceState finish() throws IOException {
     isFinished = true;
     in.enterState(-1);
@@ -256,7 +255,7 @@ public final class ItfReader implements TraceStream {
           "Let it be the index of the state that follows the last one, or remove it");
     }
     if (in.next() != null) {
-      throw in.fail("something follows the end of the trace", "Keep one trace a file");
+      throw in.fail("something follows the end of the trace", "Keep one trace per file");
     }
     return null;
   }

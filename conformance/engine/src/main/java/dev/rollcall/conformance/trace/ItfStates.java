@@ -30,9 +30,7 @@ final class ItfStates {
 
   private record Step(String action, Map<String, Value> params) {}
 
-  /**
-   * @param declaredVars null if the trace declares none before its states: then the first state decides
-   */
+  /** @param declaredVars the declared variables, or null to infer them from the first state */
   ItfStates(ItfInput in, ItfOptions options, Collection<String> declaredVars, Collection<String> constantNames) {
     this.in = in;
     this.ignored = options.ignored();
@@ -48,7 +46,7 @@ final class ItfStates {
     return List.copyOf(vars);
   }
 
-  /** Returns what the first state sets beyond the variables: "params" may name it only after the states. */
+  /** Returns the first state's non-variable fields as constants, since "params" may come only after the states. */
   Map<String, Value> constants() {
     return constants;
   }
@@ -105,7 +103,7 @@ final class ItfStates {
     return false;
   }
 
-  /** Returns the variables in their order, and sets the constants aside. */
+  /** Returns a state's variables in declaration order. The first state's other fields are saved as constants. */
   private Map<String, Value> complete(Map<String, Value> fields) {
     in.inside("");
     if (vars.isEmpty()) {
@@ -127,7 +125,7 @@ final class ItfStates {
     return ordered;
   }
 
-  /** Reads the {@code #meta} that starts at the current token. Other tools may keep other things under our names. */
+  /** Reads a state's {@code #meta}. A known key with an unexpected type belongs to another tool and is skipped. */
   private void readMeta() throws IOException {
     if (in.token() == JsonToken.VALUE_NULL) {
       return;
@@ -154,7 +152,7 @@ final class ItfStates {
     }
   }
 
-  /** States may be counted from any number. */
+  /** Checks that state indices are consecutive. They may start at any number. */
   private void checkIndex(Value index) {
     if (position == 0 && index instanceof Value.Int number) {
       firstIndex = number.value().longValue();
@@ -174,18 +172,18 @@ final class ItfStates {
     return steps;
   }
 
-  /** The fields of a state that name the step which led there, and are no variables of the spec. Immutable. */
+  /** Recognizes the state fields that describe the preceding step rather than spec variables. Immutable. */
   private static final class StepFields {
-    /** No variable of a spec has such a name. */
+    /** The prefix of Quint's step metadata, which no spec variable has. */
     private static final String QUINT = "mbt::";
-    /** Older versions of Quint declare both of these or neither: one of them alone is a variable. */
+    /** Older Quint versions declare both of these fields or neither. One declared alone is a spec variable. */
     private static final String OLD_ACTION = "action_taken";
     private static final String OLD_PICKS = "nondet_picks";
 
     private static final List<String> NAMES = List.of("tag", "name", "action", "type");
 
     private final ItfOptions given;
-    /** The fields in which Quint keeps the action, each with the field of the values that were picked. */
+    /** Maps each of Quint's action fields to the field that holds its nondeterministic picks. */
     private final Map<String, String> quints = new LinkedHashMap<>();
 
     /**
@@ -204,7 +202,7 @@ final class ItfStates {
           || field.equals(given.action()) || field.equals(given.params());
     }
 
-    /** Returns the step that a state's fields name, if they name one. */
+    /** Returns the step recorded in a state's fields, if any. */
     Optional<Step> step(Map<String, Value> fields, ItfInput in) {
       if (!given.action().isEmpty()) {
         in.inside("variable " + given.action());
@@ -236,7 +234,7 @@ final class ItfStates {
           "Name a variable that holds the action's name, or a record with the name as " + String.join(", ", NAMES));
     }
 
-    /** Quint wraps each value in an option; None stands for what this step did not pick. */
+    /** Unwraps Quint's Some and None values, dropping those that the step did not pick. */
     private static Map<String, Value> picked(Map<String, Value> options) {
       Map<String, Value> picks = new TreeMap<>();
       options.forEach((name, option) -> {

@@ -22,10 +22,10 @@ import java.util.Set;
  * every machine. Files end in {@value #SUFFIX}. Not safe for use by several threads.
  */
 public final class ItfWriter implements AutoCloseable {
-  /** The end of the names of trace files. */
+  /** The file name suffix of traces. */
   public static final String SUFFIX = ".itf.json";
 
-  /** Entries of {@code #meta} that are not notes. */
+  /** The keys of {@code #meta} that cannot be used for {@link TraceHeader#notes}. */
   static final Set<String> RESERVED_NOTES =
       Set.of("format", "format-description", "module", "model", "source", "seed");
 
@@ -33,7 +33,7 @@ public final class ItfWriter implements AutoCloseable {
   private static final JsonFactory JSON = new JsonFactory();
   private static final TraceHeader NO_TRACE = TraceHeader.of("", "", "", List.of());
 
-  /** White space between tokens. */
+  /** The formatting of the JSON output. */
   public enum Layout {
     /** One line for each variable of each state, for committed traces. */
     READABLE,
@@ -89,7 +89,7 @@ public final class ItfWriter implements AutoCloseable {
     json.writeArrayFieldStart("states");
   }
 
-  /** Writes values alone, outside any trace. */
+  /** Creates a writer for standalone values, without a trace header. */
   private ItfWriter(JsonGenerator json) {
     this.header = NO_TRACE;
     this.json = json;
@@ -162,7 +162,7 @@ public final class ItfWriter implements AutoCloseable {
    * Writes the next state.
    *
    * @throws IOException if writing fails
-   * @throws IllegalArgumentException if it is not the next one, or sets other variables than declared
+   * @throws IllegalArgumentException if the index is out of sequence, or the variables differ from the header's
    */
   public void write(TraceState state) throws IOException {
     if (state.index() != next) {
@@ -170,7 +170,7 @@ public final class ItfWriter implements AutoCloseable {
     }
     if (!state.vars().keySet().equals(Set.copyOf(header.vars()))) {
       throw new IllegalArgumentException(
-          "state " + next + " sets " + state.vars().keySet() + ", declared are " + header.vars());
+          "state " + next + " sets " + state.vars().keySet() + ", but the header declares " + header.vars());
     }
     json.writeStartObject();
     writeLine("#meta", meta(state));
@@ -188,7 +188,7 @@ public final class ItfWriter implements AutoCloseable {
 
   private static Map<String, Object> meta(TraceState state) {
     Map<String, Object> meta = new LinkedHashMap<>();
-    // The format's own examples keep the index a plain number.
+    // Write the index as a plain JSON number, as the examples in the ITF specification do.
     meta.put("index", state.index());
     if (state.hasAction()) {
       meta.put("action", state.action());
@@ -214,7 +214,7 @@ public final class ItfWriter implements AutoCloseable {
     lines.inValue(false);
   }
 
-  /** Writes a text, a {@link Value}, a map, a collection, a pair or a number. */
+  /** Writes a string, a {@link Value}, a map, a collection, a map entry or a number. */
   private void write(Object value) throws IOException {
     if (value instanceof String text) {
       json.writeString(text);

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Parameters of a step as other tools record them: every value that was picked for it, by name. They do not have the
- * order of the spec's parameters, and may be more than the action takes. Immutable.
+ * The nondeterministic choices that a tool such as Quint recorded for a step, by name. Unlike ordinary parameters, they
+ * are not in declaration order, and may include values that the action does not take. Immutable.
  */
 public final class Picks extends AbstractMap<String, Value> {
   private final Map<String, Value> values;

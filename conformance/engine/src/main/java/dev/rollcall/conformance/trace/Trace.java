@@ -5,10 +5,10 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * A whole behaviour held in memory. Immutable. Traces of unknown size are read as a {@link
- * TraceStream} instead, and so are lassos: a loop is not kept here.
+ * A finite behaviour held in memory. Immutable. Use a {@link TraceStream} for traces of unknown size, and for lassos,
+ * whose loop this class does not store.
  *
- * @param header what the trace says about itself
+ * @param header the trace's metadata
  * @param states at least one state, indexed from 0; anything else is an {@link IllegalArgumentException}
  */
 public record Trace(TraceHeader header, List<TraceState> states) {
@@ -36,7 +36,7 @@ public record Trace(TraceHeader header, List<TraceState> states) {
     return new Trace(header, states.subList(0, lastIndex + 1));
   }
 
-  /** Reads the rest of a stream that has not been advanced, up to and including the given index. */
+  /** Reads a newly opened stream up to and including the state with the given index. */
   public static Trace read(TraceStream stream, int lastIndex) {
     List<TraceState> states = new ArrayList<>();
     while (states.size() <= lastIndex && stream.hasNext()) {
@@ -71,7 +71,7 @@ public record Trace(TraceHeader header, List<TraceState> states) {
     };
   }
 
-  /** Returns this trace as a source that can be opened again and again. */
+  /** Returns this trace as a source that can be opened repeatedly. */
   public TraceSource source(String name) {
     return TraceSource.of(name, () -> stream(name));
   }

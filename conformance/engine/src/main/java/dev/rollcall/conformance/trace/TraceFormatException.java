@@ -1,8 +1,8 @@
 package dev.rollcall.conformance.trace;
 
 /**
- * The input is not a trace in the Informal Trace Format, or exceeds {@link ItfLimits}. Reading the same bytes again
- * fails again. The message names the place, what is wrong and what to do.
+ * Thrown if the input is not valid Informal Trace Format, or exceeds {@link ItfLimits}. Retrying does not help. The
+ * message gives the location, the problem and the remedy.
  */
 public final class TraceFormatException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -19,7 +19,7 @@ public final class TraceFormatException extends RuntimeException {
     this.problem = problem;
   }
 
-  /** Returns what is wrong, without the place and the advice, which are those of a trace file. */
+  /** Returns the problem alone, without the location and remedy, which apply only to trace files. */
   public String problem() {
     return problem;
   }

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The header of a trace. Immutable. Texts that are not known are empty.
+ * The metadata of a trace. Unknown values are empty strings. Immutable.
  *
  * @param module the spec's module
  * @param model the model (bounds) under which the trace was found
  * @param source what produced the trace: a tool, or the file a tool read
- * @param seed the seed that produces the trace again
- * @param notes anything else worth keeping, sorted by name
+ * @param seed the seed that reproduces the trace
+ * @param notes additional metadata, sorted by name
  * @param constants the spec's CONSTANTS that the trace records, by name
  * @param vars the spec's variables, in the order states list them
  */
@@ -32,24 +32,24 @@ public record TraceHeader(
     vars = List.copyOf(vars);
   }
 
-  /** A header that knows only its variables and where it came from. */
+  /** Returns a header without a seed, notes or constants. */
   public static TraceHeader of(String module, String model, String source, List<String> vars) {
     return new TraceHeader(module, model, source, "", Map.of(), Map.of(), vars);
   }
 
-  /** The same header with one more note, replacing an older one of that name. */
+  /** Returns a copy with the given note added, replacing any note of the same name. */
   public TraceHeader withNote(String name, String text) {
     Map<String, String> more = new TreeMap<>(notes);
     more.put(name, text);
     return new TraceHeader(module, model, source, seed, more, constants, vars);
   }
 
-  /** The same header with the seed that produces the trace again. */
+  /** Returns a copy with the seed that reproduces the trace. */
   public TraceHeader withSeed(String newSeed) {
     return new TraceHeader(module, model, source, newSeed, notes, constants, vars);
   }
 
-  /** The same header with the given constants. */
+  /** Returns a copy with the given constants. */
   public TraceHeader withConstants(Map<String, Value> newConstants) {
     return new TraceHeader(module, model, source, seed, notes, newConstants, vars);
   }

@@ -15,7 +15,7 @@ public interface TraceSource {
   /**
    * Opens the trace at its first state.
    *
-   * @throws IOException if it cannot be read, {@link java.nio.file.NoSuchFileException} for one
+   * @throws IOException if the trace cannot be read, for example because its file is missing
    * @throws TraceFormatException if it is malformed up to its first state
    */
   TraceStream open() throws IOException;
@@ -40,12 +40,12 @@ public interface TraceSource {
     };
   }
 
-  /** An ITF file. */
+  /** Returns a source that reads an ITF file. */
   static TraceSource file(Path file) {
     return file(file, ItfOptions.DEFAULT);
   }
 
-  /** An ITF file of a spec that keeps its steps in variables, or has variables that are not to be compared. */
+  /** Returns a source that reads an ITF file, with options for action variables and ignored variables. */
   static TraceSource file(Path file, ItfOptions options) {
     return file(file, options, ItfLimits.DEFAULT);
   }

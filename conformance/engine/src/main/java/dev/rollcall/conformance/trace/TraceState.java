@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
  * One state of a trace and the step that led to it. Immutable.
  *
  * @param index the state's position, 0 for the initial state, whose action is {@link #INIT}
- * @param action the TLA+ name of the action that led here, or {@link #NO_ACTION} where the tool that
- *     wrote the trace did not record one
+ * @param action the TLA+ name of the action that led here, or {@link #NO_ACTION} where the tool that wrote the trace
+ *     did not record one
  * @param params the action's parameters by name, in the order the spec quantifies them, or as {@link Picks}
  * @param vars every variable of the spec, in the order the header declares them
- * @param enabled all steps that the spec enables in this state, each as {@link #step(String, Map)}
- *     writes it, those that change nothing included; empty where the trace does not say
+ * @param enabled all steps enabled in this state, including self-loops, formatted by {@link #step(String, Map)}; empty
+ *     if the trace does not record them
  */
 public record TraceState(
     int index,
@@ -28,10 +28,10 @@ public record TraceState(
     Map<String, Value> vars,
     Optional<SortedSet<String>> enabled) {
 
-  /** The action of state 0. */
+  /** The action name of the initial state. */
   public static final String INIT = "Init";
 
-  /** Stands for an action that the trace does not name. */
+  /** The action name of a step whose action was not recorded. */
   public static final String NO_ACTION = "";
 
   public TraceState {
@@ -41,7 +41,7 @@ public record TraceState(
     enabled = enabled.map(TraceState::sorted);
   }
 
-  /** A state that does not say what the spec enables in it. */
+  /** Creates a state whose enabled steps are not recorded. */
   public TraceState(
       int index, String action, Map<String, Value> params, Map<String, Value> vars) {
     this(index, action, params, vars, Optional.empty());
@@ -53,17 +53,17 @@ public record TraceState(
     return Collections.unmodifiableSortedSet(sorted);
   }
 
-  /** Returns whether the trace names the step that led here. */
+  /** Returns whether the trace records the action that led to this state. */
   public boolean hasAction() {
     return !action.isEmpty();
   }
 
-  /** Returns the step that led here, as {@link #step(String, Map)} writes it. */
+  /** Returns the step that led to this state, formatted by {@link #step(String, Map)}. */
   public String step() {
     return step(hasAction() ? action : "(action not recorded)", params);
   }
 
-  /** Returns a step as a spec writes it with its parameters named, such as {@code Join(n = n1)}. */
+  /** Formats an action with named parameters, such as {@code Join(n = n1)}. */
   public static String step(String action, Map<String, Value> params) {
     return params.isEmpty()
         ? action
@@ -72,12 +72,12 @@ public record TraceState(
             .collect(Collectors.joining(", ", action + "(", ")"));
   }
 
-  /** Returns the same state at another position, for a trace that steps were cut out of. */
+  /** Returns a copy with another index, for renumbering a trace after steps were removed. */
   public TraceState at(int newIndex) {
     return new TraceState(newIndex, action, params, vars, enabled);
   }
 
-  /** Returns the same state, with exactly the steps that the spec enables in it. */
+  /** Returns a copy that records the complete set of steps enabled in this state. */
   public TraceState withEnabled(Collection<String> steps) {
     return new TraceState(index, action, params, vars, Optional.of(sorted(steps)));
   }

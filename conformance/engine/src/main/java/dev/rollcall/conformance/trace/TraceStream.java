@@ -4,11 +4,10 @@ import java.util.Iterator;
 import java.util.Optional;
 
 /**
- * A trace read state by state, so that its length does not matter to memory. The first state is
- * always there. Not safe for use by several threads.
+ * A trace that is read one state at a time, in constant memory. It has at least one state. Not thread-safe.
  *
- * <p>{@link #hasNext} and {@link #next} throw {@link TraceFormatException} where the input turns out
- * malformed, and {@link java.io.UncheckedIOException} where reading fails.
+ * <p>{@link #hasNext} and {@link #next} throw {@link TraceFormatException} if the input is malformed, and
+ * {@link java.io.UncheckedIOException} if reading fails.
  */
 public interface TraceStream extends Iterator<TraceState>, AutoCloseable {
 
@@ -18,9 +17,7 @@ public interface TraceStream extends Iterator<TraceState>, AutoCloseable {
   /** Returns the header; known as soon as the stream is open. */
   TraceHeader header();
 
-  /**
-   * The state to which the last one leads back, where the trace is a lasso. To be asked when there are no more states.
-   */
+  /** Returns the state that follows the last one, if the trace is a lasso. Call it after reading all states. */
   default Optional<TraceState> loop() {
     return Optional.empty();
   }

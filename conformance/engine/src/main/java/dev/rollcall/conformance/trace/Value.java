@@ -12,20 +12,19 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * A TLA+ value, independent of where it came from: TLC, an ITF file, or a projection of production objects. Two values
- * are equal exactly when TLA+ calls them equal, save that a model value is equal to the string of its name. So a
- * function with domain 1..n equals the sequence, and a function over strings equals the record; each still keeps the
- * kind it was made with, for writing.
+ * A TLA+ value from TLC, an ITF file, or a projection of the implementation's state. Equality is that of TLA+, except
+ * that a model value equals the string of its name. A function on 1..n thus equals a sequence, and a function on
+ * strings equals a record, but each keeps its original kind for output.
  *
- * <p>Values are made by the factories here, never by constructors: the factories copy and sort. All values are
- * immutable and safe to share between threads. Hashes of collections are computed once. Comparing, hashing and printing
- * recurse to the value's nesting depth, which {@link ItfLimits} bounds for values read from files.
+ * <p>Create values with the static factories, which copy and sort their arguments. Values are immutable and
+ * thread-safe, and collections cache their hashes. Comparing, hashing and printing recurse to the nesting depth, which
+ * {@link ItfLimits} bounds for values read from files.
  */
 public sealed interface Value extends Comparable<Value> {
 
   /** An integer of any size. */
   record Int(BigInteger value) implements Value {
-    /** The numbers that are needed all the time, made once. */
+    /** Cached instances of small non-negative integers. */
     private static final Value[] COMMON =
         IntStream.range(0, 1024).mapToObj(i -> new Int(BigInteger.valueOf(i))).toArray(Value[]::new);
 
@@ -54,7 +53,7 @@ public sealed interface Value extends Comparable<Value> {
     }
   }
 
-  /** A value that the tool could not write, such as an infinite set; the text says what it was. */
+  /** A placeholder with a description of a value that could not be serialized, such as an infinite set. */
   record Unserializable(String text) implements Value {
     @Override
     public String toString() {
@@ -98,7 +97,7 @@ public sealed interface Value extends Comparable<Value> {
       this.elements = sortedDistinct;
     }
 
-    /** The elements, sorted and distinct; unmodifiable. */
+    /** Returns the sorted, distinct elements as an unmodifiable list. */
     public List<Value> elements() {
       return elements;
     }
@@ -108,7 +107,7 @@ public sealed interface Value extends Comparable<Value> {
     }
   }
 
-  /** A sequence or a tuple, which TLA+ does not tell apart. */
+  /** A sequence or a tuple, which are the same in TLA+. */
   final class Seq extends Compound implements Value {
     private final List<Value> elements;
 
@@ -117,7 +116,7 @@ public sealed interface Value extends Comparable<Value> {
       this.elements = elements;
     }
 
-    /** The elements in order; unmodifiable. */
+    /** Returns the elements as an unmodifiable list. */
     public List<Value> elements() {
       return elements;
     }
@@ -132,13 +131,13 @@ public sealed interface Value extends Comparable<Value> {
       this.entries = Collections.unmodifiableSortedMap(entries);
     }
 
-    /** Argument to result, sorted by argument; unmodifiable. */
+    /** Returns an unmodifiable map from arguments to results, sorted by argument. */
     public SortedMap<Value, Value> entries() {
       return entries;
     }
   }
 
-  /** A record. */
+  /** A TLA+ record. */
   final class Rec extends Compound implements Value {
     private final SortedMap<String, Value> fields;
 
@@ -147,7 +146,7 @@ public sealed interface Value extends Comparable<Value> {
       this.fields = Collections.unmodifiableSortedMap(fields);
     }
 
-    /** Field name to value, sorted by name; unmodifiable. */
+    /** Returns an unmodifiable map of the fields, sorted by name. */
     public SortedMap<String, Value> fields() {
       return fields;
     }
@@ -165,12 +164,12 @@ public sealed interface Value extends Comparable<Value> {
     return value ? Bool.TRUE : Bool.FALSE;
   }
 
-  /** A string, or the model value of that name. */
+  /** Returns a string value, which also represents the model value of that name. */
   static Value of(String value) {
     return new Str(value);
   }
 
-  /** The set of the elements; equal ones are kept once. */
+  /** Returns the set of the given elements, without duplicates. */
   static Value setOf(Collection<? extends Value> elements) {
     Value[] sorted = elements.toArray(new Value[0]);
     Arrays.sort(sorted);
@@ -187,7 +186,7 @@ public sealed interface Value extends Comparable<Value> {
     return setOf(Arrays.asList(elements));
   }
 
-  /** The sequence, or tuple, of the elements. */
+  /** Returns the sequence, or tuple, of the given elements. */
   static Value seqOf(List<? extends Value> elements) {
     return new Seq(List.copyOf(elements));
   }
@@ -196,15 +195,15 @@ public sealed interface Value extends Comparable<Value> {
     return new Seq(List.of(elements));
   }
 
-  /** The function with these arguments and results, whatever order the map has. */
+  /** Returns the function with the given entries. The map's order is irrelevant. */
   static Value funOf(Map<? extends Value, ? extends Value> entries) {
-    // Put one by one: a sorted map's own comparator must not be taken over.
+    // Copy the entries one by one, so that a sorted map's comparator is not inherited.
     TreeMap<Value, Value> sorted = new TreeMap<>();
     entries.forEach(sorted::put);
     return new Fun(sorted);
   }
 
-  /** The record with these fields, whatever order the map has. */
+  /** Returns the record with the given fields. The map's order is irrelevant. */
   static Value recOf(Map<String, ? extends Value> fields) {
     TreeMap<String, Value> sorted = new TreeMap<>();
     fields.forEach(sorted::put);
@@ -252,7 +251,7 @@ public sealed interface Value extends Comparable<Value> {
     return this instanceof Str string ? strings.apply(string.value) : toString();
   }
 
-  /** A total order over all values, agreeing with equals; it carries no TLA+ meaning. */
+  /** Compares by a total order that is consistent with equals, but has no meaning in TLA+. */
   @Override
   default int compareTo(Value other) {
     return ValueOrder.compare(this, other);

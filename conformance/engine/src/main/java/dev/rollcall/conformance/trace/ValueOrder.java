@@ -103,7 +103,7 @@ final class ValueOrder {
     return hash;
   }
 
-  /** Spreads widely: nearly all values are small functions of small numbers, which 31 puts in the same places. */
+  /** Mixes an entry into a hash. The usual factor 31 collides too often on small functions of small integers. */
   private static int step(int hash, int key, int value) {
     return Integer.rotateLeft((hash + key) * 0x9E3779B1, 15) * 0x85EBCA77 + value * 0xC2B2AE3D;
   }

@@ -9,20 +9,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/**
- * The variables of one state by name, for the states of a run, which all have the same ones: an array and
- * names that are shared. Immutable.
- */
+/** An immutable map of a state's variables, stored as an array. All states of a run share the name index. */
 public final class VariableMap extends AbstractMap<String, Value> {
 
-  /** The names of the variables, in an order of their own. Immutable. */
+  /** An ordered list of variable names, with an index for lookups. Immutable. */
   public static final class Names {
     private final List<String> names;
     private final Map<String, Integer> index = new HashMap<>();
 
-    /**
-     * @throws IllegalArgumentException if a name stands twice
-     */
+    /** @throws IllegalArgumentException if a name occurs twice */
     public Names(List<String> names) {
       this.names = List.copyOf(names);
       for (String name : names) {
@@ -40,9 +35,7 @@ public final class VariableMap extends AbstractMap<String, Value> {
   private final Names names;
   private final Value[] values;
 
-  /**
-   * @param values in the order of the names; not to be changed afterwards
-   */
+  /** @param values the values in the order of the names; the array is not copied, and must not be modified */
   public VariableMap(Names names, Value[] values) {
     if (values.length != names.names.size()) {
       throw new IllegalArgumentException(values.length + " values for the variables " + names.names);
@@ -55,7 +48,7 @@ public final class VariableMap extends AbstractMap<String, Value> {
     return names;
   }
 
-  /** The value of the variable at this place in the order of the names. */
+  /** Returns the value of the variable at an index of {@link #names}. */
   public Value value(int index) {
     return values[index];
   }

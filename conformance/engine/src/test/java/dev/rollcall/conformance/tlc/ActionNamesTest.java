@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Finding names for steps leaves the specification as it is: TLC's own numbers of generated states are those here. */
+/** Tests that splitting actions to name them preserves the spec. The expected counts are those of plain TLC. */
 class ActionNamesTest {
   @TempDir
   private Path temp;
@@ -44,7 +44,7 @@ class ActionNamesTest {
   }
 
   @Test
-  void a_guard_that_follows_a_primed_variable_still_guards_a_choice() throws IOException {
+  void a_guard_after_a_primed_conjunct_still_protects_a_quantifier_from_an_undefined_set() throws IOException {
     configure("INIT Init", "NEXT Next");
     CheckResult result = check("VARIABLES q, clock",
         "Init == q = <<1, 2>> /\\ clock = 0",
@@ -56,7 +56,7 @@ class ActionNamesTest {
   }
 
   @Test
-  void two_instances_of_a_module_have_actions_of_their_own() throws IOException {
+  void two_instances_of_a_module_have_distinct_action_names() throws IOException {
     Files.write(temp.resolve("Counter.tla"), List.of("---- MODULE Counter ----", "EXTENDS Naturals", "VARIABLE n",
         "Up == n < 2 /\\ n' = n + 1", "Down == n > 0 /\\ n' = n - 1", "Next == Up \\/ Down", "===="));
     configure("INIT Init", "NEXT Next");
@@ -66,7 +66,7 @@ class ActionNamesTest {
   }
 
   @Test
-  void of_two_parameters_with_one_name_the_inner_one_counts() throws IOException {
+  void an_inner_parameter_shadows_an_outer_one_of_the_same_name() throws IOException {
     configure("INIT Init", "NEXT Next");
     check("VARIABLE x", "Init == x = 0", "Jump == \\E c \\in {5, 6, x} : x' = c",
         "Next == \\E c \\in {1, 2} : c > x - 9 /\\ Jump");
@@ -74,7 +74,7 @@ class ActionNamesTest {
   }
 
   @Test
-  void a_guard_that_the_configuration_makes_an_action_is_one() throws IOException {
+  void a_guard_overridden_by_an_action_is_evaluated_as_an_action() throws IOException {
     configure("INIT Init", "NEXT Next", "CONSTANT Time <- Tick");
     CheckResult result = check("VARIABLES x, y", "Init == x = 0 /\\ y = 0", "Time == TRUE", "Tick == y' = 1 - y",
         "Up == x' = 1", "Down == x' = 0", "Next == Time /\\ (Up \\/ Down)");
@@ -82,7 +82,7 @@ class ActionNamesTest {
   }
 
   @Test
-  void when_the_configuration_puts_a_variable_in_the_place_of_a_constant_then_each_state_has_its_own_choices()
+  void a_constant_set_overridden_by_a_state_function_is_evaluated_in_each_state()
       throws IOException {
     configure("INIT Init", "NEXT Next", "CONSTANT Open <- Shown");
     check("VARIABLES x, y", "Init == x = 0 /\\ y = 0", "Open == {5}", "Shown == {x}", "Turn(c) == x' = 1 - c",

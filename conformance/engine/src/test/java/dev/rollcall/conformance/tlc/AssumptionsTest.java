@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A false ASSUME is reported wherever steps are taken without TLC's search. */
+/** Tests that every feature that bypasses TLC's search still reports a false ASSUME. */
 class AssumptionsTest {
   @TempDir
   Path directory;
@@ -39,25 +39,25 @@ class AssumptionsTest {
   }
 
   @Test
-  void no_log_is_validated() {
+  void a_false_assumption_fails_log_validation() {
     assertThatThrownBy(() -> TraceValidator.load(run, Set.of(), validator -> true))
         .isInstanceOfSatisfying(SpecErrorException.class, e -> assertThat(e.error().line()).isEqualTo(3))
         .hasMessageContaining("ASSUME is false");
   }
 
   @Test
-  void no_closed_model_is_read() {
+  void a_false_assumption_prevents_loading_a_closed_model() {
     assertThatThrownBy(() -> ClosedModel.read(run, "Small", Set.of())).hasMessageContaining("ASSUME is false");
   }
 
   @Test
-  void no_walk_is_taken() {
+  void a_false_assumption_fails_a_random_walk() {
     assertThat(Tlc.walk(run, new WalkOptions(1, 1, 1)).outcome()).isInstanceOfSatisfying(Outcome.Violated.class,
         violated -> assertThat(violated.kind()).isEqualTo(Outcome.Kind.ASSUMPTION));
   }
 
   @Test
-  void no_trace_is_replayed_on_a_child() throws IOException {
+  void a_false_assumption_fails_replay_against_a_child_process() throws IOException {
     TraceSource trace = TraceSource.file(
         Files.writeString(directory.resolve("one.itf.json"), "{\"vars\": [\"n\"], \"states\": [{\"n\": 0}]}"));
     ChildProcess.Options options = ChildProcess.Options.forTraces(trace, header -> Optional.of(run));

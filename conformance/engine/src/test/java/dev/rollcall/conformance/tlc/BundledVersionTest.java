@@ -9,10 +9,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the bundled TLC lacks; for newer versions this does not hold. */
+/** Tests limitations of the bundled TLC that newer versions do not have. */
 class BundledVersionTest {
   @Test
-  void a_keyword_that_only_newer_versions_know_is_refused_with_its_line(@TempDir Path directory) throws Exception {
+  void a_keyword_of_a_newer_tlc_is_rejected_with_its_line_number(@TempDir Path directory) throws Exception {
     Path config = directory.resolve("Newer.cfg");
     for (String keyword : List.of("ALIAS", "POSTCONDITION", "POSTCONDITIONS", "_PERIODIC", "_POSSIBLE", "_RL_REWARD")) {
       Files.writeString(config, "\\* ALIAS\nINIT Init\nNEXT Next\nCONSTANT MaxUses = 1\n" + keyword + " Init\n");

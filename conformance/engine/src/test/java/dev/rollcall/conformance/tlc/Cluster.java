@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A server with its workers, on loopback, for the tests; remembers who came and went. */
+/** Runs a distributed TLC server and its workers on loopback, and records which workers join or are lost. */
 final class Cluster implements ClusterListener {
   final List<String> joined = new CopyOnWriteArrayList<>();
   final List<String> lost = new CopyOnWriteArrayList<>();
@@ -21,11 +21,11 @@ final class Cluster implements ClusterListener {
     this.threads = threads;
   }
 
-  /** Checks with workers that are threads of this JVM, each with a copy of TLC: quick to start. */
+  /** Checks a model with in-process workers, which start quickly. Each has its own copy of TLC. */
   static CheckResult check(TlcRun run) {
     Cluster cluster = new Cluster(2);
     CheckResult result = Distributed.check(cluster.of(run).withLocalWorkers(0, "1g"));
-    // A run that is stopped may be over before a worker has found its way.
+    // A stopped run may end before any worker has connected.
     boolean isStopped = result.outcome() instanceof Outcome.Cancelled || result.outcome() instanceof Outcome.TimedOut;
     if (!cluster.failures.isEmpty() && !isStopped) {
       throw cluster.failures.get(0);
@@ -33,7 +33,7 @@ final class Cluster implements ClusterListener {
     return result;
   }
 
-  /** Workers are processes only. */
+  /** Returns a cluster whose workers all run in separate processes. */
   static Cluster ofProcesses() {
     return new Cluster(0);
   }
@@ -56,7 +56,7 @@ final class Cluster implements ClusterListener {
       Distributed.work(new WorkerRun(host, port, 1, Optional.empty(), 0, Duration.ofSeconds(20), over::get,
           ClusterListener.SILENT));
     } catch (RuntimeException e) {
-      // A worker that comes when all is done finds no server.
+      // A worker that starts after the others have finished cannot connect, which is not a failure.
       if (joined.isEmpty()) {
         failures.add(e);
       }

@@ -31,7 +31,7 @@ class ConfigFileTest {
   }
 
   @Test
-  void when_a_configuration_has_keywords_of_newer_versions_then_they_name_no_properties() throws IOException {
+  void keywords_of_newer_tlc_versions_are_not_parsed_as_property_names() throws IOException {
     for (String keyword : List.of("POSTCONDITION", "POSTCONDITIONS", "_PERIODIC", "_POSSIBLE", "_RL_REWARD")) {
       ConfigFile config = config("INVARIANT A", keyword + " B", "SPECIFICATION Spec");
       assertThat(config.properties()).as(keyword).containsExactly("A");
@@ -40,7 +40,7 @@ class ConfigFileTest {
   }
 
   @Test
-  void when_one_property_takes_the_place_of_all_then_deadlocks_are_no_longer_checked() throws IOException {
+  void checking_a_single_property_disables_the_deadlock_check() throws IOException {
     assertThat(config("CHECK_DEADLOCK TRUE", "INVARIANT A", "INIT Init").checkingOnly("A"))
         .isEqualTo("INIT Init\nINVARIANT A\n");
     assertThat(config("CHECK_DEADLOCK FALSE", "INVARIANT A", "INIT Init").checkingOnly("A"))
@@ -48,7 +48,7 @@ class ConfigFileTest {
   }
 
   @Test
-  void one_property_takes_the_place_of_all_and_the_rest_stays() throws IOException {
+  void checking_a_single_property_preserves_constants_and_specification() throws IOException {
     ConfigFile config = config("INVARIANTS A", " B", "CONSTANTS N = {{a, b}, {\"c, (* d\"}} \\* why", "  Max <- Two",
         "PROPERTIES C", "SPECIFICATION Spec");
     assertThat(config.checkingOnly("B"))
@@ -58,7 +58,7 @@ class ConfigFileTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"(* \\* *)", "(* 5\" *)", "CONSTANT Quote = \"\\\"\"", "CONSTANT S = {s}", "\\* old Mac\r"})
-  void when_a_comment_or_a_string_ends_as_tlc_reads_it_then_the_property_after_it_is_kept(String before) {
+  void a_property_after_an_unusual_comment_or_string_is_still_parsed(String before) {
     assertThat(ConfigFile.of(before + "INVARIANT A (* \" *)").properties()).containsExactly("A");
   }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the bundled TLC by itself would miss, or get wrong. */
+/** Regression tests for the bugs of the bundled TLC that the engine works around. */
 class CorrectionsTest {
   @TempDir
   private Path directory;
@@ -23,14 +23,14 @@ class CorrectionsTest {
   }
 
   @RepeatedTest(10)
-  void when_several_workers_check_a_temporal_property_then_its_violation_is_found_each_time() {
+  void a_liveness_violation_is_always_found_with_several_workers() {
     Violated violated = Specs.violated(Tlc.check(Specs.run("Blink", "Blink").withWorkers(2)));
     assertThat(violated.property()).isEqualTo("GoesOnOnce");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"KeysAreLost", "UpdateIsLost", "FilterCanStep"})
-  void when_older_versions_of_tlc_evaluate_an_expression_wrongly_then_its_violation_is_found_all_the_same(
+  void violations_hidden_by_evaluation_bugs_of_older_tlc_versions_are_found(
       String invariant, @TempDir Path temp) throws IOException {
     Path config = Files.writeString(temp.resolve("Shared.cfg"), "INIT Init\nNEXT Next\nINVARIANT " + invariant + "\n");
     Violated violated = Specs.violated(Tlc.check(Specs.run("Shared", "InitNext").withConfigFile(config)));
@@ -38,7 +38,7 @@ class CorrectionsTest {
   }
 
   @Test
-  void when_two_sets_of_functions_have_an_empty_domain_then_they_are_equal() throws IOException {
+  void function_sets_with_an_empty_domain_are_equal() throws IOException {
     assertThat(Specs.violated(faults("SPECIFICATION Spec INVARIANT EmptyPartsCount", 1)).property())
         .isEqualTo("EmptyPartsCount");
   }
@@ -46,12 +46,12 @@ class CorrectionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"INVARIANT SetsAreJudgedRightly", "PROPERTY NeverNegative", "PROPERTY FalseLeadsAnywhere",
       "PROPERTY ProductReachesSix"})
-  void when_tlc_would_reject_a_true_property_then_it_passes(String property) throws IOException {
+  void true_properties_that_unpatched_tlc_rejects_pass(String property) throws IOException {
     assertThat(faults("SPECIFICATION FairSpec " + property, 1).outcome()).isEqualTo(new Outcome.Passed());
   }
 
   @Test
-  void when_a_doubly_negated_temporal_formula_is_false_then_it_is_still_violated() throws IOException {
+  void a_false_temporal_formula_is_still_violated_under_double_negation() throws IOException {
     assertThat(Specs.violated(faults("SPECIFICATION FairSpec PROPERTY AlwaysSmall", 1)).property())
         .isEqualTo("AlwaysSmall");
   }
@@ -59,7 +59,7 @@ class CorrectionsTest {
   @ParameterizedTest
   @ValueSource(strings = {"INIT Pairs NEXT PutUnsorted INVARIANT SetIsIntact",
       "SPECIFICATION Marking PROPERTY BoundSetIsIntact"})
-  void when_workers_share_an_unsorted_set_then_it_keeps_its_elements(String config) throws IOException {
+  void an_unsorted_set_shared_by_workers_loses_no_elements(String config) throws IOException {
     CheckResult result = faults(config, 4);
     assertThat(result.outcome().getClass()).isEqualTo(Outcome.Passed.class);
     assertThat(result.stats().distinct()).isEqualTo(16);
@@ -67,7 +67,7 @@ class CorrectionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"BrokenInside", "BrokenBeside"})
-  void when_another_step_cannot_be_evaluated_then_the_counterexample_still_ends_in_the_violation(String next)
+  void a_counterexample_ends_in_the_violating_state_even_if_another_step_fails_to_evaluate(String next)
       throws IOException {
     Violated violated = Specs.violated(faults("INIT Init NEXT " + next + " INVARIANT Small", 1));
     assertThat(violated.counterexample().steps()).extracting(state -> state.action() + " " + state.vars().get("x"))
@@ -75,7 +75,7 @@ class CorrectionsTest {
   }
 
   @Test
-  void when_an_invariant_and_another_step_cannot_be_evaluated_then_the_error_is_located_in_the_invariant()
+  void an_evaluation_error_in_an_invariant_is_located_there_even_if_a_step_also_fails()
       throws IOException {
     Outcome.SpecError error = Specs.error(faults("INIT Init NEXT BrokenBeside INVARIANT Undefined", 1));
     assertThat(error.message()).contains("Tail");
@@ -84,13 +84,13 @@ class CorrectionsTest {
   }
 
   @Test
-  void when_a_temporal_formula_is_too_large_then_it_is_refused_and_not_dropped() throws IOException {
+  void an_oversized_temporal_formula_is_rejected_instead_of_ignored() throws IOException {
     assertThat(Specs.error(faults("SPECIFICATION Spec PROPERTY FairlyReachesSeven", 1)).message())
         .contains("disjunctive normal form");
   }
 
   @Test
-  void when_an_eventuality_cannot_be_evaluated_in_an_initial_state_then_the_run_does_not_pass() throws IOException {
+  void a_liveness_property_that_is_undefined_in_an_initial_state_is_an_error() throws IOException {
     assertThat(Specs.error(faults("SPECIFICATION Spec PROPERTY UndefinedAtOnce", 1)).message()).contains("Head");
   }
 
@@ -117,12 +117,12 @@ class CorrectionsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"C <- Element", "C <- Subset", "C = 1 One <- Element", "C = 1 One <- [Draw] Element"})
-  void when_a_constant_is_overridden_by_a_random_value_then_the_model_is_rejected(String constants) throws IOException {
+  void overriding_a_constant_with_a_random_value_is_rejected(String constants) throws IOException {
     assertThat(Specs.error(drawing(constants)).message()).contains("is random", "in the module instead");
   }
 
   @Test
-  void when_no_override_uses_the_random_definitions_then_the_model_is_checked() throws IOException {
+  void random_definitions_are_allowed_if_no_override_uses_them() throws IOException {
     assertThat(Specs.violated(drawing("C <- RandomLooking")).property()).isEqualTo("Differs");
   }
 }

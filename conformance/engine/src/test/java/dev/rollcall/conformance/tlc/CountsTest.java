@@ -30,7 +30,7 @@ class CountsTest {
   }
 
   @Test
-  void coverage_lists_every_action_and_tells_which_never_fired() {
+  void coverage_lists_every_action_including_those_never_taken() {
     CheckResult result = Tlc.check(Specs.lock("Passes").withWorkers(2));
     assertThat(result.coverage())
         .containsExactly(
@@ -42,12 +42,12 @@ class CountsTest {
   }
 
   @Test
-  void a_step_without_a_name_of_its_own_is_detected() {
+  void an_unnamed_action_is_detected() {
     assertThat(Tlc.check(Specs.counter("Anonymous")).hasAnonymousAction()).isTrue();
   }
 
   @Test
-  void self_loops_count_as_taken_and_excluded_states_do_not() {
+  void coverage_counts_self_loops_but_not_steps_excluded_by_a_constraint() {
     CheckResult result = Tlc.check(Specs.counter("Constrained"));
     assertThat(result.coverage())
         .containsExactly(
@@ -58,7 +58,7 @@ class CountsTest {
   }
 
   @Test
-  void a_module_in_the_overlay_takes_the_place_of_the_original(@TempDir Path overlay)
+  void a_module_in_the_overlay_directory_replaces_the_original(@TempDir Path overlay)
       throws Exception {
     String original = Files.readString(Specs.DIRECTORY.resolve("Lock.tla"));
     Files.writeString(overlay.resolve("Lock.tla"), original.replace("holder = Free /\\ uses[c]", "uses[c]"));
@@ -72,7 +72,7 @@ class CountsTest {
   }
 
   @Test
-  void nothing_is_printed_and_nothing_is_left_beside_the_spec() throws Exception {
+  void a_run_prints_nothing_and_leaves_no_files_in_the_spec_directory() throws Exception {
     PrintStream out = System.out;
     PrintStream err = System.err;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();

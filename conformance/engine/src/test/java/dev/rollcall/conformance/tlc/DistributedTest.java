@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What distributed workers find is what one process finds. */
+/** Tests that a distributed run gives the same results as a single-process run. */
 class DistributedTest {
   private static TlcRun run(String module, String config) {
     return Specs.run(module, module + config);
@@ -30,7 +30,7 @@ class DistributedTest {
 
   @ParameterizedTest
   @CsvSource({"Lock, Three", "Lock, Symmetric", "Counter, Constrained", "Fork, Constrained"})
-  void states_transitions_and_coverage_are_those_of_one_process(String module, String config) {
+  void distributed_counts_and_coverage_match_a_single_process_run(String module, String config) {
     CheckResult alone = Tlc.check(run(module, config));
     CheckResult together = Cluster.check(run(module, config));
     assertThat(together.outcome()).as(together.rawOutput()).isEqualTo(new Outcome.Passed());
@@ -45,7 +45,7 @@ class DistributedTest {
   @CsvSource({
       "Lock, InvariantViolated", "Lock, ActionViolated", "Lock, SymmetricViolated", "Counter, RefinementViolated",
       "Counter, WrongStart", "Counter, Assumption", "Wheel, NeverBack"})
-  void a_violation_has_the_name_and_kind_it_has_in_one_process(String module, String config) {
+  void a_distributed_run_reports_the_same_violation_as_a_single_process_run(String module, String config) {
     Violated alone = Specs.violated(Tlc.check(run(module, config)));
     Violated together = Specs.violated(Cluster.check(run(module, config)));
     assertThat(together.property()).isEqualTo(alone.property());
@@ -75,14 +75,14 @@ class DistributedTest {
   }
 
   @Test
-  void a_deadlock_is_found_only_when_asked_for() {
+  void a_deadlock_is_reported_only_if_the_check_is_enabled() {
     TlcRun run = Specs.counter("Deadlock");
     assertThat(Cluster.check(run).passed()).isTrue();
     assertThat(Specs.violated(Cluster.check(run.withDeadlockCheck(true))).kind()).isEqualTo(Kind.DEADLOCK);
   }
 
   @Test
-  void an_error_of_evaluation_has_the_place_and_the_states_it_has_in_one_process() {
+  void a_distributed_run_reports_the_same_evaluation_error_as_a_single_process_run() {
     SpecError alone = Specs.error(Tlc.check(Specs.counter("EvaluationError")));
     SpecError together = Specs.error(Cluster.check(Specs.counter("EvaluationError")));
     assertThat(together.file()).isEqualTo(alone.file());
@@ -93,7 +93,7 @@ class DistributedTest {
 
   @ParameterizedTest
   @CsvSource({"Unparsable, InitNext", "LacksModule, InitNext", "Lock, LockMissingConstant"})
-  void a_spec_that_cannot_be_loaded_is_told_before_anybody_is_waited_for(String module, String config) {
+  void an_invalid_spec_is_reported_without_waiting_for_workers(String module, String config) {
     Cluster cluster = Cluster.ofProcesses();
     SpecError together = Specs.error(Distributed.check(cluster.of(Specs.run(module, config))));
     SpecError alone = Specs.error(Tlc.check(Specs.run(module, config)));
@@ -103,7 +103,7 @@ class DistributedTest {
   }
 
   @Test
-  void temporal_properties_are_refused_by_name_before_anybody_is_waited_for() {
+  void temporal_properties_are_rejected_without_waiting_for_workers() {
     Cluster cluster = Cluster.ofProcesses();
     SpecError error = Specs.error(Distributed.check(cluster.of(Specs.lock("TemporalViolated"))));
     assertThat(error.message()).contains("[EventuallyHeld, HeldForEver]", "without --distributed");
@@ -112,7 +112,7 @@ class DistributedTest {
   }
 
   @Test
-  void workers_get_the_modules_that_the_server_has(@TempDir Path overlay) throws Exception {
+  void workers_receive_their_modules_from_the_server(@TempDir Path overlay) throws Exception {
     String original = Files.readString(Specs.DIRECTORY.resolve("Lock.tla"));
     Files.writeString(overlay.resolve("Lock.tla"), original.replace("holder = Free /\\ uses[c]", "uses[c]")
         .replace("holder' = {c}", "holder' = holder \\cup {c}"));

@@ -42,7 +42,7 @@ class FalseConjunctTest {
       """;
 
   @Test
-  void the_values_are_the_variables_that_make_a_guard_false(@TempDir Path temp) throws IOException {
+  void a_false_guard_is_reported_with_the_variable_values_that_make_it_false(@TempDir Path temp) throws IOException {
     TlcRun run = TlcRun.of(Files.writeString(temp.resolve("Guards.tla"), GUARDS),
         Files.writeString(temp.resolve("Guards.cfg"),
             "INIT Init NEXT Next CONSTANTS Nodes = {\"a\", \"b\"} Faults = {\"crash\"} Limit = 2"));

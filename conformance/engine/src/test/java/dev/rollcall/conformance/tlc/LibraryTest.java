@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Modules of others, one with an operator that TLC can only evaluate with a Java class. */
+/** Tests library modules, using an operator that TLC can evaluate only through a Java override. */
 class LibraryTest {
   @TempDir
   private Path directory;
@@ -22,7 +22,7 @@ class LibraryTest {
   private TlcRun run;
 
   @BeforeEach
-  void write_a_library_and_a_spec() throws IOException {
+  void writeLibraryAndSpec() throws IOException {
     library = Files.createDirectory(directory.resolve("library"));
     Files.writeString(library.resolve("Doubling.tla"), """
         ---- MODULE Doubling ----
@@ -60,12 +60,12 @@ class LibraryTest {
   }
 
   @Test
-  void a_library_is_a_directory() {
+  void a_library_is_loaded_from_a_directory() {
     grows(run.withLibrary(library));
   }
 
   @Test
-  void a_library_is_a_jar() throws IOException {
+  void a_library_is_loaded_from_a_jar() throws IOException {
     Path jar = directory.resolve("library.jar");
     try (OutputStream file = Files.newOutputStream(jar); JarOutputStream entries = new JarOutputStream(file)) {
       for (String name : new String[] {"Doubling.tla", "Doubling.class"}) {
@@ -77,7 +77,7 @@ class LibraryTest {
   }
 
   @Test
-  void a_missing_module_or_library_is_named_with_what_to_do() {
+  void a_missing_module_or_library_is_reported_with_a_remedy() {
     assertThat(Specs.error(Tlc.check(run)).message()).contains("Put Doubling.tla beside the spec")
         .contains("TlcRun.withLibrary");
     assertThat(Specs.error(Tlc.check(run.withLibrary(directory.resolve("none.jar")))).message())

@@ -20,12 +20,12 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
 
-/** TLC from {@code -Dtla2tools.jar}, each in a process of its own: a process stays with the jar that it began with. */
+/** Tests {@code -Dtla2tools.jar}. Each case needs its own process, because the property is read only once. */
 class OtherJarTest {
   @TempDir
   private Path directory;
 
-  /** Checks a small model and prints what came of it. */
+  /** Checks a small model and prints the outcome. */
   static final class Check {
     public static void main(String[] args) {
       try {
@@ -45,7 +45,7 @@ class OtherJarTest {
     return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 
-  /** The bundled jar with other names. */
+  /** Writes a copy of the bundled TLC jar with classes or methods renamed. */
   private Path renamed(Remapper names) throws Exception {
     Path bundled = Path.of(
         Class.forName("tlc2.TLCGlobals").getProtectionDomain().getCodeSource().getLocation().toURI());
@@ -70,7 +70,7 @@ class OtherJarTest {
   }
 
   @Test
-  void classes_that_only_tlc_uses_may_be_anywhere_in_the_jar() throws Exception {
+  void a_tlc_jar_with_relocated_internal_classes_is_accepted() throws Exception {
     Path jar = renamed(new Remapper(Opcodes.ASM9) {
       @Override
       public String map(String type) {
@@ -81,19 +81,19 @@ class OtherJarTest {
   }
 
   @Test
-  void a_jar_without_a_method_that_is_needed_is_refused_and_the_method_named() throws Exception {
+  void a_tlc_jar_that_lacks_a_required_method_is_rejected_with_the_method_name() throws Exception {
     Path jar = renamed(new Remapper(Opcodes.ASM9) {
       @Override
       public String mapMethodName(String owner, String name, String descriptor) {
         return name.equals("getImpliedInitNames") ? "impliedInitNames" : name;
       }
     });
-    assertThat(check(jar)).startsWith("-Dtla2tools.jar=" + jar + " lacks what is used of TLC: ")
-        .contains("tlc2.tool.ITool.getImpliedInitNames()").contains("Known to work are TLC 2.18");
+    assertThat(check(jar)).startsWith("-Dtla2tools.jar=" + jar + " lacks required TLC code: ")
+        .contains("tlc2.tool.ITool.getImpliedInitNames()").contains("Supported versions are TLC 2.18");
   }
 
   @Test
-  void a_jar_that_a_patch_does_not_match_is_refused_and_the_patch_named() throws Exception {
+  void a_tlc_jar_that_cannot_be_patched_is_rejected_with_the_patch_names() throws Exception {
     Path jar = renamed(new Remapper(Opcodes.ASM9) {
       @Override
       public String map(String type) {
@@ -110,7 +110,7 @@ class OtherJarTest {
   }
 
   @Test
-  void a_jar_that_is_not_there_is_told() throws Exception {
+  void a_missing_tlc_jar_is_reported() throws Exception {
     assertThat(check(directory.resolve("none.jar"))).contains("none.jar cannot be read");
   }
 }

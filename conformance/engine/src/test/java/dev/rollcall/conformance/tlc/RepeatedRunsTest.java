@@ -26,14 +26,14 @@ class RepeatedRunsTest {
           Specs.counter("RefinementViolated"), Specs.counter("EvaluationError"),
           Specs.counter("LoopViolated"), Specs.run("Undefined", "InitNext"));
 
-  /** All of a result that must not depend on what ran before. */
+  /** Returns the parts of a result that must not depend on earlier runs. */
   private static String essence(CheckResult result) {
     RunStats s = result.stats();
     return result.outcome() + " " + s.generated() + " " + s.distinct() + " " + s.depth() + " "
         + result.coverage();
   }
 
-  /** Tells which copy of TLC a run has used. With a listener that may keep states, a run has a fresh one. */
+  /** Records a run's class loader. Attaching it also forces a fresh copy of TLC, as listeners may retain states. */
   private static final class Copy implements TransitionListener {
     volatile ClassLoader loader;
 
@@ -52,7 +52,7 @@ class RepeatedRunsTest {
   }
 
   @Test
-  void when_runs_follow_each_other_then_they_share_a_copy_of_tlc() {
+  void consecutive_runs_reuse_a_loaded_copy_of_tlc() {
     // A copy may be discarded by chance, if a thread of its run is slow to end.
     Set<ClassLoader> copies = new HashSet<>();
     for (int i = 0; i < 4; i++) {
@@ -62,9 +62,9 @@ class RepeatedRunsTest {
     assertThat(copies).hasSizeLessThan(4);
   }
 
-  /** That of the fingerprint set returns buffers to a static pool, and a later run could then get a null buffer. */
+  /** The fingerprint set's finalizer returns buffers to a static pool, which could give a later run a null buffer. */
   @Test
-  void when_a_run_has_ended_then_no_finalizer_of_it_can_disturb_the_next() throws ClassNotFoundException {
+  void finalizers_are_removed_from_tlc_classes() throws ClassNotFoundException {
     Class<?> fingerprints = copyUsedBy(Specs.lock("Passes")).loadClass("tlc2.tool.fp.DiskFPSet");
 
     assertThat(fingerprints.getDeclaredMethods()).extracting(Method::getName).contains("close")
@@ -72,7 +72,7 @@ class RepeatedRunsTest {
   }
 
   @Test
-  void when_a_caller_gives_up_before_its_run_has_begun_then_no_other_run_gets_its_copy() {
+  void a_copy_of_tlc_is_not_reused_while_the_thread_of_an_abandoned_run_is_alive() {
     Tlc.check(Specs.lock("Passes"));
     CompletableFuture<Void> mayBegin = new CompletableFuture<>();
     TlcCopy abandoned = TlcCopy.borrow(List.of());
@@ -86,14 +86,14 @@ class RepeatedRunsTest {
   }
 
   @Test
-  void when_states_outlive_their_run_then_its_copy_of_tlc_is_not_used_again() {
+  void a_copy_of_tlc_is_not_reused_if_a_listener_may_retain_its_states() {
     Copy kept = new Copy();
     Tlc.check(Specs.lock("Passes").withTransitions(kept));
     assertThat(copyUsedBy(Specs.lock("Passes"))).isNotSameAs(kept.loader);
   }
 
   @Test
-  void when_an_earlier_run_had_the_same_strings_then_a_choice_among_them_is_as_in_a_fresh_copy(@TempDir Path directory)
+  void strings_interned_by_an_earlier_run_do_not_affect_the_choose_operator(@TempDir Path directory)
       throws IOException {
     Path config = Files.writeString(directory.resolve("Choice.cfg"), "INIT Init NEXT Next INVARIANT Never");
     TlcRun run = TlcRun.of(directory, "Choice", config);
@@ -110,7 +110,7 @@ class RepeatedRunsTest {
   }
 
   @Test
-  void when_runs_are_repeated_side_by_side_then_each_gives_what_it_gave_alone() {
+  void concurrent_runs_give_the_same_results_as_isolated_runs() {
     Map<TlcRun, String> alone = new LinkedHashMap<>();
     RUNS.forEach(run -> alone.put(run, essence(Tlc.check(run.withTransitions(new Copy())))));
     Map<TlcRun, CompletableFuture<String>> again = new LinkedHashMap<>();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** TLC takes given steps in place of a search. */
+/** Tests runs that follow a given sequence of steps instead of searching all behaviours. */
 class RouteTest {
   private static List<String> steps(Counterexample found) {
     return Stream.concat(found.steps().stream().skip(1).map(TraceState::step),
@@ -20,7 +20,7 @@ class RouteTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"InvariantViolated", "ActionViolated", "SymmetricViolated", "OnlyTemporalViolated"})
-  void the_steps_of_a_counterexample_violate_the_same_property(String config) {
+  void replaying_a_counterexample_violates_the_same_property(String config) {
     Violated searched = Specs.violated(Tlc.check(Specs.lock(config)));
     List<String> steps = steps(searched.counterexample());
     CheckResult followed = Tlc.check(Specs.lock(config).along(steps));
@@ -29,7 +29,7 @@ class RouteTest {
   }
 
   @Test
-  void a_route_that_ends_early_or_has_a_step_that_the_spec_lacks_violates_nothing() {
+  void replaying_a_truncated_or_impossible_counterexample_finds_no_violation() {
     TlcRun run = Specs.lock("InvariantViolated").withDeadlockCheck(true);
     List<String> steps = steps(Specs.violated(Tlc.check(run)).counterexample());
     assertThat(Tlc.check(run.along(steps.subList(0, steps.size() - 1))).outcome()).isInstanceOf(Outcome.Passed.class);
@@ -38,7 +38,7 @@ class RouteTest {
   }
 
   @Test
-  void the_end_of_a_route_is_no_excuse_from_fairness() {
+  void the_end_of_a_replayed_step_sequence_causes_no_spurious_liveness_violation() {
     assertThat(Tlc.check(Specs.lock("TemporalPasses").along(List.of())).outcome()).isInstanceOf(Outcome.Passed.class);
   }
 }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A model does not pass where a violation can be missed; where it can, the result says so. */
+/** Tests that a run that could miss a violation is either rejected or passes with a warning. */
 class SoundnessTest {
   @TempDir
   private Path temp;
@@ -23,7 +23,7 @@ class SoundnessTest {
   }
 
   @Test
-  void when_the_configuration_asks_for_deadlocks_then_they_are_found() throws IOException {
+  void deadlocks_are_found_if_the_configuration_enables_the_check() throws IOException {
     TlcRun run = with(Specs.counter("Deadlock"), "CHECK_DEADLOCK TRUE");
     Violated found = Specs.violated(Tlc.check(run));
     assertThat(found.kind()).isEqualTo(Kind.DEADLOCK);
@@ -35,13 +35,13 @@ class SoundnessTest {
   }
 
   @Test
-  void when_the_configuration_wants_no_deadlocks_then_the_run_cannot_ask_for_them() throws IOException {
+  void a_deadlock_check_disabled_in_the_configuration_overrides_the_run_option() throws IOException {
     TlcRun run = with(Specs.counter("Deadlock"), "CHECK_DEADLOCK FALSE");
     assertThat(Tlc.check(run.withDeadlockCheck(true)).passed()).isTrue();
   }
 
   @Test
-  void when_steps_leave_the_constraint_of_a_temporal_property_then_its_pass_comes_with_a_warning() throws IOException {
+  void a_liveness_check_passes_with_a_warning_if_a_constraint_excludes_steps() throws IOException {
     TlcRun run = with(Specs.counter("Constrained"), "PROPERTY StaysLow");
     CheckResult result = Tlc.check(run);
     assertThat(result.passed()).as(result.outcome().toString()).isTrue();
@@ -49,14 +49,14 @@ class SoundnessTest {
   }
 
   @Test
-  void when_a_constraint_excludes_nothing_or_no_property_is_temporal_then_there_is_no_warning() throws IOException {
+  void a_constraint_causes_no_warning_unless_it_restricts_a_liveness_check() throws IOException {
     assertThat(Tlc.check(with(Specs.lock("TemporalPasses"), "CONSTRAINT TypeOK"))).returns(true, CheckResult::passed)
         .satisfies(result -> assertThat(result.warnings()).isEmpty());
     assertThat(Tlc.check(Specs.counter("Constrained")).warnings()).isEmpty();
   }
 
   @Test
-  void when_a_temporal_property_is_checked_under_a_view_then_it_is_refused_with_the_line() throws IOException {
+  void a_liveness_check_under_a_view_is_rejected_with_the_line_number() throws IOException {
     SpecError error =
         Specs.error(Tlc.check(with(Specs.lock("TemporalPasses"), "\\* VIEW", "(* of", "the *) VIEW TypeOK")));
     long line = Files.readAllLines(temp.resolve("Changed.cfg")).size();
@@ -66,7 +66,7 @@ class SoundnessTest {
   }
 
   @Test
-  void when_a_string_with_a_quote_precedes_the_request_for_deadlocks_then_they_are_found() throws IOException {
+  void an_escaped_quote_in_the_configuration_does_not_hide_the_deadlock_check() throws IOException {
     TlcRun run = with(Specs.counter("Deadlock"), "CONSTANT Quote = \"\\\"\"", "CHECK_DEADLOCK TRUE \\* \"");
     assertThat(Specs.violated(Tlc.check(run)).kind()).isEqualTo(Kind.DEADLOCK);
   }

@@ -12,7 +12,7 @@ class SpecErrorTest {
   }
 
   @Test
-  void a_module_that_does_not_parse_is_reported_with_its_place() {
+  void a_parse_error_is_reported_with_its_location() {
     SpecError error = error(Specs.run("Unparsable", "InitNext"));
     assertThat(error.file()).contains("Unparsable.tla");
     assertThat(error.line()).isEqualTo(5);
@@ -20,7 +20,7 @@ class SpecErrorTest {
   }
 
   @Test
-  void an_undefined_name_is_reported_with_its_place() {
+  void an_undefined_name_is_reported_with_its_location() {
     SpecError error = error(Specs.run("Undefined", "InitNext"));
     assertThat(error.message()).contains("Unknown operator: `y'");
     assertThat(error.file()).contains("Undefined.tla");
@@ -35,13 +35,13 @@ class SpecErrorTest {
   }
 
   @Test
-  void a_missing_root_module_or_configuration_is_named() {
+  void a_missing_root_module_or_configuration_is_reported_by_name() {
     assertThat(error(Specs.run("Nowhere", "InitNext")).message()).contains("Nowhere.tla");
     assertThat(error(Specs.lock("Nowhere")).message()).contains("LockNowhere.cfg");
   }
 
   @Test
-  void errors_of_the_configuration_name_it() {
+  void a_configuration_error_names_the_configuration_file() {
     SpecError missing = error(Specs.lock("MissingConstant"));
     assertThat(missing.message()).contains("MaxUses");
     assertThat(missing.file()).contains("LockMissingConstant.cfg");
@@ -52,12 +52,12 @@ class SpecErrorTest {
   }
 
   @Test
-  void a_constant_of_the_wrong_kind_is_an_error() {
+  void a_constant_of_the_wrong_type_is_an_error() {
     assertThat(error(Specs.lock("WrongConstant")).message()).contains("integer 7");
   }
 
   @Test
-  void an_evaluation_error_comes_with_its_place_and_the_states_that_lead_to_it() {
+  void an_evaluation_error_is_reported_with_its_location_and_trace() {
     SpecError error = error(Specs.counter("EvaluationError"));
     assertThat(error.message()).containsAnyOf("out of domain", "out of bounds");
     assertThat(error.file()).contains("Counter.tla");
@@ -67,7 +67,7 @@ class SpecErrorTest {
   }
 
   @Test
-  void temporal_properties_under_symmetry_are_refused() {
+  void temporal_properties_under_symmetry_are_rejected() {
     assertThat(error(Specs.lock("TemporalSymmetric")).message()).contains("SYMMETRY");
   }
 }

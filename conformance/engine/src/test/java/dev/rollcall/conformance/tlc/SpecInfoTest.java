@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Constants and sets are what TLC takes them for, however the configuration is written. */
+/** Tests that constants and sets have the values that TLC computes, however the configuration is formatted. */
 class SpecInfoTest {
   @TempDir
   private Path temp;
@@ -57,21 +57,21 @@ class SpecInfoTest {
   }
 
   @Test
-  void a_step_without_a_name_is_told_with_its_place() throws IOException {
+  void an_unnamed_action_is_reported_with_its_location() throws IOException {
     assertThat(check(List.of()).spec().actions()).extracting(ActionInfo::name).containsExactly("Sell", "Next");
     assertThat(check(List.of()).spec().actions()).extracting(ActionInfo::unnamedAt)
         .satisfiesExactly(named -> assertThat(named).isEmpty(), unnamed -> assertThat(unnamed).contains("line 12"));
   }
 
   @Test
-  void when_a_line_has_tabs_then_the_sets_of_parameters_are_still_read() throws IOException {
+  void parameter_ranges_are_read_from_source_lines_with_tabs() throws IOException {
     Path module = temp.resolve("Shop.tla");
     Files.writeString(module, Files.readString(module).replace("\\E g \\in Goods", "\t\t\\E g \\in\tGoods"));
     assertThat(check(List.of()).spec().actions().get(0).sets()).isEqualTo(Map.of("g", "Goods"));
   }
 
   @Test
-  void sets_are_expressions_of_the_spec() throws IOException {
+  void set_expressions_are_evaluated_in_the_context_of_the_spec() throws IOException {
     assertThat(check(List.of("0..Size-1", "SUBSET {Size}", "Shelves", "Goods")).spec().constants())
         .containsEntry("0..Size-1", Value.setOf(Value.of(0), Value.of(1)))
         .containsEntry("SUBSET {Size}", Value.setOf(Value.setOf(), Value.setOf(Value.of(2))))
@@ -80,7 +80,7 @@ class SpecInfoTest {
   }
 
   @Test
-  void a_set_that_the_spec_does_not_know_is_named() throws IOException {
+  void an_undefined_set_is_reported_by_name() throws IOException {
     assertThat(check(List.of("Goods", "Good")).outcome()).isInstanceOfSatisfying(Outcome.SpecError.class,
         error -> assertThat(error.message())
             .startsWith("`Good`, a set that parameters range over, cannot be evaluated in "
@@ -89,7 +89,7 @@ class SpecInfoTest {
   }
 
   @Test
-  void a_symmetry_of_one_value_is_none() throws IOException {
+  void a_symmetry_set_with_one_element_is_accepted() throws IOException {
     Path lock = Specs.DIRECTORY.resolve("Lock.tla");
     Path config = Files.write(temp.resolve("LockAlone.cfg"),
         List.of("SPECIFICATION Spec", "CONSTANTS Clients = {a} MaxUses = 3", "SYMMETRY Sym"));

@@ -4,7 +4,7 @@ import dev.rollcall.conformance.tlc.Outcome.SpecError;
 import dev.rollcall.conformance.tlc.Outcome.Violated;
 import java.nio.file.Path;
 
-/** The small specs of these tests. */
+/** Creates runs of the small test specs, and unwraps their outcomes. */
 final class Specs {
   static final Path DIRECTORY = Path.of("src/test/resources/tlc");
 

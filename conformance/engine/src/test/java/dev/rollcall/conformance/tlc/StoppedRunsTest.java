@@ -17,7 +17,7 @@ class StoppedRunsTest {
   private static List<Thread> tlcThreads() {
     return Thread.getAllStackTraces().keySet().stream()
         .filter(thread -> thread.getThreadGroup() != null)
-        // The JDK's own pool, shared by all of the JVM: its workers come and go as they like.
+        // The common pool belongs to the whole JVM, so its threads may outlive a run.
         .filter(thread -> !thread.getName().startsWith("ForkJoinPool.commonPool"))
         .filter(thread -> thread.getThreadGroup().getName().startsWith("tlc-"))
         .toList();
@@ -86,13 +86,13 @@ class StoppedRunsTest {
   }
 
   @Test
-  void when_a_run_is_interrupted_just_before_it_explores_then_it_leaves_no_thread() throws Exception {
+  void a_run_interrupted_just_before_the_search_leaks_no_thread() throws Exception {
     AtomicReference<Thread> caller = new AtomicReference<>();
     TlcRun run = Specs.run("Endless", "Endless").withTransitions(new TransitionListener() {
       @Override
       public void onLoaded(SpecInfo spec) {
         caller.get().interrupt();
-        // Not a sleep, which the interrupt would end.
+        // Busy-wait, because the interrupt would end a sleep.
         for (long end = System.nanoTime() + 500_000_000; System.nanoTime() < end;) {
           Thread.onSpinWait();
         }
@@ -112,7 +112,7 @@ class StoppedRunsTest {
   }
 
   @Test
-  void workers_that_wait_for_one_that_failed_end_too() throws Exception {
+  void workers_that_wait_for_a_failed_worker_also_exit() throws Exception {
     TlcRun run = Specs.run("Grid", "Grid").withWorkers(4).withTransitions(new TransitionListener() {
       private final AtomicInteger heard = new AtomicInteger();
 
@@ -131,7 +131,7 @@ class StoppedRunsTest {
   }
 
   @Test
-  void a_jvm_that_ran_tlc_can_end() {
+  void tlc_leaves_only_daemon_threads() {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
     Tlc.check(Specs.lock("Passes"));
     Tlc.check(Specs.lock("TemporalViolated"));
@@ -141,7 +141,7 @@ class StoppedRunsTest {
   }
 
   @Test
-  void no_way_out_of_a_run_leaves_a_thread_that_keeps_the_jvm_alive() throws Exception {
+  void a_run_leaks_no_threads_whatever_its_outcome() throws Exception {
     for (String config : List.of("WrongConstant", "TemporalViolated", "SymmetricViolated", "Passes")) {
       Tlc.check(Specs.lock(config));
     }

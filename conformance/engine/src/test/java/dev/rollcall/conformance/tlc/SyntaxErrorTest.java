@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A syntax error is reported with its place, its cause and its remedy. */
+/** Tests that syntax errors are reported with a location, a cause and a remedy. */
 class SyntaxErrorTest {
   private static final String NO_BREAK_SPACE = Character.toString(0xA0);
   private static final String CONFIG = "INIT Init\nNEXT Next\n";
@@ -30,7 +30,7 @@ class SyntaxErrorTest {
   }
 
   @Test
-  void when_a_module_has_a_no_break_space_then_every_way_to_load_it_names_the_character() throws IOException {
+  void every_entry_point_reports_a_no_break_space_in_a_module_by_name() throws IOException {
     String expected = "Inner.tla, line 3, column 8: syntax error: the character U+00A0 (NO-BREAK SPACE) is not allowed"
         + " here. Replace it with an ordinary space";
     TlcRun run = run(NO_BREAK_SPACE + "x = 0", CONFIG);
@@ -40,7 +40,7 @@ class SyntaxErrorTest {
   }
 
   @Test
-  void when_a_module_has_another_syntax_error_then_the_remedy_fits_it() throws IOException {
+  void each_kind_of_syntax_error_has_its_own_message() throws IOException {
     assertThat(message(" x = “a”", CONFIG)).contains("LEFT DOUBLE QUOTATION MARK", "a straight quote");
     assertThat(message(" x = \"a", CONFIG)).contains("line 3", "the line ends inside a string");
     assertThat(message(" x = 0 (* open", CONFIG)).contains("Inner.tla", "the file ends");
@@ -49,20 +49,20 @@ class SyntaxErrorTest {
   }
 
   @Test
-  void when_a_set_of_an_adapter_has_a_syntax_error_then_the_set_is_named_and_no_generated_file() throws IOException {
+  void a_syntax_error_in_a_set_expression_names_the_set_instead_of_a_generated_file() throws IOException {
     TlcRun run = run(" x = 0", CONFIG).withSets(List.of("{1," + NO_BREAK_SPACE + "2}"));
     assertThat(Specs.error(Tlc.check(run)).message()).startsWith("`{1,").contains("NO-BREAK SPACE")
         .doesNotContain(".tla");
   }
 
   @Test
-  void when_a_configuration_has_a_no_break_space_then_the_invariant_behind_it_is_not_dropped() throws IOException {
+  void a_no_break_space_in_a_configuration_is_a_syntax_error() throws IOException {
     assertThat(message(" x = 0", CONFIG + NO_BREAK_SPACE + "INVARIANT Never\n"))
         .startsWith("Outer.cfg, line 3, column 1: syntax error: the character U+00A0 (NO-BREAK SPACE)");
   }
 
   @Test
-  void when_only_comments_and_strings_of_a_configuration_are_not_ascii_then_it_is_read() throws IOException {
+  void a_configuration_may_have_non_ascii_comments_and_strings() throws IOException {
     String config = "\\* é\n(* é\n (* é *) é *)\nCONSTANT Never = \"\\\"é\"\n" + CONFIG;
     assertThat(Tlc.check(run(" x = 0", config)).outcome()).isInstanceOf(Outcome.Passed.class);
   }

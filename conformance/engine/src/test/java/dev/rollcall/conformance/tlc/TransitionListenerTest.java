@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-/** What is told of a run while it goes on. */
 class TransitionListenerTest {
   private final List<String> heard = new ArrayList<>();
   private final List<StateHandle> initial = new ArrayList<>();
@@ -45,7 +44,7 @@ class TransitionListenerTest {
   };
 
   @Test
-  void successors_that_a_constraint_excludes_are_told_too_and_the_end_of_each_state() {
+  void the_listener_receives_all_transitions_including_those_excluded_by_a_constraint() {
     Tlc.check(Specs.counter("Constrained").withTransitions(listener));
     assertThat(heard).containsExactly(
         "initial 0",
@@ -55,7 +54,7 @@ class TransitionListenerTest {
   }
 
   @Test
-  void a_variable_that_a_step_leaves_alone_is_the_same_object() {
+  void an_unchanged_variable_keeps_the_same_value_instance() {
     Tlc.check(Specs.counter("Constrained").withTransitions(listener));
     assertThat(after).isEqualTo(before).hasSameHashCodeAs(before);
     assertThat(after.get("log")).isSameAs(before.get("log"));
@@ -63,7 +62,7 @@ class TransitionListenerTest {
   }
 
   @Test
-  void functions_that_are_sequences_or_records_are_converted_as_such() {
+  void tlc_functions_are_converted_to_sequences_and_records_where_possible() {
     Tlc.check(Specs.counter("Constrained").withTransitions(listener));
     assertThat(initial.get(0).values()).containsEntry("log", Value.seqOf(List.of()));
     assertThat(initial.get(0).steps().get(0).to().values()).containsEntry("log",
@@ -71,7 +70,7 @@ class TransitionListenerTest {
   }
 
   @Test
-  void a_state_tells_its_successors_after_the_run() {
+  void the_successors_of_a_state_can_be_computed_after_the_run() {
     Tlc.check(Specs.counter("Constrained").withTransitions(listener));
     assertThat(initial.get(0).steps()).extracting(step -> step.label().action() + " " + step.to().values().get("n"))
         .containsExactly("Increment 1", "Idle 0");
@@ -79,8 +78,8 @@ class TransitionListenerTest {
   }
 
   @Test
-  @SuppressWarnings("ThreadPriorityCheck") // Makes a wrong order likelier to be seen; the test is right without.
-  void workers_tell_how_a_state_is_reached_before_any_step_from_it() {
+  @SuppressWarnings("ThreadPriorityCheck") // Yielding only makes an ordering bug easier to detect.
+  void the_transition_into_a_new_state_is_reported_before_its_outgoing_transitions() {
     Set<Long> reached = ConcurrentHashMap.newKeySet();
     AtomicInteger steps = new AtomicInteger();
     CheckResult result = Tlc.check(Specs.run("Grid", "Grid").withWorkers(4).withTransitions(new TransitionListener() {
@@ -94,7 +93,7 @@ class TransitionListenerTest {
         if (!reached.contains(from.fingerprint())) {
           throw new IllegalStateException("a step from a state that nobody has reached");
         }
-        // Time for another worker to expand the new states before they are told of.
+        // Give another worker a chance to expand the new states before they are recorded.
         Thread.yield();
         found.stream().filter(Transition::isNew).forEach(step -> reached.add(step.to().fingerprint()));
         steps.addAndGet(found.size());

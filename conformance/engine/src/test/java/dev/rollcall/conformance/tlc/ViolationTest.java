@@ -43,7 +43,7 @@ class ViolationTest {
   }
 
   @Test
-  void of_several_temporal_properties_the_violated_one_is_named() {
+  void the_violated_temporal_property_is_identified_among_several() {
     Violated violated = violation(Specs.lock("TemporalViolated"), Kind.TEMPORAL, "HeldForEver");
     assertThat(violated.counterexample().stuttering()).isTrue();
   }
@@ -56,7 +56,7 @@ class ViolationTest {
   }
 
   @Test
-  void a_temporal_counterexample_with_a_loop_tells_where_it_leads_back() {
+  void a_lasso_counterexample_records_where_its_loop_starts() {
     Counterexample trace =
         violation(Specs.counter("LoopViolated"), Kind.TEMPORAL, "StaysLow").counterexample();
     assertThat(trace.stuttering()).isFalse();
@@ -67,20 +67,20 @@ class ViolationTest {
   }
 
   @Test
-  void of_two_refinements_the_violated_one_is_named() {
+  void the_violated_refinement_is_identified_among_several() {
     Violated violated =
         violation(Specs.counter("RefinementViolated"), Kind.REFINEMENT, "RefinesShorterCycle");
     assertThat(actions(violated)).containsExactly("Init", "Increment", "Increment", "Increment");
   }
 
   @Test
-  void a_state_predicate_as_property_is_checked_at_the_start() {
+  void a_state_predicate_listed_as_a_property_is_checked_in_the_initial_state() {
     Violated violated = violation(Specs.counter("WrongStart"), Kind.INVARIANT, "StartsAtOne");
     assertThat(actions(violated)).containsExactly("Init");
   }
 
   @Test
-  void a_deadlock_is_found_only_when_asked_for() {
+  void a_deadlock_is_reported_only_if_the_check_is_enabled() {
     TlcRun run = Specs.counter("Deadlock");
     assertThat(Tlc.check(run).passed()).isTrue();
     violation(run.withDeadlockCheck(true), Kind.DEADLOCK, "Deadlock");
@@ -94,7 +94,7 @@ class ViolationTest {
   }
 
   @Test
-  void under_symmetry_every_step_shown_is_a_step_of_the_spec() {
+  void a_counterexample_under_symmetry_contains_only_valid_steps() {
     Violated violated = violation(Specs.lock("SymmetricViolated"), Kind.INVARIANT, "NobodyTwice");
     List<TraceState> steps = violated.counterexample().steps();
     for (int i = 1; i < steps.size(); i++) {

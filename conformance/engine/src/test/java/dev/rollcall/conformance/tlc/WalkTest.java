@@ -16,7 +16,7 @@ class WalkTest {
   private static final WalkOptions WALKS = new WalkOptions(42, 20, 15);
 
   @Test
-  void the_same_seed_walks_the_same_traces() {
+  void the_same_seed_produces_the_same_random_traces() {
     WalkResult first = Tlc.walk(Specs.lock("Three"), WALKS);
     WalkResult second = Tlc.walk(Specs.lock("Three"), WALKS);
     assertThat(first.outcome()).isEqualTo(new Outcome.Passed());
@@ -28,7 +28,7 @@ class WalkTest {
   }
 
   @Test
-  void a_walk_ends_at_its_length_or_where_nothing_is_enabled() {
+  void a_random_walk_ends_at_its_length_limit_or_when_no_action_is_enabled() {
     WalkResult result =
         Tlc.walk(Specs.lock("Passes"), new WalkOptions(1, 5, 100));
     assertThat(result.traces()).allSatisfy(trace -> assertThat(trace).hasSize(9));
@@ -38,7 +38,7 @@ class WalkTest {
   }
 
   @Test
-  void a_walk_checks_the_invariants_on_its_way() {
+  void a_random_walk_checks_invariants() {
     WalkResult result = Tlc.walk(Specs.lock("InvariantViolated"), WALKS);
     assertThat(result.outcome()).isInstanceOf(Violated.class);
     Violated violated = (Violated) result.outcome();
@@ -47,7 +47,7 @@ class WalkTest {
   }
 
   @Test
-  void when_the_domain_of_a_function_is_an_empty_interval_then_its_value_is_the_empty_sequence(@TempDir Path temp)
+  void a_function_on_an_empty_interval_is_the_empty_sequence(@TempDir Path temp)
       throws IOException {
     Files.writeString(temp.resolve("Empty.tla"), """
         ---- MODULE Empty ----

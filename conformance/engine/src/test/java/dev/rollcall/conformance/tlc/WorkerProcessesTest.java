@@ -22,9 +22,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Workers that are processes: how they come, how they go, and what is told when they do not. */
+/** Tests the startup, loss and shutdown of worker processes, and the resulting error messages. */
 class WorkerProcessesTest {
-  /** Of the server, which looks about every 50 ms. */
+  /** The number of server polls, about 50 ms apart, before a fault is injected. */
   private static final int POLLS = 4;
 
   private final Cluster cluster = Cluster.ofProcesses();
@@ -36,11 +36,11 @@ class WorkerProcessesTest {
   }
 
   @AfterEach
-  void no_process_is_left() {
+  void assertNoWorkerRemains() {
     assertThat(workers()).isEmpty();
   }
 
-  /** Does something to the workers a fifth of a second after both have come: they need seconds to be done. */
+  /** Checks the Grid model, which takes seconds, and injects a fault about 200 ms after both workers have joined. */
   private CheckResult gridWhile(Consumer<List<ProcessHandle>> what, Duration patience) {
     AtomicInteger polls = new AtomicInteger();
     TlcRun run = Specs.run("Grid", "Grid").withCancellation(() -> {
@@ -62,42 +62,42 @@ class WorkerProcessesTest {
   }
 
   @Test
-  void the_states_of_a_killed_worker_go_to_the_other_and_the_numbers_are_right() {
+  void the_states_of_a_killed_worker_are_reassigned_and_counts_stay_exact() {
     hasTheNumbersOfTheGrid(gridWhile(workers -> workers.get(0).destroyForcibly(), Duration.ofSeconds(20)));
     assertThat(cluster.lost).hasSize(1);
   }
 
   @Test
-  void a_worker_that_is_silent_is_given_up_and_the_numbers_are_right() {
+  void an_unresponsive_worker_is_dropped_and_counts_stay_exact() {
     hasTheNumbersOfTheGrid(gridWhile(workers -> signal("STOP", workers.get(0)), Duration.ofSeconds(4)));
     assertThat(cluster.lost).singleElement().asString().endsWith("silent for 4 s");
   }
 
   @Test
-  void a_run_that_lost_all_its_workers_says_so() {
+  void a_run_fails_after_losing_all_workers() {
     Duration patience = Duration.ofSeconds(2);
     assertThatThrownBy(() -> gridWhile(workers -> workers.forEach(ProcessHandle::destroyForcibly), patience))
         .isInstanceOf(ClusterException.class)
-        .hasMessageContaining("all workers are lost, and no other came within 2 s; states left to expand: ");
+        .hasMessageContaining("all workers were lost, and no other joined within 2 s; states left to expand: ");
   }
 
   @Test
-  void when_no_worker_comes_then_the_error_says_how_to_start_one() {
+  void a_run_without_workers_times_out_with_advice_to_start_some() {
     DistributedRun run = cluster.of(Specs.lock("Passes")).withLocalWorkers(0, "1g").withPatience(Duration.ofSeconds(1));
     assertThatThrownBy(() -> Distributed.check(run)).isInstanceOf(ClusterException.class)
-        .hasMessage("no worker came within 1 s; states left to expand: 1. "
+        .hasMessage("no worker joined within 1 s; states left to expand: 1. "
             + "Start workers that can reach this address.");
   }
 
   @Test
-  void a_worker_process_that_cannot_start_is_told_at_once_with_what_it_said() {
+  void a_worker_that_fails_to_start_is_reported_with_its_exit_code() {
     DistributedRun run = cluster.of(Specs.lock("Passes")).withLocalWorkers(1, "nothing");
     assertThatThrownBy(() -> Distributed.check(run)).isInstanceOf(ClusterException.class)
-        .hasMessageContaining("no worker came;").hasMessageContaining("ended with exit code 1");
+        .hasMessageContaining("no worker joined;").hasMessageContaining("ended with exit code 1");
   }
 
   @Test
-  void a_port_that_is_taken_is_named() throws IOException {
+  void a_port_in_use_is_reported_by_number() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       DistributedRun run = cluster.of(Specs.lock("Passes")).withAddress(DistributedRun.LOOPBACK, taken.getLocalPort());
       assertThatThrownBy(() -> Distributed.check(run)).isInstanceOf(ClusterException.class)
@@ -106,7 +106,7 @@ class WorkerProcessesTest {
   }
 
   @Test
-  void a_worker_that_finds_no_server_says_where_it_looked() throws IOException {
+  void a_worker_reports_the_address_of_an_unreachable_server() throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       port = free.getLocalPort();
@@ -118,7 +118,7 @@ class WorkerProcessesTest {
   }
 
   @Test
-  void a_worker_process_ends_with_the_process_that_started_it() throws Exception {
+  void a_worker_process_exits_with_its_parent() throws Exception {
     Process worker = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
         System.getProperty("java.class.path"), LocalWorkerMain.class.getName(), DistributedRun.LOOPBACK, "1", "60000")
         .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();

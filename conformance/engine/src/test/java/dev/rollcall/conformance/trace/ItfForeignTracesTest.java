@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ItfForeignTracesTest {
 
   @Test
-  void a_trace_as_apalache_writes_it_is_read() {
+  void an_apalache_trace_is_parsed() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -47,7 +47,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void a_trace_as_quint_writes_it_is_read() {
+  void a_quint_trace_is_parsed() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -64,7 +64,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void when_meta_is_missing_and_vars_come_last_then_the_trace_is_read() {
+  void the_variables_may_be_declared_after_the_states() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -77,7 +77,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void a_null_action_is_one_not_recorded() {
+  void a_null_action_counts_as_not_recorded() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -89,7 +89,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void quint_tells_of_steps_in_fields_that_are_no_variables() {
+  void quint_step_metadata_is_read_as_actions_instead_of_variables() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -106,7 +106,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void older_versions_of_quint_have_other_names_for_them() {
+  void the_step_metadata_of_older_quint_versions_is_recognized() {
     String states = """
         "states": [
           {"x": 0, "action_taken": "init", "nondet_picks": {}},
@@ -123,7 +123,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void when_a_field_is_not_declared_as_a_variable_then_it_is_a_constant_or_skipped() {
+  void an_undeclared_state_field_is_read_as_a_constant_or_skipped() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -136,7 +136,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void when_an_entry_is_null_then_it_counts_as_missing() {
+  void a_null_header_field_counts_as_missing() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -147,14 +147,14 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void states_may_be_counted_from_any_number() {
+  void state_indices_may_start_at_any_number() {
     String states = "{\"states\": [{\"#meta\": {\"index\": 1}, \"x\": 0}, {\"#meta\": {\"index\": %s}, \"x\": 1}]}";
     assertThat(ItfRoundTripTest.read(states.formatted(2)).states()).extracting(TraceState::index).containsExactly(0, 1);
     assertThatThrownBy(() -> ItfRoundTripTest.read(states.formatted(1))).hasMessageContaining("#meta.index 2, found 1");
   }
 
   @Test
-  void notes_of_other_tools_under_our_names_are_none_of_ours() {
+  void metadata_with_a_known_key_but_another_type_is_ignored() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -166,7 +166,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void a_value_that_its_tool_could_not_write_is_kept() {
+  void an_unserializable_value_survives_a_round_trip() {
     Trace trace =
         ItfRoundTripTest.read(
             """
@@ -177,7 +177,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void when_a_file_begins_with_a_byte_order_mark_then_the_trace_is_read(@TempDir Path folder) throws IOException {
+  void a_trace_file_may_start_with_a_byte_order_mark(@TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("x.itf.json"), "\uFEFF{\"vars\": [\"x\"], \"states\": [{\"x\": 1}]}");
     assertThat(ItfReader.readAll(file).steps()).isZero();
   }
@@ -191,7 +191,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void steps_are_taken_from_a_variable_of_the_spec(@TempDir Path folder) throws IOException {
+  void actions_can_be_read_from_a_spec_variable(@TempDir Path folder) throws IOException {
     List<TraceState> states =
         read(
             folder, ItfOptions.DEFAULT.actionFrom("last"),
@@ -208,14 +208,14 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void parameters_may_be_in_a_variable_of_their_own(@TempDir Path folder) throws IOException {
+  void action_parameters_can_be_read_from_a_separate_variable(@TempDir Path folder) throws IOException {
     String states = "{\"x\": 0, \"last\": \"\"}, {\"x\": 4, \"last\": \"Add\", \"with\": {\"n\": 4}}";
     assertThat(read(folder, ItfOptions.DEFAULT.actionFrom("last", "with"), states).get(1).step())
         .isEqualTo("Add(n = 4)");
   }
 
   @Test
-  void a_variable_without_an_action_is_named(@TempDir Path folder) {
+  void an_invalid_or_missing_action_variable_is_reported_by_name(@TempDir Path folder) {
     assertThatThrownBy(
         () -> read(folder, ItfOptions.DEFAULT.actionFrom("last"), "{\"x\": 0, \"last\": 0}, {\"x\": 1, \"last\": 3}"))
         .isInstanceOf(TraceFormatException.class)
@@ -226,7 +226,7 @@ class ItfForeignTracesTest {
   }
 
   @Test
-  void an_ignored_variable_may_hold_anything(@TempDir Path folder) throws IOException {
+  void an_ignored_variable_may_be_null_or_missing(@TempDir Path folder) throws IOException {
     assertThat(read(folder, ItfOptions.DEFAULT.ignoring("last"), "{\"x\": 0, \"last\": null}, {\"x\": 1}"))
         .extracting(TraceState::vars).containsExactly(Map.of("x", Value.of(0)), Map.of("x", Value.of(1)));
   }

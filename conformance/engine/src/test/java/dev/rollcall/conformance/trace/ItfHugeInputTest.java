@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ItfHugeInputTest {
   private static final String STATE = "{\"#meta\":{\"a\":1},\"vars\":[\"v\"],\"states\":[{\"v\":";
 
-  /** A head, and after it the same text without end, or a number of times and then a tail. */
+  /** A reader that yields a head, then a body repeated a given number of times or forever, then a tail. */
   private static final class Repeated extends Reader {
     private final String head;
     private final String body;
@@ -60,7 +60,7 @@ class ItfHugeInputTest {
     public void close() {}
   }
 
-  /** Returns the number of states. */
+  /** Reads the whole trace and returns its number of states. */
   private static long readAll(Reader input) throws IOException {
     try (ItfReader reader = ItfReader.open("huge.itf.json", () -> input, ItfLimits.DEFAULT, ItfOptions.DEFAULT)) {
       long states = 0;
@@ -71,7 +71,7 @@ class ItfHugeInputTest {
     }
   }
 
-  /** Single quotes stand for double ones, {@code ~} for a comma. */
+  /** In these inputs, single quotes stand for double quotes, and {@code ~} for a comma. */
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       quoteCharacter = '`',
@@ -88,7 +88,7 @@ class ItfHugeInputTest {
           "elements of a set, {'#set':[| 1~, tokensPerState",
           "elements as large as allowed, [| ['a'~'a'~'a'~'a'~'a'~'a'~'a']~, tokensPerState",
       })
-  void a_value_without_end_is_an_error(String what, String start, String expected) {
+  void an_endless_json_value_is_rejected_by_a_size_limit(String what, String start, String expected) {
     String[] parts = start.replace('\'', '"').replace('~', ',').split("\\|");
     String head = parts.length == 1 ? STATE : STATE + parts[0];
     String body = parts[parts.length - 1];
@@ -106,7 +106,7 @@ class ItfHugeInputTest {
   }
 
   @Test
-  void when_enabled_steps_have_no_end_then_that_is_an_error() {
+  void an_endless_list_of_enabled_steps_is_rejected() {
     assertThatThrownBy(() -> readAll(Repeated.endless(STATE + "1,\"#meta\":{\"enabled\":[", "\"x\",")))
         .isInstanceOf(TraceFormatException.class)
         .hasMessageContaining("one state holds more than 1000000 JSON tokens")
@@ -114,7 +114,7 @@ class ItfHugeInputTest {
   }
 
   @Test
-  void text_in_one_state_is_bounded_as_a_whole() {
+  void the_total_text_length_of_a_state_is_limited() {
     String element = '"' + "x".repeat(90_000) + "\",";
     assertThatThrownBy(() -> readAll(Repeated.endless(STATE + "[", element)))
         .isInstanceOf(TraceFormatException.class)
@@ -122,7 +122,7 @@ class ItfHugeInputTest {
   }
 
   @Test
-  void a_header_without_end_is_an_error() {
+  void an_endless_trace_header_is_rejected() {
     for (String head : new String[] {"{\"vars\":[", "{\"#meta\":{\"a\":", "{\"#meta\":\"x"}) {
       String body = head.endsWith("x") ? "x" : head.endsWith(":") ? "[" : "\"x\",";
       assertThatThrownBy(() -> readAll(Repeated.endless(head, body)))
@@ -131,7 +131,7 @@ class ItfHugeInputTest {
   }
 
   @Test
-  void when_parameters_have_no_end_then_that_is_an_error() {
+  void an_endless_action_parameter_is_rejected() {
     String head = STATE + "1,\"#meta\":{\"params\":{\"p\":[";
     assertThatThrownBy(() -> readAll(Repeated.endless(head, "1,")))
         .isInstanceOf(TraceFormatException.class)
@@ -139,13 +139,13 @@ class ItfHugeInputTest {
   }
 
   @Test
-  void when_an_entry_is_skipped_then_it_may_have_any_length() throws IOException {
+  void a_skipped_header_field_may_have_any_length() throws IOException {
     String head = "{\"#meta\":{\"a\":1},\"other\":[";
     String tail = "0],\"vars\":[\"v\"],\"states\":[{\"v\":1}]}";
     readAll(new Repeated(head, "[\"skipped\", 1.5],", 1_000_000, tail));
   }
 
-  /** Reads more states than its heap holds; see the test. */
+  /** A child process that reads a trace larger than its heap. */
   static final class Main {
     private static final String STATE_AFTER = ",{\"v\":{\"field\":\"" + "x".repeat(200) + "\"}}";
     private static final long STATES = 150_000;
@@ -159,7 +159,7 @@ class ItfHugeInputTest {
 
   /** The input is over 30 MB, so a reader that kept its states would run out of memory. */
   @Test
-  void when_a_trace_has_many_states_then_memory_does_not_grow() throws Exception {
+  void a_trace_larger_than_the_heap_can_be_read() throws Exception {
     Process reader = new ProcessBuilder(
         Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx24m", "-XX:+UseSerialGC",
         "-cp", System.getProperty("java.class.path"), Main.class.getName()).redirectErrorStream(true).start();

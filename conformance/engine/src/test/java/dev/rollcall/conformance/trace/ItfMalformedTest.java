@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ItfMalformedTest {
   private static final String FIRST = "{'vars': ['v', 'w'], 'states': [\n{'v': 1, 'w': 2},\n";
 
-  /** What is wrong, the input with single quotes, the place, and words of the message. */
+  /** Returns the cases: a name, the input with single quotes, the error's location, and a part of its message. */
   static Stream<Arguments> inputs() {
     return Stream.of(
         arguments("an empty file", "", "1:1", "the file is empty"),
@@ -67,17 +67,17 @@ class ItfMalformedTest {
             "map key",
             FIRST + "{'v': {'#map': [[1, 2], [1, 3]]}}]}",
             "3:29: state 1, variable v",
-            "the key 1 is twice"),
+            "the key 1 occurs twice"),
         arguments(
             "tag with field",
             FIRST + "{'v': {'#set': [], 'a': 1}}]}",
             "3:20: state 1, variable v",
-            "\"#set\" stands alone"),
+            "\"#set\" must be the only key"),
         arguments(
             "field with tag",
             FIRST + "{'v': {'a': 1, '#set': []}}]}",
             "3:16: state 1, variable v",
-            "stands among record fields"),
+            "is mixed with record fields"),
         arguments(
             "record field",
             FIRST + "{'v': {'a': 1, 'a': 2}}]}",
@@ -111,18 +111,18 @@ class ItfMalformedTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("inputs")
-  void when_input_is_malformed_then_the_error_names_place_and_problem(
+  void a_malformed_trace_is_reported_with_location_and_problem(
       String name, String input, String place, String problem) {
     assertThatThrownBy(() -> ItfRoundTripTest.read(input.replace('\'', '"')))
         .isInstanceOf(TraceFormatException.class)
         .hasMessageStartingWith("test.itf.json:" + place + ": ")
         .hasMessageContaining(problem)
-        // A problem, and after it what to do.
+        // The message must have a second sentence, which gives the remedy.
         .hasMessageMatching("(?s).+\\. [A-Z].+");
   }
 
   @Test
-  void when_text_is_not_utf_8_then_it_is_refused(@TempDir Path folder) throws IOException {
+  void a_trace_with_invalid_utf8_is_rejected(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("latin.itf.json");
     Files.write(
         file,
@@ -135,13 +135,13 @@ class ItfMalformedTest {
   }
 
   @Test
-  void when_a_file_is_missing_then_that_is_an_error() {
+  void a_missing_trace_file_is_an_error() {
     assertThatThrownBy(() -> ItfReader.readAll(Path.of("no-such.itf.json")))
         .isInstanceOf(NoSuchFileException.class);
   }
 
   @Test
-  void when_a_state_is_malformed_then_the_states_before_it_are_read() {
+  void the_states_before_a_malformed_state_can_be_read() {
     String input = FIRST.replace('\'', '"') + "{\"v\": 1.5}]}";
     try (var reader = ItfReader.of("t", input)) {
       assertThat(reader.next().index()).isZero();

@@ -45,13 +45,13 @@ class ItfRoundTripTest {
   }
 
   @Property(tries = 300)
-  void a_trace_is_read_as_it_was_written(
+  void a_trace_survives_a_round_trip(
       @ForAll("traces") Trace trace, @ForAll ItfWriter.Layout layout) {
     assertThat(read(ItfWriter.toString(trace, layout))).isEqualTo(trace);
   }
 
   @Property(tries = 100)
-  void when_a_tool_writes_the_keys_in_another_order_then_the_same_trace_is_read(
+  void the_order_of_top_level_json_keys_does_not_matter(
       @ForAll("traces") Trace trace, @ForAll Random random) throws IOException {
     ObjectMapper json = new ObjectMapper();
     List<Map.Entry<String, JsonNode>> fields =
@@ -69,14 +69,14 @@ class ItfRoundTripTest {
   }
 
   @Property(tries = 300)
-  void a_value_keeps_its_kind(@ForAll("values") Value value) {
+  void a_value_keeps_its_type_in_a_round_trip(@ForAll("values") Value value) {
     Value read = read(ItfWriter.toString(single(value), ItfWriter.Layout.COMPACT))
         .states().get(0).vars().get("v");
     assertThat(read).isEqualTo(value).hasToString(value.toString());
   }
 
   @Property(tries = 100)
-  void writing_what_was_read_gives_the_same_bytes(@ForAll("traces") Trace trace) {
+  void rewriting_a_parsed_trace_gives_the_same_bytes(@ForAll("traces") Trace trace) {
     String text = ItfWriter.toString(trace, ItfWriter.Layout.READABLE);
     assertThat(ItfWriter.toString(read(text), ItfWriter.Layout.READABLE)).isEqualTo(text);
   }
@@ -134,7 +134,7 @@ class ItfRoundTripTest {
   }
 
   @Test
-  void enabled_steps_are_written_sorted_on_the_line_of_the_step() {
+  void enabled_steps_are_written_sorted_in_the_state_metadata() {
     TraceState state = sample().states().get(1).withEnabled(List.of("Grant", "Ask(c = carol)"));
     Trace trace = new Trace(sample().header(), List.of(sample().states().get(0), state));
     assertThat(ItfWriter.toString(trace, ItfWriter.Layout.READABLE))
@@ -145,7 +145,7 @@ class ItfRoundTripTest {
   }
 
   @Test
-  void no_step_enabled_is_not_the_same_as_not_saying_which() {
+  void an_empty_set_of_enabled_steps_differs_from_an_unrecorded_one() {
     TraceState silent = sample().states().get(0);
     TraceState stuck = silent.withEnabled(List.of());
     Trace trace = new Trace(sample().header(), List.of(stuck));
@@ -159,17 +159,17 @@ class ItfRoundTripTest {
   }
 
   @Test
-  void a_file_is_read_as_it_was_written(@TempDir Path folder) throws IOException {
+  void a_trace_survives_a_round_trip_through_a_file(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("sample" + ItfWriter.SUFFIX);
     ItfWriter.write(sample(), file, ItfWriter.Layout.READABLE);
     assertThat(ItfReader.readAll(file)).isEqualTo(sample());
   }
 
   @Test
-  void a_state_that_does_not_set_the_declared_variables_is_not_written() {
+  void the_writer_rejects_a_state_whose_variables_differ_from_the_header() {
     var state = new TraceState(0, "Init", Map.of(), Map.of("w", Value.of(1)));
     var trace = new Trace(TraceHeader.of("M", "", "", List.of("v")), List.of(state));
     assertThatThrownBy(() -> ItfWriter.toString(trace, ItfWriter.Layout.COMPACT))
-        .hasMessageContaining("state 0 sets [w], declared are [v]");
+        .hasMessageContaining("state 0 sets [w], but the header declares [v]");
   }
 }

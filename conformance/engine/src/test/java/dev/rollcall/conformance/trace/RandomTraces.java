@@ -10,7 +10,7 @@ import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
-/** Random values and traces, for properties. */
+/** Generators of values and traces for property-based tests. */
 public final class RandomTraces {
   private RandomTraces() {}
 
@@ -22,7 +22,7 @@ public final class RandomTraces {
     return Arbitraries.strings().ascii().withChars("é←\u2028\"\\#\n").ofMaxLength(6);
   }
 
-  /** Values of every kind, nested at most the given number of levels. */
+  /** Generates values of every kind, nested at most the given number of levels. */
   public static Arbitrary<Value> values(int levels) {
     Arbitrary<Value> flat =
         Arbitraries.oneOf(
@@ -44,7 +44,7 @@ public final class RandomTraces {
         Arbitraries.maps(names(), inner).ofMaxSize(3).map(Value::recOf));
   }
 
-  /** Traces with up to five states. */
+  /** Generates traces with up to five states. */
   public static Arbitrary<Trace> traces() {
     Arbitrary<List<String>> vars = names().list().uniqueElements().ofMinSize(1).ofMaxSize(4);
     return vars.flatMap(

@@ -27,13 +27,13 @@ class TextFileTest {
 
   @ParameterizedTest
   @CsvSource({"UTF-8, ''", "UTF-8, \uFEFF", "UTF-16LE, \uFEFF", "UTF-16BE, \uFEFF"})
-  void when_a_mark_tells_the_encoding_then_the_text_is_read_without_the_mark(Charset encoding, String mark)
+  void a_byte_order_mark_selects_the_encoding_and_is_stripped(Charset encoding, String mark)
       throws IOException {
     assertThat(TextFile.read(file((mark + TEXT).getBytes(encoding)))).isEqualTo(TEXT);
   }
 
   @Test
-  void when_lines_end_as_on_other_systems_then_they_are_the_same_lines() throws IOException {
+  void lf_crlf_and_cr_line_endings_give_the_same_lines() throws IOException {
     for (String end : new String[] {"\n", "\r\n", "\r"}) {
       Path file = file(("a" + end + end + "b" + end).getBytes(StandardCharsets.UTF_8));
       assertThat(TextFile.lines(file)).containsExactly("a", "", "b");
@@ -41,14 +41,14 @@ class TextFileTest {
   }
 
   @Test
-  void when_a_file_is_no_text_then_the_error_names_it_and_the_remedy() throws IOException {
+  void an_encoding_error_names_the_file_and_the_remedy() throws IOException {
     Path file = file(TEXT.getBytes(StandardCharsets.ISO_8859_1));
     assertThatThrownBy(() -> TextFile.read(file)).isInstanceOf(IOException.class)
-        .hasMessage(file + " is no text in UTF-8; save it as that");
+        .hasMessage(file + " is not UTF-8 text; save it as UTF-8");
   }
 
   @Property(tries = 300)
-  void when_a_file_has_any_bytes_then_they_are_read_or_refused(@ForAll byte[] bytes) throws IOException {
+  void arbitrary_bytes_are_either_decoded_or_rejected_with_the_file_name(@ForAll byte[] bytes) throws IOException {
     Path file = Files.createTempFile("text", "");
     try {
       Files.write(file, bytes);

@@ -28,7 +28,7 @@ class ValueTest {
   }
 
   @Test
-  void changing_the_map_a_function_or_record_was_made_from_does_not_change_it() {
+  void functions_and_records_copy_their_source_map() {
     TreeMap<Value, Value> entries = new TreeMap<>(Map.of(ONE, TWO));
     TreeMap<String, Value> fields = new TreeMap<>(Map.of("f", TWO));
     Value function = Value.funOf(entries);
@@ -42,14 +42,14 @@ class ValueTest {
   }
 
   @Test
-  void a_map_sorted_another_way_gives_the_same_function() {
+  void a_function_ignores_the_sort_order_of_its_source_map() {
     TreeMap<Value, Value> backwards = new TreeMap<>(Comparator.reverseOrder());
     backwards.putAll(Map.of(ONE, TWO, TWO, ONE));
     assertThat(Value.funOf(backwards)).hasToString("(1 :> 2 @@ 2 :> 1)");
   }
 
   @Test
-  void a_sequence_equals_the_function_that_it_is() {
+  void a_sequence_equals_the_function_on_its_indices() {
     Value sequence = Value.seqOf(Value.of("a"), Value.of("b"));
     Value function = Value.funOf(Map.of(TWO, Value.of("b"), ONE, Value.of("a")));
     assertThat(sequence).isEqualTo(function).hasSameHashCodeAs(function);
@@ -57,7 +57,7 @@ class ValueTest {
   }
 
   @Test
-  void a_record_equals_the_function_over_strings_that_it_is() {
+  void a_record_equals_the_function_on_its_field_names() {
     Value record = Value.recOf(Map.of("f", ONE));
     Value function = Value.funOf(Map.of(Value.of("f"), ONE));
     assertThat(record).isEqualTo(function).hasSameHashCodeAs(function);

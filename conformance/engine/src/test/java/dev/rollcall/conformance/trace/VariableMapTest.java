@@ -15,7 +15,7 @@ class VariableMapTest {
   }
 
   @Test
-  void it_is_a_map_like_others() {
+  void a_variable_map_obeys_the_map_contract() {
     assertThat(map(1, 2)).isEqualTo(Map.of("a", Value.of(1), "b", Value.of(2)))
         .hasSameHashCodeAs(Map.of("b", Value.of(2), "a", Value.of(1)));
     assertThat(Map.of("a", Value.of(1), "b", Value.of(2))).isEqualTo(map(1, 2)).isNotEqualTo(map(1, 3));
@@ -26,7 +26,7 @@ class VariableMapTest {
   }
 
   @Test
-  void names_stand_once_and_have_a_value_each() {
+  void duplicate_variable_names_and_missing_values_are_rejected() {
     assertThatThrownBy(() -> new VariableMap.Names(List.of("a", "a")))
         .hasMessageContaining("two variables are named a");
     assertThatThrownBy(() -> new VariableMap(NAMES, new Value[1])).hasMessageContaining("[a, b]");

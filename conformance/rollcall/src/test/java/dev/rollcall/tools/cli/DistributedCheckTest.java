@@ -82,7 +82,7 @@ class DistributedCheckTest {
   @CsvSource(delimiter = '|', value = {
       "check --distributed | --distributed checks one model",
       "check Small Small --distributed | --distributed checks one model",
-      "check Small --distributed --port 0 --local-workers 0 --patience 1s | no worker came within 1 s",
+      "check Small --distributed --port 0 --local-workers 0 --patience 1s | no worker joined within 1 s",
       "worker 127.0.0.1:70000 | a port is 0 to 65535, not 70000",
       "worker 127.0.0.1:x | not a HOST[:PORT]: 127.0.0.1:x",
       "worker 127.0.0.1:1 --patience 1s | no server can be reached at 127.0.0.1:1 within 1 s"})

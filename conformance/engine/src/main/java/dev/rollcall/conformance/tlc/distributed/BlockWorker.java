@@ -28,17 +28,17 @@ import tlc2.tool.impl.FastTool;
 import tlc2.util.BitVector;
 import tlc2.util.LongVec;
 
-/** A thread that expands states for the server, which calls it with one block after the other. */
+/** A worker thread that computes the successors of the blocks of states that the server sends. */
 final class BlockWorker implements TLCWorkerRMI {
   private final LoadedSpec spec;
   private final ActionTable actions;
   private final ServerApi serverApi;
   private final boolean checksDeadlock;
-  /** Gets the number of states after each block. */
+  /** Called with the number of expanded states after each block. */
   private final IntConsumer expanded;
-  /** Called when the server says that there is nothing left. */
+  /** Called when the server ends the run. */
   private final Runnable ended;
-  // TLC evaluates recursively: the stack of the thread in which RMI calls would not do.
+  // TLC evaluates recursively, and would overflow the stack of an RMI thread.
   private final ExecutorService thread = Executors.newSingleThreadExecutor(TlcHooks::deepThread);
 
   BlockWorker(LoadedSpec spec, ActionTable actions, ServerApi serverApi, boolean checksDeadlock, IntConsumer expanded,
@@ -84,24 +84,24 @@ final class BlockWorker implements TLCWorkerRMI {
     thread.shutdownNow();
   }
 
-  /** The server knows its name already. */
+  /** Not supported: the server received the worker's name when it joined. */
   @Override
   public URI getURI() {
     throw new UnsupportedOperationException();
   }
 
-  /** There is no cache. */
+  /** Returns 0, because this worker does not cache fingerprints. */
   @Override
   public double getCacheRateRatio() {
     return 0;
   }
 
-  /** What came of a block of states: TLC's answer, and the counts that it lacks. */
+  /** TLC's result for a block of states, extended with coverage counts. */
   static final class Block extends NextStateResult {
-    /** Successors, also those that a CONSTRAINT excludes. */
+    /** The number of successors, including those that a CONSTRAINT excludes. */
     final long generated;
 
-    /** Successors within the CONSTRAINTs by the row of their action. */
+    /** The number of successors within the CONSTRAINTs, per row of the coverage table. */
     final long[] taken;
 
     Block(TLCStateVec states, LongVec fingerprints, long millis, long generated, long[] taken) {
@@ -118,14 +118,14 @@ final class BlockWorker implements TLCWorkerRMI {
     private final Properties properties = new Properties(tool);
     private final long start = System.currentTimeMillis();
     private final long[] taken = new long[actions.rows()];
-    // In the order of their fingerprints, in which the server looks them up best.
+    // Sorted by fingerprint, which makes the server's lookups fastest.
     private final Map<Long, Step> found = new TreeMap<>();
     private long generated;
-    // The step being looked at, for an error that does not name it.
+    // The current step, kept for reporting evaluation errors.
     private TLCState from;
     private TLCState to;
 
-    /** Checks the steps from these states, and the states they lead to that the server does not know yet. */
+    /** Expands the states, checking every step and every successor that is new to the server. */
     Block of(TLCState[] states) throws RunFinding, IOException {
       try {
         for (TLCState state : states) {
@@ -157,7 +157,7 @@ final class BlockWorker implements TLCWorkerRMI {
       generated++;
       if (!tool.isGoodState(to)) {
         throw new RunFinding(EC.GENERAL,
-            "action " + action.label().action() + " leaves a variable without value", from, null);
+            "action " + action.label().action() + " leaves a variable unassigned", from, null);
       }
       TlcVersion.setPredecessor(to, from);
       properties.checkStep(from, to);
@@ -181,7 +181,7 @@ final class BlockWorker implements TLCWorkerRMI {
           from = step.from;
           to = step.to;
           properties.checkState(from, to);
-          // By this the server finds the way back.
+          // The server uses the predecessor's uid to reconstruct error traces.
           to.uid = from.uid;
           newStates.addElement(to);
           newFingerprints.addElement(fingerprints.elementAt(i));

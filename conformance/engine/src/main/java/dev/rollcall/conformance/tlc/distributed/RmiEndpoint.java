@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 
 /**
- * Where a process can be called: one port, on one address, for all that it exports. Used by one thread, but for
- * the socket, which RMI asks for.
+ * Exports all remote objects of a process on a single address and port. Used by one thread, except that RMI calls the
+ * socket factory.
  */
 final class RmiEndpoint implements RMIServerSocketFactory, AutoCloseable {
   private static final String RMI_HOST = "java.rmi.server.hostname";
@@ -34,8 +34,8 @@ final class RmiEndpoint implements RMIServerSocketFactory, AutoCloseable {
   private volatile ServerSocket socket;
 
   /**
-   * @param port 0 for any that is free
-   * @throws ClusterException if the host has no address
+   * @param port the port to listen on, or 0 for any free port
+   * @throws ClusterException if the host cannot be resolved
    */
   RmiEndpoint(String host, int port) {
     this.host = host;
@@ -45,23 +45,23 @@ final class RmiEndpoint implements RMIServerSocketFactory, AutoCloseable {
     } catch (UnknownHostException e) {
       throw new ClusterException("unknown host " + host);
     }
-    // Otherwise RMI looks up the name of this machine, to no use and perhaps at length.
+    // Otherwise RMI resolves this machine's host name, which is unnecessary and can be slow.
     if (System.getProperty(RMI_HOST) == null) {
       System.setProperty(RMI_HOST, host);
     }
   }
 
-  /** The port, once something is exported. */
+  /** Returns the bound port. Valid only after an object has been exported. */
   int port() {
     return socket.getLocalPort();
   }
 
-  /** Host and port, as in a URI. */
+  /** Returns {@code host:port} in URI syntax. */
   String name() {
     return (host.contains(":") ? "[" + host + "]" : host) + ":" + port();
   }
 
-  /** Lets the object be called from elsewhere; where it is passed there, what arrives calls it. */
+  /** Exports an object, so that RMI passes it to other processes as a stub. */
   void export(Remote object) {
     listen(() -> UnicastRemoteObject.exportObject(object, wanted, new Dialer(host), this));
     exported.add(object);
@@ -102,7 +102,7 @@ final class RmiEndpoint implements RMIServerSocketFactory, AutoCloseable {
       try {
         UnicastRemoteObject.unexportObject(object, true);
       } catch (NoSuchObjectException e) {
-        // It is as it should be.
+        // The object is already unexported.
       }
     }
     try {
@@ -110,14 +110,11 @@ final class RmiEndpoint implements RMIServerSocketFactory, AutoCloseable {
         socket.close();
       }
     } catch (IOException e) {
-      // Nothing depends on it.
+      // A failure to close the socket does not affect the run's result.
     }
   }
 
-  /**
-   * Calls a process at the address under which it was started. RMI by itself would hand out what this machine takes for
-   * its name.
-   */
+  /** Connects to a process at its configured address, instead of the host name that RMI would advertise. */
   record Dialer(String host) implements RMIClientSocketFactory, Serializable {
     private static final int CONNECT_MILLIS = 10_000;
 

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.rmi.NotBoundException;
 
-/** The server or a worker of one distributed run. */
+/** Runs the server or a worker of a distributed run. The isolated class loader loads this class by name. */
 public final class RmiEngine implements DistributedEngine {
   @Override
   public CheckResult serve(DistributedRun run, Path scratch, LocalWorkers local) {
@@ -29,14 +29,14 @@ public final class RmiEngine implements DistributedEngine {
       return new WorkJob(run, scratch).perform();
     } catch (IOException e) {
       throw new ClusterException("the server at " + run.serverHost() + ":" + run.serverPort()
-          + " cannot be worked for: " + e.getMessage());
+          + " could not be used: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ClusterException("interrupted");
     }
   }
 
-  /** RMI reads what arrives with the class loader of the thread that exports: this copy of TLC's classes. */
+  /** Makes RMI deserialize into this copy of TLC: it uses the context class loader of the exporting thread. */
   private void callBackHere() {
     Thread.currentThread().setContextClassLoader(getClass().getClassLoader());
   }

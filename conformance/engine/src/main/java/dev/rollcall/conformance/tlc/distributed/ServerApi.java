@@ -13,30 +13,29 @@ import tlc2.tool.distributed.TLCWorkerRMI;
 import tlc2.util.BitVector;
 import tlc2.util.LongVec;
 
-/** What workers ask of the server: its one remote object besides the registry that names it. */
+/** The remote interface through which workers call the server. */
 public interface ServerApi extends InternRMI {
-  /** Its name in the registry. */
+  /** The server's name in the RMI registry. */
   String NAME = "rollcall";
 
   /**
-   * What to work on.
+   * Returns the model to check.
    *
-   * @param version of the worker's TLC; values travel between equal ones only
-   * @throws IllegalArgumentException if it is not the server's
+   * @param version the worker's TLC version; serialized values are compatible only within a version
+   * @throws IllegalArgumentException if the version differs from the server's
    */
   Job job(String version) throws RemoteException;
 
-  /** Has the worker called from now on; {@code name} says where it is. */
+  /** Registers a worker to receive states; {@code name} contains its address. */
   void join(TLCWorkerRMI worker, String name) throws IOException;
 
-  /** Sets the bits of those fingerprints that no state has so far. */
+  /** Returns a bit vector that marks the fingerprints that the server has not seen yet. */
   BitVector unseen(LongVec fingerprints) throws IOException;
 
-  /** Returns whether there is nothing left to work on. */
   boolean isOver() throws RemoteException;
 
   /**
-   * A model on its way to a worker, which needs no copy of the spec.
+   * A model that is sent to a worker, so that the worker needs no local copy of the spec.
    *
    * @param modules the text of the modules that do not come with TLC, by file name
    * @param configuration the text of the configuration file

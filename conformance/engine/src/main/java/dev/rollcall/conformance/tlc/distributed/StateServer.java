@@ -23,16 +23,16 @@ import tlc2.util.BitVector;
 import tlc2.util.LongVec;
 
 /**
- * TLC's server: the queue, the fingerprints, the way back from each state, and a thread for each worker. It is not
- * exported, and its own procedure is not used: that opens ports on every address, evaluates no ASSUME, and reports a
- * violation without its name. Thread-safe.
+ * Extends TLC's server, which holds the state queue, the fingerprints, each state's predecessor, and a thread per
+ * worker. It is not exported, and TLC's main loop is bypassed, because that loop listens on all addresses, skips
+ * ASSUMEs, and does not name the violated property. Thread-safe.
  */
 final class StateServer extends TLCServer {
   private final long[] taken;
   private long generated;
   private long initial;
   private long atWorkers;
-  // Assigned while the superclass is constructed: an initializer here would undo that.
+  // The superclass constructor assigns this field, so an initializer here would overwrite the value.
   private FPSet fingerprints;
 
   StateServer(TLCApp app, int rows) throws IOException, NotBoundException {
@@ -47,11 +47,11 @@ final class StateServer extends TLCServer {
     return new NonDistributedFPSetManager(fingerprints, "", trace);
   }
 
-  /** Queues the initial states, up to the first that is wrong. */
+  /** Checks and queues the initial states, up to the first violation or error. */
   void queueInitial(ITool tool) throws RunFinding {
     RunFinding[] finding = new RunFinding[1];
     tool.getInitStates(new IStateFunctor() {
-      /** TLC computes them all, whatever this returns. */
+      /** Called for every initial state; the return value cannot stop TLC's enumeration. */
       @Override
       public Object addElement(TLCState state) {
         try {
@@ -62,7 +62,7 @@ final class StateServer extends TLCServer {
         } catch (RunFinding e) {
           finding[0] = e;
         } catch (IOException e) {
-          throw new UncheckedIOException("cannot write what TLC finds", e);
+          throw new UncheckedIOException("cannot write TLC's state files", e);
         } catch (RuntimeException | StackOverflowError e) {
           finding[0] = new RunFinding(EC.GENERAL, SpecErrors.message(e), state, null);
         }
@@ -76,12 +76,12 @@ final class StateServer extends TLCServer {
 
   private void add(TLCState state, ITool tool) throws RunFinding, IOException {
     if (!tool.isGoodState(state)) {
-      throw new RunFinding(EC.GENERAL, "an initial state leaves a variable without value", state, null);
+      throw new RunFinding(EC.GENERAL, "an initial state leaves a variable unassigned", state, null);
     }
     if (tool.isInModel(state)) {
       long fingerprint = state.fingerPrint();
       if (fingerprints.put(fingerprint)) {
-        return; // It was known.
+        return; // A duplicate initial state.
       }
       state.uid = trace.writeState(fingerprint);
       stateQueue.enqueue(state);
@@ -98,12 +98,12 @@ final class StateServer extends TLCServer {
     return fingerprints.containsBlock(candidates);
   }
 
-  /** Counts states that a worker has received or, if negative, no longer has. */
+  /** Adjusts the number of states that workers are currently expanding. */
   synchronized void addAtWorkers(int states) {
     atWorkers += states;
   }
 
-  /** Returns the states left to expand. TLC's own count throws while a worker's thread ends. */
+  /** Returns the number of states left to expand. TLC's implementation throws while a worker's thread exits. */
   @Override
   public synchronized long getNewStates() {
     return stateQueue.size() + atWorkers;
@@ -116,7 +116,7 @@ final class StateServer extends TLCServer {
     }
   }
 
-  /** Transitions within the CONSTRAINTs by the row of their action. */
+  /** Returns the number of transitions within the CONSTRAINTs, per row of the coverage table. */
   synchronized long[] taken() {
     return taken.clone();
   }
@@ -124,15 +124,15 @@ final class StateServer extends TLCServer {
   synchronized Progress progress(double seconds) {
     int depth = 0;
     try {
-      // The level of the states last found, or the highest so far: near the depth, not always equal to it.
+      // The highest level reported so far only approximates the search depth.
       depth = trace.getLevelForReporting();
     } catch (IOException e) {
-      // Only this number is missing then.
+      // Report the progress without the depth.
     }
     return new Progress(generated, fingerprints.size(), getNewStates(), depth, seconds);
   }
 
-  /** Ends the queue's threads and, once they ask for more, those of the workers. */
+  /** Stops the queue's threads. Each worker's thread exits when it next requests states. */
   void finish() {
     setDone();
     QueueThreads.end(stateQueue);

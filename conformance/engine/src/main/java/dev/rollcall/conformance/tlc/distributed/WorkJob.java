@@ -30,7 +30,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import util.UniqueString;
 
-/** One process's part in a distributed run: finds the server, takes its spec, is called until it is over. */
+/** The worker side of a distributed run: connects to the server, fetches the spec, and expands states on request. */
 final class WorkJob {
   private static final long POLL_MILLIS = 200;
   private static final int POLLS_PER_PING = 10;
@@ -47,11 +47,11 @@ final class WorkJob {
     this.server = run.serverHost() + ":" + run.serverPort();
   }
 
-  /** Works to the end, and returns the number of states expanded. */
+  /** Runs until the server ends the run, and returns the number of states expanded. */
   long perform() throws IOException, InterruptedException {
     ServerLink link = ServerLink.open(run);
     ServerApi serverApi = link.serverApi();
-    // Before the first string: strings are ordered by numbers, and all processes need the same.
+    // Must precede any interning: TLC orders strings by intern number, on which all processes have to agree.
     UniqueString.setSource(serverApi);
     Recorder.install();
     Job job = job(serverApi);
@@ -75,7 +75,7 @@ final class WorkJob {
     return expanded.get();
   }
 
-  /** The server has loaded it before; here each new string is asked of the server, which may be gone by now. */
+  /** Loads the spec. Even a valid spec can fail here, because interning calls the server, which may have exited. */
   private LoadedSpec load(TlcRun model) {
     try {
       return LoadedSpec.load(model, scratch, Optional.empty());
@@ -118,17 +118,17 @@ final class WorkJob {
   }
 
   /**
-   * The way to the server.
+   * A connection to the server.
    *
-   * @param localAddress from which this machine reaches it, and so under which it is likely to reach this machine
+   * @param localAddress the local address of the connection, at which the server can probably reach this machine
    */
   private record ServerLink(ServerApi serverApi, String localAddress) {
     private static final long RETRY_MILLIS = 500;
 
     /**
-     * Waits for the server to be there, as long as the run's patience lasts.
+     * Connects to the server, retrying until the run's timeout.
      *
-     * @throws ClusterException if it is not, or if something else listens there
+     * @throws ClusterException if the timeout expires, or another service listens on the port
      */
     static ServerLink open(WorkerRun run) throws InterruptedException {
       Dialer dialer = new Dialer(run.serverHost());
@@ -141,8 +141,8 @@ final class WorkJob {
         } catch (UnknownHostException e) {
           throw new ClusterException("unknown host " + run.serverHost());
         } catch (RemoteException e) {
-          throw new ClusterException("what listens at " + run.serverHost() + ":" + run.serverPort()
-              + " is no rollcall server of this build: " + e.getMessage().replaceAll("\\s+", " "));
+          throw new ClusterException("the service at " + run.serverHost() + ":" + run.serverPort()
+              + " is not a rollcall server of this build: " + e.getMessage().replaceAll("\\s+", " "));
         } catch (NotBoundException e) {
           reason = "it is not ready";
         } catch (IOException e) {

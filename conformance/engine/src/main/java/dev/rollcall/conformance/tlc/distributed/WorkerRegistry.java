@@ -32,7 +32,7 @@ import tlc2.util.BitVector;
 import tlc2.util.LongVec;
 import util.UniqueString;
 
-/** Where workers join a distributed run, and what they found together. Thread-safe. */
+/** Tracks the workers of a distributed run, and the first error that any of them finds. Thread-safe. */
 final class WorkerRegistry implements ServerApi, AutoCloseable {
   private static final long DISMISS_MILLIS = 2000;
 
@@ -67,7 +67,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
       throw new IOException("the run is over");
     }
     RemoteWorker joined = new RemoteWorker(worker, name);
-    // Counted and reported as one: of workers that come together, one is still reported as the first.
+    // Add and notify atomically, so that workers that join concurrently are reported with distinct counts.
     synchronized (workers) {
       workers.add(joined);
       run.listener().joined(name, workers.size());
@@ -94,12 +94,12 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
     return !workers.isEmpty();
   }
 
-  /** The first violation or error that a worker found. */
+  /** Returns the first violation or error that a worker found. */
   Optional<WorkerException> finding() {
     return Optional.ofNullable(finding.get());
   }
 
-  /** Lets all workers go, and waits a little for their answers. */
+  /** Asks all workers to exit, and waits briefly for their replies. */
   @Override
   public void close() {
     over = true;
@@ -117,9 +117,8 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
   }
 
   /**
-   * A worker as TLC's server sees it. A block is answered once, or its worker is given up for good, and then TLC hands the
-   * block to another: what TLC itself does about a worker that comes back can lose states, or end the run while others are
-   * still busy.
+   * The server's proxy for a worker. After any failed call, the worker is dropped permanently and TLC reassigns its
+   * block. TLC's own handling of a recovered worker can lose states, or end the run while others are still busy.
    */
   private final class RemoteWorker implements TLCWorkerRMI {
     private static final long POLL_MILLIS = 500;
@@ -137,7 +136,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
     @Override
     public NextStateResult getNextStates(TLCState[] states) throws RemoteException, WorkerException {
       if (isLost) {
-        throw new RemoteException(name + " was given up");
+        throw new RemoteException(name + " was dropped");
       }
       Future<NextStateResult> answer = calls.submit(() -> worker.getNextStates(states));
       server.addAtWorkers(states.length);
@@ -147,11 +146,11 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
         return block;
       } catch (ExecutionException e) {
         if (e.getCause() instanceof WorkerException found) {
-          // Recorded before TLC says anything of how its thread ended.
+          // Record the error first, so that it precedes TLC's messages about the exiting thread.
           if (finding.compareAndSet(null, found)) {
             recorder.record(found instanceof RunFinding known ? known.code : EC.GENERAL, found.getMessage());
           }
-          // Without a state, TLC ends the run and says nothing more.
+          // An exception without a state makes TLC end the run without printing a trace.
           throw new WorkerException("ended by " + name);
         }
         throw lost(SpecErrors.message(e.getCause()));
@@ -162,7 +161,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
       }
     }
 
-    /** Waits as long as the worker is alive and its answer is needed. */
+    /** Waits for a worker's result, as long as the worker answers pings and the run has not ended. */
     private NextStateResult await(Future<NextStateResult> answer)
         throws ExecutionException, InterruptedException, RemoteException {
       for (int polls = 1;; polls++) {
@@ -170,7 +169,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
           return answer.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
           if (over) {
-            throw lost("not waited for");
+            throw lost("the run has ended");
           }
           if (polls % POLLS_PER_PING == 0) {
             ping();
@@ -194,11 +193,11 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
           run.listener().lost(name, reason, workers.size());
         }
       }
-      // With a cause, TLC might take it for one that can be tried again.
+      // Omit the cause, or TLC might treat the failure as retryable.
       return new RemoteException(name + ": " + reason);
     }
 
-    /** Only a call that fails shows that it is not. TLC would give up the worker, but not its thread. */
+    /** Always true: on false, TLC would drop the worker but not its thread. Failed calls detect lost workers. */
     @Override
     public boolean isAlive() {
       return true;

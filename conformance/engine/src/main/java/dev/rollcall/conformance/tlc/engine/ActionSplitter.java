@@ -39,16 +39,17 @@ import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.Enumerable;
 
 /**
- * Splits what TLC leaves whole. TLC splits the next-state relation once, when it knows no state yet: {@code \E t \in
- * open : Close(t)} stays one step without a name if {@code open} is a variable. This class prepares such steps, and
- * {@link Part#split} finds the named actions in each state. Used once, by one thread; the parts are immutable.
+ * Splits the next-state relation into named actions, further than TLC does. TLC splits it once, without a state, so
+ * {@code \E t \in open : Close(t)} stays one unnamed action if {@code open} is a variable. This class compiles such
+ * formulas into parts, and {@link Part#split} finds their named actions in each state. Single-use and not thread-safe;
+ * the parts are immutable.
  */
 final class ActionSplitter {
   private final FastTool tool;
   private final OpDefNode next;
-  /** The configuration puts an action in the place of something else, so no level can be trusted. */
+  /** Whether the configuration overrides a non-action with an action, which invalidates the parser's levels. */
   private final boolean raisesLevel;
-  /** Present if the parts also find the actions that the next-state relation puts behind a false guard. */
+  /** Present if splitting should also yield the actions that a false guard in the next-state relation disables. */
   private final Optional<GuardReader> guardReader;
   private final Deque<OpDefNode> open = new ArrayDeque<>();
 
@@ -59,7 +60,7 @@ final class ActionSplitter {
     this.raisesLevel = isRaisedAbove(LevelConstants.VariableLevel);
   }
 
-  /** Returns whether the configuration replaces what is at most of this level by what is above it. */
+  /** Returns whether an override raises a symbol from at most the given TLA+ level to a higher one. */
   private boolean isRaisedAbove(int level) {
     ModuleNode root = tool.getSpecProcessor().getRootModule();
     return Stream.<LevelNode>concat(Arrays.stream(root.getOpDefs()), Arrays.stream(root.getConstantDecls()))
@@ -67,7 +68,7 @@ final class ActionSplitter {
             && instead.getLevel() > level);
   }
 
-  /** The definition of the whole next-state relation; null if it has none. */
+  /** Returns the definition of the next-state relation, or null if the relation is not a named definition. */
   private static OpDefNode next(Action relation) {
     if (relation == null || relation.getOpDef() != null) {
       return relation == null ? null : relation.getOpDef();
@@ -76,10 +77,10 @@ final class ActionSplitter {
         && BuiltInOPs.getOpCode(definition.getName()) == 0 ? definition : null;
   }
 
-  /** A condition that the next-state relation puts before an action, and the value that it must have. */
+  /** A condition in the next-state relation that guards an action, and the value that enables the action. */
   record Guard(Scoped condition, boolean expected) {}
 
-  /** An action with the guards before it that were not evaluated. */
+  /** A candidate action, with its enclosing guards that have not been evaluated. */
   record Offer(Action action, List<Guard> guards) {
     Offer behind(Guard guard) {
       return new Offer(action, Stream.concat(Stream.of(guard), guards.stream()).toList());
@@ -92,10 +93,10 @@ final class ActionSplitter {
   }
 
   /**
-   * A part of the next-state relation.
+   * A subformula of the next-state relation.
    *
-   * @param wholes what can be found in it, whatever the state
-   * @param isFixed whether the same is found in each state, because only constants decide
+   * @param wholes all actions that splitting can yield, in any state
+   * @param isFixed whether splitting depends only on constants, and so yields the same actions in every state
    */
   record Part(List<Whole> wholes, boolean isFixed, Splitter splitter) {
     private Part(Part body, boolean isFixed, Splitter splitter) {
@@ -111,7 +112,7 @@ final class ActionSplitter {
     }
   }
 
-  /** What is split no further. */
+  /** An action formula that cannot be split further. */
   record Whole(SemanticNode formula, OpDefNode name) implements Splitter {
     @Override
     public void split(Context context, TLCState state, Consumer<Offer> found) {
@@ -124,7 +125,7 @@ final class ActionSplitter {
     return new Part(List.of(whole), true, whole);
   }
 
-  /** Returns TLC's actions, split further where only constants decide: that takes no state. */
+  /** Returns TLC's actions, split further wherever the split depends only on constants. */
   List<Action> actions() {
     List<Action> found = new ArrayList<>();
     boolean areConstant = areConstantsFixed();
@@ -144,15 +145,17 @@ final class ActionSplitter {
     return !isRaisedAbove(LevelConstants.ConstantLevel);
   }
 
-  /** Splits an action as far as a state allows. */
+  /** Compiles a TLC action into a part that can be split in each state. */
   Part of(Action action) {
     return raisesLevel ? whole(action.pred, action.getOpDef())
         : part(action.pred, action.getOpDef(), UnaryOperator.identity());
   }
 
   /**
-   * @param name the innermost definition around the formula
-   * @param around adds what else has to hold in a step
+   * Compiles a subformula of the next-state relation.
+   *
+   * @param name the innermost enclosing definition
+   * @param around conjoins a formula with the other conjuncts of its step
    */
   private Part part(SemanticNode formula, OpDefNode name, UnaryOperator<SemanticNode> around) {
     if (formula instanceof LetInNode let) {
@@ -206,7 +209,7 @@ final class ActionSplitter {
     return formula.getArgs().length == 0 ? body : call(formula.getArgs(), called.getParams(), body);
   }
 
-  /** A definition as the root module names it: two instances of a module have two actions of each name. */
+  /** Returns a definition under its qualified name, so that two instances of a module have distinct actions. */
   private OpDefNode fromRoot(OpDefNode called, OpDefNode caller) {
     String instance = caller == null ? "" : caller.getName().toString().replaceFirst("[^!]*$", "");
     OpDefNode named = instance.isEmpty() ? null
@@ -214,7 +217,7 @@ final class ActionSplitter {
     return named == null ? called : named;
   }
 
-  /** A step is named after the one conjunct that has names to give; the others have to hold as well. */
+  /** Splits the one conjunct that contains named actions, and conjoins the other conjuncts with each action. */
   private Part conjunction(OpApplNode formula, OpDefNode name, UnaryOperator<SemanticNode> around) {
     Part whole = whole(around.apply(formula), name);
     ExprOrOpArgNode[] conjuncts = formula.getArgs();
@@ -224,7 +227,7 @@ final class ActionSplitter {
     List<Integer> naming =
         IntStream.range(0, conjuncts.length).boxed().filter(i -> names(conjuncts[i], name) > 0).toList();
     if (naming.size() > 1) {
-      // What stands beside a choice of actions, such as the tick of a clock, goes with all of them.
+      // Prefer the conjunct with several actions: a single one beside it, such as a clock tick, is part of each.
       naming = naming.stream().filter(i -> names(conjuncts[i], name) > 1).toList();
     }
     if (naming.size() != 1) {
@@ -245,17 +248,17 @@ final class ActionSplitter {
     for (int i = guards - 1; i >= 0; i--) {
       split = when(conjuncts[i], true, split);
     }
-    // Not a Whole, which would keep the name that TLC gave to the conjunction.
+    // Wrap the part: a bare Leaf would keep the name that TLC gave to the conjunction.
     return guards == 0 ? either(List.of(split)) : tried(split, around.apply(formula));
   }
 
-  /** How many named actions a part of the next-state relation has. */
+  /** Counts the named actions in a conjunct of the next-state relation. */
   private long names(ExprOrOpArgNode conjunct, OpDefNode name) {
     return isOfState(conjunct) ? 0 : part(conjunct, name, UnaryOperator.identity()).wholes().stream()
         .filter(whole -> isNamed(whole.name())).count();
   }
 
-  /** The next-state relation's own name says nothing of a step. */
+  /** Returns whether a definition names an action. The next-state relation itself does not count. */
   boolean isNamed(OpDefNode name) {
     return name != null && name != next;
   }
@@ -288,7 +291,7 @@ final class ActionSplitter {
         });
   }
 
-  /** A filter, intersection or difference as the set of a quantifier is a guard. Returns false for any other set. */
+  /** Treats a quantifier's filter, intersection or difference as a guard. Returns false for any other set. */
   private boolean splitFiltered(OpApplNode exists, Part body, Context context, TLCState state, Consumer<Offer> found) {
     ExprOrOpArgNode bound = exists.getBdedQuantBounds()[0];
     Scoped set = guardReader.orElseThrow().unwrapped(new Scoped(bound, context), state);
@@ -332,7 +335,7 @@ final class ActionSplitter {
     });
   }
 
-  /** A definition is applied. It may well have a guard against an argument without value, as {@code Head(inbox)}. */
+  /** Binds a call's arguments. An undefined one, like {@code Head(inbox)}, stays lazy: the callee may guard it. */
   private Part call(ExprOrOpArgNode[] args, FormalParamNode[] params, Part body) {
     return new Part(body, Arrays.stream(args).allMatch(ActionSplitter::isConstant), (context, state, found) -> {
       Context inner = context;
@@ -352,10 +355,8 @@ final class ActionSplitter {
   }
 
   /**
-   * What is split where all that this needs has a value. What has none is guarded by a conjunct that speaks of the next
-   * state, or wrong.
-   *
-   * @param formula in its place elsewhere: TLC finds no step, or says what is wrong
+   * Returns a part that falls back to the unsplit formula if splitting fails with an evaluation error. The failing
+   * expression is either guarded by a primed conjunct, so TLC finds no step, or wrong, so TLC reports the error.
    */
   private Part tried(Part part, SemanticNode formula) {
     return new Part(part, true, (context, state, found) -> {
@@ -363,7 +364,7 @@ final class ActionSplitter {
       try {
         part.split(context, state, actions::add);
       } catch (RuntimeException e) {
-        // Behind a false guard, a set may have no value, and then offers nothing.
+        // If guards are skipped, a quantifier's set may be undefined, and then it yields no actions.
         if (guardReader.isEmpty()) {
           new Whole(formula, part.wholes().get(0).name()).split(context, state, found);
           return;

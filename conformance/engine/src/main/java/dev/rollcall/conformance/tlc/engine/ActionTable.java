@@ -36,15 +36,9 @@ import tlc2.value.IValue;
 import tlc2.value.impl.LazyValue;
 import util.UniqueString;
 
-/**
- * The actions of the next-state relation, with a label for each. Also what else the states of a run share. Thread-safe.
- */
+/** Holds the labelled actions of the next-state relation, and the caches shared by a run's states. Thread-safe. */
 public final class ActionTable {
-  /**
-   * An action with all its parameters.
-   *
-   * @param row of its name in the counts
-   */
+  /** An action with bound parameters, its label, and its row in the coverage table. */
   public record Named(Action action, ActionLabel label, int row) {}
 
   record Successor(Named action, TLCState state) {}
@@ -53,7 +47,7 @@ public final class ActionTable {
 
   private final FastTool tool;
   private final List<Action> actions;
-  /** One for each of these actions. */
+  /** The splittable form of each element of {@link #actions}. */
   private final List<Part> parts;
   /** All actions, if they are the same in each state. */
   private final Optional<List<Named>> fixed;
@@ -65,7 +59,7 @@ public final class ActionTable {
   private final List<UniqueString> variables;
   private final VariableMap.Names names;
   private final ValueConverter values = new ValueConverter();
-  /** Null until it is needed. */
+  /** Created lazily by {@link #offered()}. */
   private OfferedSteps offered;
 
   public ActionTable(FastTool tool) {
@@ -81,7 +75,7 @@ public final class ActionTable {
     this.parts = actions.stream().map(splitter::of).toList();
     List<Whole> wholes = parts.stream().flatMap(part -> part.wholes().stream()).toList();
     ParameterSets sets = new ParameterSets(tool.getNextStateSpec(), new SourceText(tool.getResolver()));
-    // A relation that is one action gives it a name. TLC repeats it for each element of a constant set.
+    // If the relation is a single action, its name counts. TLC repeats that action per element of a constant set.
     boolean isOneAction = wholes.stream().allMatch(whole -> whole.formula() == wholes.get(0).formula());
     for (Whole whole : wholes) {
       String name = nameOf(whole.name());
@@ -97,7 +91,7 @@ public final class ActionTable {
         ? Optional.of(actions.stream().map(this::named).toList()) : Optional.empty();
   }
 
-  /** How many names the actions have. */
+  /** Returns the number of rows in the coverage table, one per action name. */
   public int rows() {
     return rows.size();
   }
@@ -108,7 +102,7 @@ public final class ActionTable {
         spec.constraints(), spec.symmetry(), spec.lacksStates());
   }
 
-  /** The actions as they stand in a state, in the order of the spec; each may be enabled or not. */
+  /** Returns the enabled and disabled actions of a state, in spec order. */
   public List<Named> in(TLCState state) {
     if (fixed.isPresent()) {
       return fixed.get();
@@ -131,7 +125,6 @@ public final class ActionTable {
         step -> new ActionLabel(nextId.getAndIncrement(), name, step.params, unnamed.contains(name)));
   }
 
-  /** Returns the steps that the spec offers, enabled or not. */
   synchronized OfferedSteps offered() {
     if (offered == null) {
       offered = new OfferedSteps(tool, this::label, name -> rows.containsKey(name) && !unnamed.contains(name));
@@ -139,7 +132,7 @@ public final class ActionTable {
     return offered;
   }
 
-  /** The object that stands for this value and all that are equal to it in this run. */
+  /** Converts a TLC value, and returns this run's canonical instance of the result. */
   Value shared(IValue value) {
     return values.shared(value);
   }
@@ -149,17 +142,17 @@ public final class ActionTable {
     labels.clear();
   }
 
-  /** The variables of the spec, sorted by name. */
+  /** Returns the spec's variable names, sorted. */
   VariableMap.Names names() {
     return names;
   }
 
-  /** TLC's name of a variable, by its place in {@link #names}. */
+  /** Returns TLC's interned name for the variable at an index of {@link #names}. */
   UniqueString variable(int place) {
     return variables.get(place);
   }
 
-  /** Returns the steps that the spec allows in this state, in its order, also those that lead out of the model's bounds. */
+  /** Returns the successors of a state in spec order, including those that a CONSTRAINT excludes. */
   List<Successor> successors(TLCState state) {
     List<Successor> found = new ArrayList<>();
     for (Named action : in(state)) {
@@ -168,7 +161,7 @@ public final class ActionTable {
     return found;
   }
 
-  /** The same without the actions that cannot be evaluated in this state: the search may have ended before them. */
+  /** Like {@link #successors}, but skips actions that fail to evaluate, which the search may not have reached. */
   List<Successor> evaluableSuccessors(TLCState state) {
     return in(state).stream().flatMap(action -> evaluableSuccessors(action, state).stream()).toList();
   }
@@ -190,12 +183,12 @@ public final class ActionTable {
     }
   }
 
-  /** Returns the names of these steps, each as {@link ActionLabel#step} writes it. */
+  /** Returns the steps enabled in a state, formatted by {@link ActionLabel#step}. */
   List<String> enabled(TLCState state) {
     return successors(state).stream().map(next -> next.action.label().step()).distinct().toList();
   }
 
-  /** One row per action name, in the order of the spec. */
+  /** Returns the coverage table: one row per action name, in spec order. */
   public List<ActionCount> coverage(long[] taken, long[] fresh) {
     return rows.entrySet().stream()
         .map(row -> new ActionCount(
@@ -209,7 +202,7 @@ public final class ActionTable {
 
   private static Map<String, Value> paramsOf(Action action) {
     Set<SymbolNode> bound = new LinkedHashSet<>();
-    // Context can only be searched; a search that never succeeds visits every name, innermost first.
+    // Context has no iterator, but a search that never matches visits every name, innermost first.
     action.con.lookupName(
         name -> {
           if (name instanceof FormalParamNode) {
@@ -221,9 +214,9 @@ public final class ActionTable {
         .<SymbolNode>flatMap(Arrays::stream).toList();
     Map<String, Value> params = new LinkedHashMap<>();
     formals.forEach(formal -> put(params, formal, action));
-    // What is bound further out belongs to the quantifiers around the action.
+    // Skip the variables of quantifiers that enclose the action.
     List<SymbolNode> inner = new ArrayList<>(bound.stream().takeWhile(name -> !formals.contains(name)).toList());
-    // Of two with one name, the action sees the inner one.
+    // An inner variable shadows an outer one of the same name.
     Set<String> seen = new HashSet<>(params.keySet());
     inner.removeIf(name -> !seen.add(name.getName().toString()));
     Collections.reverse(inner);

@@ -38,7 +38,7 @@ import util.UniqueString;
 
 /** Finds the conjuncts of an action that are false in a state, through all definitions that it uses. Not thread-safe. */
 final class GuardReader {
-  /** How many definitions and connectives a guard is followed through: a recursive one has no end. */
+  /** The limit on expanding nested definitions and connectives, which stops at recursive definitions. */
   private static final int DEEPEST = 12;
 
   private final FastTool tool;
@@ -49,14 +49,14 @@ final class GuardReader {
     this.source = source;
   }
 
-  /** A formula, and what its names stand for. */
+  /** A formula with the bindings of its free names. */
   record Scoped(SemanticNode formula, Context names) {}
 
   List<FalseConjunct> falseConjuncts(Action action, TLCState state) {
     return of(new Scoped(action.pred, action.con), state);
   }
 
-  /** What has no value here stands behind a guard that is false. */
+  /** Returns a formula's false conjuncts. An evaluation error yields none, since an earlier guard is then false. */
   private List<FalseConjunct> of(Scoped at, TLCState state) {
     try {
       return evaluated(at, state);
@@ -67,7 +67,7 @@ final class GuardReader {
 
   private List<FalseConjunct> evaluated(Scoped at, TLCState state) {
     Scoped inner = unwrapped(at, state);
-    // SANY has not looked whether a conjunction that ActionSplitter made speaks of the next state.
+    // The parser has not computed the level of conjunctions built by ActionSplitter, so always descend into them.
     boolean isGuard = !(inner.formula instanceof OpApplNode made && isConjunction(made))
         && ActionSplitter.isOfState(inner.formula);
     if (isGuard && isTrue(inner.formula, inner.names, state) || !(inner.formula instanceof OpApplNode use)) {
@@ -86,7 +86,7 @@ final class GuardReader {
     };
   }
 
-  /** Of several ways to take a step, the one that lacks least. */
+  /** Returns the false conjuncts of the alternative that has the fewest. */
   private List<FalseConjunct> nearest(List<Scoped> ways, TLCState state) {
     return ways.stream().map(way -> of(way, state)).min(Comparator.comparingInt(List::size)).orElse(List.of());
   }
@@ -110,8 +110,8 @@ final class GuardReader {
   }
 
   /**
-   * Returns the variables without which the formula is not false; none if a name stands for a formula, which TLC
-   * evaluates once.
+   * Returns the variables that a false guard reads, found by unbinding each in turn. Returns none if the context has a
+   * lazy value, because TLC caches its result.
    */
   private Set<String> variablesRead(Scoped guard, TLCState state) {
     if (guard.names.lookupName(name -> guard.names.lookup(name) instanceof LazyValue) != null) {
@@ -135,7 +135,7 @@ final class GuardReader {
     return code == ToolGlobals.OPCODE_cl || code == ToolGlobals.OPCODE_land;
   }
 
-  /** Adds the operands of the parts that decide a formula, and the variables that those parts read. */
+  /** Collects the operands and variables of the subformulas that determine a formula's truth value. */
   private void addCompared(Scoped at, TLCState state, Map<String, Value> values, Map<String, Value> constants,
       int depth) {
     Scoped inner = resolved(at, state);
@@ -164,7 +164,7 @@ final class GuardReader {
     }
   }
 
-  /** Returns the body of a false formula about all elements, for the first for which it is false; adds that element. */
+  /** Finds the first element that falsifies a universal quantifier, records it, and returns the body bound to it. */
   private Scoped counterexample(OpApplNode forAll, Context names, TLCState state, Map<String, Value> values) {
     Scoped choice = choices(forAll, names, state).stream().filter(body -> isFalse(body, state)).findFirst()
         .orElseThrow();
@@ -178,7 +178,7 @@ final class GuardReader {
     return choice;
   }
 
-  /** Adds the variables that an expression reads; of a function or record only the entry, if its index is known. */
+  /** Collects the variables that an expression reads, narrowed to one entry or field if the index is known. */
   private void addVariables(Scoped at, TLCState state, Map<String, Value> values, int depth) {
     Scoped inner = resolved(at, state);
     if (depth > 0 && inner.formula instanceof OpApplNode use) {
@@ -189,7 +189,7 @@ final class GuardReader {
     }
   }
 
-  /** Returns the variable, or the part of one, that an expression stands for; empty if it is anything else. */
+  /** Returns the access path, such as {@code rec[a].count}, if an expression denotes a variable or a part of one. */
   private Optional<String> path(Scoped at, TLCState state) {
     Scoped inner = resolved(at, state);
     if (!(inner.formula instanceof OpApplNode use)) {
@@ -201,7 +201,7 @@ final class GuardReader {
           .map(name -> name.getName().toString());
     }
     Scoped index = new Scoped(use.getArgs()[1], inner.names);
-    // A parameter keeps its name only if each caller has passed it under that name.
+    // Show an index by its parameter name only if every caller passed it under that name.
     boolean isNamed = resolved(index, state).formula instanceof OpApplNode name
         && name.getOperator() instanceof FormalParamNode && source.of(name).equals(source.of(index.formula));
     return path(new Scoped(use.getArgs()[0], inner.names), state).flatMap(whole -> value(index, state)
@@ -209,7 +209,7 @@ final class GuardReader {
             : whole + "[" + (isNamed ? source.of(index.formula) : key) + "]"));
   }
 
-  /** Returns whether the expression has a value. */
+  /** Records an expression's value unless it is a literal, and returns whether it could be evaluated. */
   private boolean addValue(String text, Scoped at, TLCState state, Map<String, Value> values) {
     Optional<Value> found = value(at, state);
     found.filter(value -> !text.equals(value.toString()) && !text.equals('"' + value.toString() + '"'))
@@ -217,7 +217,7 @@ final class GuardReader {
     return found.isPresent();
   }
 
-  /** Empty for an infinite set, and for what has no value here. */
+  /** Evaluates an expression, or returns empty for an infinite set or an evaluation error. */
   private Optional<Value> value(Scoped at, TLCState state) {
     try {
       return Optional.of(ValueConverter.convert(tool.eval(at.formula, at.names, state)));
@@ -226,14 +226,14 @@ final class GuardReader {
     }
   }
 
-  /** As {@link #unwrapped}, and from a parameter to its argument. */
+  /** Like {@link #unwrapped}, but also replaces a parameter with its argument. */
   private Scoped resolved(Scoped at, TLCState state) {
     Scoped inner = unwrapped(at, state);
     return inner.formula instanceof OpApplNode use && inner.names.lookup(use.getOperator()) instanceof LazyValue given
         ? resolved(new Scoped(given.expr, given.con), state) : inner;
   }
 
-  /** The formula for which this one is only another name. */
+  /** Expands LET, labels, instances and operator calls at the top of a formula. */
   Scoped unwrapped(Scoped at, TLCState state) {
     if (at.formula instanceof LetInNode let) {
       return unwrapped(new Scoped(let.getBody(), at.names), state);

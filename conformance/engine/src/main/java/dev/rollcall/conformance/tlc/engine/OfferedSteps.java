@@ -38,11 +38,11 @@ import tlc2.value.impl.BoolValue;
 import tlc2.value.impl.LazyValue;
 
 /**
- * The named steps that the next-state relation offers in a state, whether or not their guards hold, and those guards.
- * The sets of its quantifiers say what is offered; every other condition is a guard. Thread-safe.
+ * Enumerates the offered steps of a state, and evaluates their guards. A named step is offered, whether enabled or not,
+ * if its parameters are in the sets of the enclosing quantifiers. Every other condition is a guard. Thread-safe.
  */
 final class OfferedSteps {
-  /** How deep connectives are followed: a recursive definition has no end. */
+  /** The limit on expanding nested connectives, which stops at recursive definitions. */
   private static final int MAX_DEPTH = 12;
   private static final int MAX_TEXT = 80;
 
@@ -57,10 +57,10 @@ final class OfferedSteps {
   private final Map<Location, String> texts = new HashMap<>();
   private Optional<InState> fixed = Optional.empty();
 
-  /** The steps of one state. Several offers have one label where an action is split at a disjunction. */
+  /** The candidate steps of one state. An action that is split at a disjunction has several entries per label. */
   record InState(List<ActionLabel> labels, Map<ActionLabel, List<Offer>> offers) {}
 
-  /** @param hasRow whether a named action of the run has this name; it does not if constants disable all its steps */
+  /** @param hasRow tests whether the coverage table lists an action; it omits those that constants always disable */
   OfferedSteps(FastTool tool, Function<Action, ActionLabel> labels, Predicate<String> hasRow) {
     this.tool = tool;
     this.source = new SourceText(tool.getResolver());
@@ -74,7 +74,7 @@ final class OfferedSteps {
     this.isFixed = parts.stream().allMatch(splitter.areConstantsFixed() ? Part::isFixed : Part::isWhole);
   }
 
-  /** Returns the same object for all states if only constants decide what is offered. */
+  /** Returns the candidate steps of a state. All states share the result if it depends only on constants. */
   synchronized InState in(TLCState state) {
     if (fixed.isPresent()) {
       return fixed.get();
@@ -92,15 +92,15 @@ final class OfferedSteps {
     return found;
   }
 
-  /** No implementation can be asked for a step such as {@code Handle(Head(inbox))} while the inbox is empty. */
+  /** Returns false if an argument is undefined, as in {@code Handle(Head(inbox))} with an empty inbox. */
   private static boolean hasArguments(Action action) {
     return Stream.ofNullable(action.getOpDef().getParams()).flatMap(Arrays::stream)
         .noneMatch(param -> action.con.lookup(param) instanceof LazyValue);
   }
 
   /**
-   * Adds the witnesses of a formula's quantifiers to the known values; of two with one name, the first is kept. The
-   * formula is evaluated on a transition that TLC has found, so a set may depend on the next state.
+   * Extends {@code known} with each combination of values that satisfies a formula's existential quantifiers. If two
+   * variables share a name, the first wins. The formula is evaluated on a known transition, so sets may be primed.
    *
    * @param to {@link TLCState#Empty} to ignore guards and effects
    */
@@ -114,7 +114,7 @@ final class OfferedSteps {
       BiFunction<SemanticNode, Map<String, Value>, Stream<Map<String, Value>>> part =
           (formula, before) -> choices(new Scoped(formula, inner.names()), before, from, to, depth + 1);
       OpApplNode use = (OpApplNode) inner.formula();
-      // A quantifier in a guard chooses nothing. Without guards, a recursive definition has no end.
+      // Quantifiers in guards are not choices. If guards are ignored, only the depth limit ends a recursion.
       boolean isLeaf = (isOffer && depth > 2 * MAX_DEPTH)
           || (!GuardReader.isConjunction(use) && ActionSplitter.isOfState(use));
       SemanticNode[] args = isLeaf ? new SemanticNode[0] : use.getArgs();
@@ -137,12 +137,12 @@ final class OfferedSteps {
         default -> Stream.of(known).filter(any -> isOffer || holds.test(inner.formula()));
       }).toList();
     } catch (RuntimeException e) {
-      // The formula stands behind a false guard, needs the next state, or belongs to a way that leads elsewhere.
+      // No choices: the formula follows a false guard, needs the next state, or leads to a different successor.
     }
     return isOffer && ways.isEmpty() ? Stream.of(known) : ways.stream();
   }
 
-  /** Returns whether a quantifier that may choose has this name, in a formula or in the definitions that it uses. */
+  /** Returns whether an action-level existential quantifier binds the name, in a formula or its definitions. */
   boolean binds(SemanticNode node, Context names, String name, Set<SemanticNode> seen) {
     if (node == null || !seen.add(node)) {
       return false;
@@ -162,7 +162,7 @@ final class OfferedSteps {
 
   /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#guards}. */
   synchronized Map<String, Boolean> guards(List<Offer> offers, TLCState state, Predicate<String> isWanted) {
-    // Mostly no wanted guard is false, and the others need no evaluation.
+    // Fast path: usually all requested guards hold, so the others need not be evaluated.
     Reading wanted = new Reading(state, isWanted);
     if (!wanted.findsFalse(offers)) {
       return wanted.guards;
@@ -173,10 +173,10 @@ final class OfferedSteps {
   }
 
   /**
-   * What a formula lacks in a state.
+   * The result of evaluating a formula's guards in a state.
    *
-   * @param holds whether there is a way to satisfy it on which no guard is false
-   * @param sole the guards that are the only false one on some way
+   * @param holds whether all guards of some alternative are true
+   * @param sole the guards that are the only false guard of some alternative
    */
   private record Lack(boolean holds, List<String> sole) {
     static final Lack NOTHING = new Lack(true, List.of());
@@ -246,7 +246,7 @@ final class OfferedSteps {
       String text =
           (expected ? "" : "not ") + texts.computeIfAbsent(at.formula().getLocation(), any -> text(at.formula()));
       if (text.startsWith("TRUE (")) {
-        // PlusCal's skip.
+        // PlusCal translates skip to TRUE, which is not a guard.
         return Lack.NOTHING;
       }
       guards.put(text, false);
@@ -256,7 +256,7 @@ final class OfferedSteps {
       return lack;
     }
 
-    /** What has no value here stands behind another guard, as {@code Head(queue) = x} does, or needs the next state. */
+    /** Treats a guard that fails to evaluate as true: it depends on an earlier guard, or on the next state. */
     private Lack evaluated(Supplier<Lack> evaluation) {
       try {
         return evaluation.get();

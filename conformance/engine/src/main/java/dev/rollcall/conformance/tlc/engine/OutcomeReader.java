@@ -28,7 +28,7 @@ import tlc2.tool.TLCState;
 import tlc2.tool.impl.CallStackTool;
 import tlc2.tool.impl.FastTool;
 
-/** Reads from TLC's messages how a run ended. */
+/** Derives the outcome of a run from TLC's recorded messages. */
 public final class OutcomeReader {
   private static final Set<Integer> VIOLATIONS = Set.of(
       EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_INVARIANT_VIOLATED_BEHAVIOR,
@@ -45,7 +45,7 @@ public final class OutcomeReader {
       EC.TLC_MODULE_VALUE_JAVA_METHOD_OVERRIDE_LOADED, EC.TLC_DISTRIBUTED_WORKER_REGISTERED,
       EC.TLC_DISTRIBUTED_WORKER_DEREGISTERED, EC.TLC_DISTRIBUTED_WORKER_LOST);
 
-  /** A property of the configuration and the number of formulas of each sort that it yields. */
+  /** A configured property, and the number of formulas of each kind into which TLC decomposes it. */
   public record Share(String property, int inits, int actions, int temporals, List<String> invariants) {
     Kind kind(Kind single) {
       return inits > 0 && actions + temporals > 0 ? Kind.REFINEMENT : single;
@@ -71,14 +71,14 @@ public final class OutcomeReader {
     this.behaviours = new Behaviours(actions);
   }
 
-  /** Returns the outcome; empty if TLC neither finished nor complained, because the run was stopped. */
+  /** Returns the outcome, or empty if the run was stopped before TLC reported success or an error. */
   public Optional<Outcome> outcome() {
     List<Message> messages = recorder.messages();
     Optional<Message> violation = messages.stream().filter(m -> VIOLATIONS.contains(m.code())).findFirst();
     if (violation.isPresent()) {
       return Optional.of(violated(violation.get()));
     }
-    // Looking at temporal properties, TLC runs into evaluation errors that it expects and overcomes.
+    // Success overrides errors: TLC expects and recovers from some while it processes temporal properties.
     if (messages.stream().anyMatch(m -> m.code() == EC.TLC_SUCCESS)) {
       return Optional.of(new Outcome.Passed());
     }
@@ -112,9 +112,9 @@ public final class OutcomeReader {
   }
 
   /**
-   * Returns how many formulas each PROPERTY of the configuration yields. TLC breaks properties into formulas on initial states,
-   * on steps and on behaviours, and names a formula by its text, if at all. But it keeps their order, so loading each
-   * property alone shows which formulas belong to it. TLC's static state is of no use for {@code spec} then.
+   * Returns how TLC decomposes each PROPERTY into initial, action and temporal formulas. TLC does not record a
+   * formula's property, but it preserves their order, so loading each property alone reveals the mapping. This
+   * overwrites TLC's static state, so {@code spec} cannot be evaluated afterwards.
    */
   public static List<Share> shares(TlcRun run, LoadedSpec spec) {
     List<String> properties = spec.properties();
@@ -128,7 +128,7 @@ public final class OutcomeReader {
         alone.getImpliedTemporals().length, Arrays.asList(alone.getInvNames()));
   }
 
-  /** Returns the first violated formula of this name; if none is, the first of this name, or -1. */
+  /** Returns the index of the first violated formula with this name, else of the first with this name, else -1. */
   private static int firstOf(String[] names, String name, IntPredicate violated) {
     int byName = -1;
     for (int i = 0; i < names.length; i++) {
@@ -165,7 +165,7 @@ public final class OutcomeReader {
     return new Violated(Kind.INVARIANT, reported, trace);
   }
 
-  /** TLC does not say which property: with several, each is checked alone, in declared order. */
+  /** Identifies the violated temporal property. TLC does not name it, so each candidate is checked alone, in order. */
   private Outcome temporal() {
     Counterexample trace = behaviours.lasso(recorder.states(), recorder.loopStart(), recorder.stuttering());
     List<Share> temporal = shares(run, spec).stream().filter(s -> s.temporals() > 0).toList();
@@ -195,9 +195,8 @@ public final class OutcomeReader {
   }
 
   /**
-   * Returns the nested expressions of an invariant that fails with this error in the last state. TLC takes the step
-   * again to find them, but skips the invariants of a state that it knows: it reports no position, or that of another
-   * error.
+   * Returns the call stack of the invariant that fails with this error in the last state. TLC repeats the step to get
+   * the stack, but skips the invariants of known states, so it reports no location, or that of another error.
    */
   private Optional<String> stackOfInvariant(List<TLCState> states, String error) {
     if (states.size() < 2) {
@@ -212,7 +211,7 @@ public final class OutcomeReader {
     }
   }
 
-  /** TLC wraps what an evaluation error says in advice on how to read it. */
+  /** Strips the boilerplate that TLC puts before the message of an evaluation error. */
   private static String plain(String text) {
     int said = text.indexOf("\n: ");
     boolean wrapped = said >= 0 && text.contains("The exception was a");
@@ -231,7 +230,7 @@ public final class OutcomeReader {
     return behaviours.follow(recorder.states(), violates);
   }
 
-  /** TLC leaves out the violating state if another step from the state before it cannot be evaluated. */
+  /** Returns the error trace with its violating state, which TLC omits if a sibling step fails to evaluate. */
   private List<TLCState> violating(BiPredicate<TLCState, TLCState> violates) {
     List<TLCState> states = new ArrayList<>(recorder.states());
     errorState.get()
@@ -249,9 +248,8 @@ public final class OutcomeReader {
   }
 
   /**
-   * Turns the states that TLC shows into a behaviour with labels. Under symmetry the last state TLC
-   * shows need not follow from the one before it, only from a permutation of that: then a successor with
-   * the same fingerprint takes its place.
+   * Converts TLC's error trace into a behaviour with action labels. Under symmetry, TLC's last state may follow only
+   * from a permutation of its predecessor; it is then replaced by a real successor with the same fingerprint.
    */
   private static final class Behaviours {
     /** A state and the action that led to it; no action for an initial state. */
@@ -288,7 +286,7 @@ public final class OutcomeReader {
       return steps;
     }
 
-    /** A state whose successors cannot be evaluated is shown all the same: it may be what the trace is about. */
+    /** Returns the enabled steps, or empty on an evaluation error, which may be the error that the trace shows. */
     private Optional<List<String>> enabled(TLCState state) {
       try {
         return Optional.of(actions.enabled(state));
@@ -304,7 +302,7 @@ public final class OutcomeReader {
     }
 
     private Step successor(TLCState from, TLCState shown, BiPredicate<TLCState, TLCState> wanted) {
-      // A state that lacks a value for a variable cannot be fingerprinted; it is shown as it is.
+      // A state with an unassigned variable has no fingerprint, so it is reported unchanged.
       List<Step> steps = !shown.allAssigned() ? List.of()
           : actions.evaluableSuccessors(from).stream().filter(next -> next.state().allAssigned())
               .map(next -> new Step(next.state(), Optional.of(next.action().label()))).toList();

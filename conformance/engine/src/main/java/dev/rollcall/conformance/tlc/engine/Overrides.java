@@ -28,26 +28,26 @@ import tlc2.value.impl.IntValue;
 import tlc2.value.impl.StringValue;
 
 /**
- * What TLC evaluates in place of a definition. The rules are TLC's: {@code Op <- Other} and {@code Op = value} apply to
- * the one definition that the root module knows by that name, never to a namesake. With {@code [M]} they apply to the
- * body of M's definition, and so to all instances of M. Immutable.
+ * Resolves the configuration's overrides by TLC's rules. {@code Op <- Other} and {@code Op = value} apply to the
+ * definition that the root module sees under that name, not to others of the same name. With {@code [M]} they apply to
+ * the body of M's definition, and so to all instances of M. Immutable.
  */
 final class Overrides {
   private final FastTool tool;
   private final ModuleNode root;
-  /** By constant or definition of the root module, and by the body of a definition that is overridden in its module. */
+  /** Overrides, keyed by the root module's symbol or, for a module-scoped override, by the definition's body. */
   private final IdentityHashMap<SemanticNode, Replacement> replacements = new IdentityHashMap<>();
-  /** The operator constants that are applied to a primed argument; by name, which an instance keeps by default. */
+  /** The names of operator constants that are applied to a primed argument. Instances keep names by default. */
   private final Set<String> actions = new HashSet<>();
 
   sealed interface Replacement {}
 
   record ByName(SymbolNode other) implements Replacement {}
 
-  /** @param name of the definition, unique in the spec */
+  /** An override {@code name = value}, where the name is qualified to be unique in the spec. */
   record ByValue(String name, IValue value) implements Replacement {}
 
-  /** @param what names the override in a message */
+  /** An override that cannot be translated, with its description for error messages. */
   record Unsupported(String what) implements Replacement {}
 
   Overrides(FastTool tool) {
@@ -83,7 +83,7 @@ final class Overrides {
     Stream.ofNullable(node.getChildren()).flatMap(Arrays::stream).forEach(part -> findActions(part, seen));
   }
 
-  /** @param lines of the configuration: each is a name and its value, and may have arguments in between */
+  /** Finds a symbol's override. Each of the configuration's lines has a name, any arguments, and a value. */
   private Optional<Replacement> find(SymbolNode node, String prefix, Map<?, ?> names, Vect<?> lines) {
     String name = node.getName().toString();
     if (names != null && names.get(name) instanceof String other) {
@@ -107,9 +107,8 @@ final class Overrides {
   }
 
   /**
-   * Returns what stands in the place of a name. A constant is replaced only by what depends on the state, or may
-   * determine the next state through its arguments: any other value is one of those that a proof for any value of the
-   * constant covers.
+   * Returns the override of a symbol. A constant's override counts only if it depends on the state, or may determine
+   * the next state through its arguments. A proof for all values of the constant covers every other override.
    */
   Optional<Replacement> of(SymbolNode node) {
     Replacement replacement = configured(node);
@@ -121,7 +120,7 @@ final class Overrides {
       if (name.other().getArity() != node.getArity()) {
         return Optional.of(new Unsupported(override + ", which has another number of parameters"));
       } else if (ofBody(name.other()) != null) {
-        // TLC evaluates the other one's own body then, but not everywhere.
+        // TLC handles chained overrides inconsistently: it ignores the second one in only some places.
         return Optional.of(new Unsupported(override + ", which is overridden itself"));
       }
     }
@@ -153,7 +152,7 @@ final class Overrides {
         body -> body instanceof SubstInNode instance ? instance.getBody() : null);
   }
 
-  /** The parser's levels are not enough: it knows nothing of overrides. */
+  /** Returns whether a node depends on the state once overrides are applied, which the parser's levels ignore. */
   private boolean dependsOnState(SemanticNode node, Set<SemanticNode> seen) {
     if (node == null || !seen.add(node)) {
       return false;

@@ -16,8 +16,8 @@ import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
 
 /**
- * The constant sets that the next-state relation gives to the parameters of its actions, as the spec writes them. Leaves out
- * instances and LET, whose names mean nothing outside. Used once.
+ * Finds the source text of the constant sets that action parameters range over in the next-state relation. Skips
+ * instances and LET, whose names are not visible outside. Single-use.
  */
 final class ParameterSets {
   private final SourceText source;
@@ -34,7 +34,7 @@ final class ParameterSets {
     }
   }
 
-  /** The sets of an action's parameters by their names; those that are not known, or not always the same, are left out. */
+  /** Maps each parameter of an action to its set, unless the set is unknown or differs between call sites. */
   Map<String, String> of(OpDefNode action) {
     Map<String, String> found = new LinkedHashMap<>();
     if (action != null && action.getParams() != null) {

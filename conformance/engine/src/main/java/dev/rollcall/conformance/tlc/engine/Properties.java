@@ -7,12 +7,11 @@ import tlc2.tool.TLCState;
 import tlc2.tool.WorkerException;
 
 /**
- * The properties of a spec, evaluated when TLC's checker in one process would. TLC's own distributed worker
- * does not: it leaves out the steps that lead to states it knows, and so most of what an action property is
- * about. Thread-safe.
+ * Checks safety properties at the same points as TLC's single-process checker. TLC's distributed worker skips steps to
+ * known states, and so can miss violations of action properties. Thread-safe.
  */
 public record Properties(ITool tool) {
-  /** Those of a step, new target or not, also of one that a CONSTRAINT excludes. */
+  /** Checks the action properties. Call it for every step, even if the target is known or outside a CONSTRAINT. */
   public void checkStep(TLCState from, TLCState to) throws RunFinding {
     Action[] formulas = tool.getImpliedActions();
     for (int i = 0; i < formulas.length; i++) {
@@ -22,7 +21,7 @@ public record Properties(ITool tool) {
     }
   }
 
-  /** Those of a state that was not known before. */
+  /** Checks the invariants in a newly discovered state. */
   public void checkState(TLCState from, TLCState to) throws RunFinding {
     int violated = violatedInvariant(to);
     if (violated >= 0) {
@@ -30,7 +29,7 @@ public record Properties(ITool tool) {
     }
   }
 
-  /** Those of an initial state. */
+  /** Checks the invariants and the initial conditions of properties in an initial state. */
   public void checkInitial(TLCState state) throws RunFinding {
     int violated = violatedInvariant(state);
     if (violated >= 0) {
@@ -54,9 +53,9 @@ public record Properties(ITool tool) {
     return -1;
   }
 
-  /** What ends a distributed run: a violated property, or a state that cannot be evaluated. Travels to the server. */
+  /** A property violation or evaluation error that ends a run. Distributed workers send it to the server. */
   public static final class RunFinding extends WorkerException {
-    /** TLC's code for it, as in {@code EC}. The message is the name of the property, or TLC's text of the error. */
+    /** TLC's error code, from {@code EC}. The exception's message is the property name or TLC's error text. */
     public final int code;
 
     public RunFinding(int code, String text, TLCState from, TLCState to) {

@@ -3,7 +3,7 @@ package dev.rollcall.conformance.tlc.engine;
 import java.util.Arrays;
 import tlc2.tool.queue.IStateQueue;
 
-/** The threads with which TLC's state queue reads and writes its files. */
+/** Stops the background threads that read and write the files of TLC's state queue. */
 public final class QueueThreads {
   private QueueThreads() {}
 

@@ -11,14 +11,12 @@ import tlc2.tool.ITool;
 import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 
-/** Restricts a search to the behaviours that take given steps in their order. A route may pass a state twice. */
+/** Restricts a search to the behaviours that take a given sequence of steps. A route may revisit a state. */
 final class Route {
   private final ITool tool;
   private final ActionTable actions;
   private final List<String> steps;
-  /**
-   * By the fingerprint of a state, the actions by which the route leaves it. Complete before the search expands any.
-   */
+  /** Maps a state's fingerprint to the route's steps from that state. Filled before the search expands any state. */
   private final Map<Long, Set<String>> exits = new ConcurrentHashMap<>();
 
   Route(ITool tool, ActionTable actions, List<String> steps) {

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Ends a run early where it has to, and reports its progress. For the thread that waits for the run. */
+/** Tracks a run's time limit and cancellation, and reports progress. Used only by the thread that monitors the run. */
 public final class RunClock {
   private final TlcRun run;
   private final long start = System.nanoTime();

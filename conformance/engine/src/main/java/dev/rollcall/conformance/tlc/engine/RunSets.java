@@ -19,19 +19,16 @@ import tlc2.tool.impl.FastTool;
 import tlc2.util.Context;
 import tlc2.value.IValue;
 
-/**
- * The sets that a run wants evaluated: TLC reads them as definitions of a module around the spec. Also the values of
- * constants. Stateless.
- */
+/** Evaluates a spec's constants and {@link TlcRun#sets}, which become definitions in a wrapper module. */
 final class RunSets {
   static final String MODULE = "RollcallSets";
   private static final String SET = "RollcallSet";
-  /** The module's lines before the first set. */
+  /** The number of lines before the first definition in the wrapper module. */
   private static final int LINES_BEFORE = 2;
 
   private RunSets() {}
 
-  /** Writes the module; returns its directory. */
+  /** Writes the wrapper module and returns its directory. */
   static Path write(TlcRun run, Path scratch) {
     StringBuilder text = new StringBuilder("---- MODULE " + MODULE + " ----\nEXTENDS " + run.rootModule() + "\n");
     for (int i = 0; i < run.sets().size(); i++) {
@@ -46,7 +43,7 @@ final class RunSets {
     }
   }
 
-  /** Returns an error that names the set at fault, in place of a line of this module. */
+  /** Rewrites an error in the generated module so that it names the faulty set expression. */
   static SpecError explain(SpecError error, TlcRun run) {
     int set = error.line() - LINES_BEFORE - 1;
     if (!error.file().equals(Optional.of(MODULE + ".tla")) || set < 0 || set >= run.sets().size()) {
@@ -58,7 +55,7 @@ final class RunSets {
         .formatted(run.sets().get(set), run.rootModule(), cause), Optional.empty(), 0, 0, List.of());
   }
 
-  /** Returns {@link SpecInfo#constants}. */
+  /** Computes the value of {@link SpecInfo#constants}. */
   static Map<String, Value> values(FastTool tool, TlcRun run) {
     Map<String, Value> values = new TreeMap<>();
     for (OpDeclNode constant : tool.getSpecProcessor().getRootModule().getConstantDecls()) {
@@ -71,7 +68,7 @@ final class RunSets {
     return values;
   }
 
-  /** Empty where there is no value, or none that can be enumerated. */
+  /** Evaluates a constant or definition, or returns empty if it has no finite value. */
   private static Optional<Value> value(FastTool tool, Object meaning) {
     try {
       if (meaning instanceof OpDefNode definition && definition.getArity() == 0) {

@@ -20,8 +20,8 @@ import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
 
 /**
- * Counts the steps that TLC's workers find, and reports them to a listener, if there is one, with those that a CONSTRAINT
- * excludes. {@link TlcHooks} has the workers come here for the successors of each state.
+ * Counts the transitions that TLC's workers find, and reports them to an optional listener, including those that a
+ * CONSTRAINT excludes. {@link TlcHooks} redirects the workers' successor computation to this class.
  */
 final class SearchObserver {
   private static final long PAUSE_NANOS = 20_000;
@@ -37,12 +37,12 @@ final class SearchObserver {
   private volatile boolean isStopped;
 
   /**
-   * States that were found and are not reported yet. Another worker may take one of them from TLC's queue at once. It then
-   * waits before it reports steps from there, as a listener first hears how a state is reached. A state waits only for one
-   * that was found before it, so there is no deadlock.
+   * The fingerprints of states that were discovered but not yet reported. A worker that dequeues such a state waits
+   * before reporting its transitions, so the listener always sees the incoming transition first. A state waits only for
+   * one discovered earlier, so this cannot deadlock.
    */
   private final Set<Long> unreported = ConcurrentHashMap.newKeySet();
-  /** The run ends, so some states will never be reported. */
+  /** Set when a worker aborts, so that others stop waiting for states that it will never report. */
   private volatile boolean isOver;
 
   SearchObserver(FastTool tool, ActionTable actions, Optional<TransitionListener> listener, Optional<Route> route) {
@@ -52,7 +52,7 @@ final class SearchObserver {
     this.listener = listener;
   }
 
-  /** Makes TLC fail at the next initial state, where it looks at no other sign to stop. */
+  /** Aborts the run at the next initial state, because TLC ignores stop requests while it computes those. */
   void stop() {
     isStopped = true;
   }
@@ -78,7 +78,7 @@ final class SearchObserver {
     mine.get().found(to, isNew);
   }
 
-  /** Counts the steps of all workers. Call it when none runs any more. */
+  /** Sums the action counts of all workers. Call it only after the workers have stopped. */
   List<ActionCount> coverage() {
     long[] taken = new long[actions.rows()];
     long[] newStates = new long[actions.rows()];
@@ -95,12 +95,12 @@ final class SearchObserver {
     return initialStates.get();
   }
 
-  /** One worker's steps. Counters of its own cost no lock and no shared cache line. */
+  /** The state of one worker thread. Per-thread counters avoid locks and shared cache lines. */
   private final class Worker implements INextStateFunctor {
     private final long[] taken = new long[actions.rows()];
     private final long[] newStates = new long[actions.rows()];
     private INextStateFunctor tlcWorker;
-    // The state whose steps are being found, and the latest of them.
+    // The state being expanded, and the transition being processed.
     private TlcStateHandle source;
     private List<Transition> steps;
     private Named action;
@@ -149,7 +149,7 @@ final class SearchObserver {
 
     @Override
     public Object addElement(TLCState state, Action tlcAction, TLCState successor) {
-      // Unless TLC's worker says that it has found it.
+      // TLC calls found(), which clears this flag, only for successors within the constraints.
       isExcluded = true;
       isNew = false;
       Object result = tlcWorker.addElement(state, tlcAction, successor);

@@ -12,13 +12,13 @@ import tlc2.value.impl.SubsetValue;
 import tlc2.value.impl.Value;
 
 /**
- * The cases that TLC overlooks when it judges a set by its parts: with an empty part, the other parts do not matter.
- * {@code [{} -> S]} has one element and {@code {} \X S} has none, whatever S is.
+ * Handles function sets and products with an empty operand, which TLC gets wrong. {@code [{} -> S]} has one element and
+ * {@code {} \X S} has none, for any S.
  */
 final class SetSizes {
   private SetSizes() {}
 
-  /** Returns whether both sets hold only the empty function, or both hold nothing. */
+  /** Returns whether both sets contain only the empty function, or both are empty. */
   static boolean areTriviallyEqual(SetOfFcnsValue one, SetOfFcnsValue other) {
     return (isEmpty(one.domain) && isEmpty(other.domain)) || (isEmpty(one) && isEmpty(other));
   }
@@ -42,14 +42,14 @@ final class SetSizes {
     return set.isFinite() && isEmpty(set);
   }
 
-  /** Unlike TLC's own method, this knows infinite sets. Where it cannot tell, TLC reports an evaluation error. */
+  /** Tests for emptiness and, unlike TLC's method, accepts infinite sets. Unsupported cases are evaluation errors. */
   private static boolean isEmpty(Value set) {
     if (set instanceof SetOfFcnsValue functions) {
       return !isEmpty(functions.domain) && isEmpty(functions.range);
     } else if (set instanceof SetOfTuplesValue || set instanceof SetOfRcdsValue) {
       return Arrays.stream(factors(set)).anyMatch(SetSizes::isEmpty);
     }
-    // What cannot be enumerated is Nat, Int, STRING or Seq(S), none of which is empty.
+    // The non-enumerable sets are Nat, Int, STRING and Seq(S), none of which is empty.
     return !(set instanceof SubsetValue) && set instanceof Enumerable enumerable
         && enumerable.elements().nextElement() == null;
   }

@@ -35,7 +35,7 @@ final class SharedValues {
 
   void normalize(Context context) {
     List<SymbolNode> names = new ArrayList<>();
-    // A context can only be searched; a search that never succeeds visits every name.
+    // Context has no iterator, but a search that never matches visits every name.
     context.lookupName(name -> !names.add(name));
     for (SymbolNode name : names) {
       if (name != null && context.lookup(name) instanceof Value value && seen.add(value)) {
@@ -49,13 +49,13 @@ final class SharedValues {
   }
 
   private static void normalize(Value value) {
-    // A set such as SUBSET S may be too large to enumerate. Once its parts are normalized, TLC does so under a lock.
+    // A set such as SUBSET S may be too large to expand. Normalizing its parts suffices: TLC expands it under a lock.
     boolean isSafeUnexpanded =
         value instanceof Enumerable && !(value instanceof SetEnumValue || value instanceof SetPredValue);
     try {
       value.deepNormalize();
       if (!isSafeUnexpanded) {
-        // This evaluates whatever is still lazy, as it does for the values of a state.
+        // Fingerprinting forces the evaluation of all lazy parts of the value.
         value.fingerPrint(0);
       }
     } catch (RuntimeException e) {

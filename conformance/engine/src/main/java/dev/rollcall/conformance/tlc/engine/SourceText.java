@@ -11,7 +11,7 @@ import tla2sany.semantic.SemanticNode;
 import tla2sany.st.Location;
 import util.FilenameToStream;
 
-/** The text of formulas, as the modules have it. Not thread-safe. */
+/** Looks up the source text of formulas. Not thread-safe. */
 final class SourceText {
   private final FilenameToStream files;
   private final Map<String, List<String>> modules = new HashMap<>();
@@ -24,7 +24,7 @@ final class SourceText {
   String of(SemanticNode formula) {
     Location at = formula.getLocation();
     List<String> lines = modules.computeIfAbsent(at.source(), this::read);
-    // In a text with another encoding than TLC expects, the columns are others.
+    // TLC's column numbers can be out of range if the file has an unexpected encoding.
     if (at.beginLine() < 1 || at.endLine() > lines.size()
         || at.endColumn() > lines.get(at.endLine() - 1).length()) {
       return formula.toString();
@@ -43,7 +43,7 @@ final class SourceText {
     }
   }
 
-  /** In TLC's columns, a tab reaches up to the next multiple of 8. */
+  /** Expands tabs to multiples of 8 columns, as TLC counts them. */
   private static String withoutTabs(String line) {
     StringBuilder text = new StringBuilder(line);
     for (int tab = text.indexOf("\t"); tab >= 0; tab = text.indexOf("\t")) {

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds out where a spec is wrong from what TLC says about it. */
+/** Extracts the message and source location of a spec error from TLC's output. */
 public final class SpecErrors {
   private static final Pattern RANGE =
       Pattern.compile(
@@ -29,7 +29,7 @@ public final class SpecErrors {
 
   private SpecErrors() {}
 
-  /** An error found before any state was computed. */
+  /** Describes an error that occurred before any state was computed. */
   public static SpecError whileLoading(TlcRun run, Throwable error, String output) {
     return RunSets.explain(located(run, error, output), run);
   }
@@ -40,7 +40,7 @@ public final class SpecErrors {
           missing.getMessage(), Optional.of(missing.file.getFileName().toString()), 0, 0, List.of());
     }
     if (error instanceof LinkageError) {
-      return new SpecError("the Java classes of a library do not fit this TLC, " + TlcVersion.name() + ", which lacks "
+      return new SpecError("the Java classes of a library do not match this TLC, " + TlcVersion.name() + ", which lacks "
           + error.getMessage() + ". Take another release of the library, or of TLC with -Dtla2tools.jar=PATH.",
           Optional.empty(), 0, 0, List.of());
     }
@@ -75,7 +75,7 @@ public final class SpecErrors {
     return located(text + remedy, file, List.of());
   }
 
-  /** An error at a state, or while computing one; {@code stack} is TLC's list of nested expressions. */
+  /** Describes an evaluation error, located at the innermost expression of TLC's call stack. */
   public static SpecError whileEvaluating(String message, String stack, List<TraceState> trace) {
     Matcher range = RANGE.matcher(stack);
     SpecError innermost = null;
@@ -113,7 +113,7 @@ public final class SpecErrors {
     return pattern.matcher(text).results().map(found -> found.group(1)).reduce((a, b) -> b);
   }
 
-  /** TLC says everything once for each module it was reading. */
+  /** Removes progress lines and duplicates from TLC's output, which repeats an error for each open module. */
   private static String essence(String output) {
     return output
         .lines()

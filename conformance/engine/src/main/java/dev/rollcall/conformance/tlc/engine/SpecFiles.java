@@ -18,14 +18,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import util.FilenameToStream;
 
 /**
- * Finds modules: in the overlay, then in the spec's directory, in its libraries, among the standard ones and those
- * for TLAPS. Never in the working directory, where TLC would look first.
+ * Resolves module names by searching the overlay, the spec's directory, its libraries, and then the standard and TLAPS
+ * modules. Unlike TLC's resolver, it never searches the working directory.
  */
 public final class SpecFiles implements FilenameToStream {
   private static final String STANDARD = "/tla2sany/StandardModules/";
   private static final String PROOFS = "/dev/rollcall/conformance/tlaps/";
 
-  /** Under this name the configuration is found; TLC would add {@code .cfg} to any other. */
+  /** The alias under which TLC loads the configuration, because TLC would append {@code .cfg} to a real path. */
   public static final String CONFIGURATION = "rollcall-model";
 
   private final List<Path> directories;
@@ -39,7 +39,7 @@ public final class SpecFiles implements FilenameToStream {
     this.standard = scratch.resolve("standard");
   }
 
-  /** Where the modules of a library are. Those of a jar are copied: TLC reads files. */
+  /** Returns the directory with a library's modules. A jar is extracted, because TLC reads only plain files. */
   static Path library(Path library, Path scratch) {
     if (Files.isDirectory(library)) {
       return library.toAbsolutePath();
@@ -66,7 +66,7 @@ public final class SpecFiles implements FilenameToStream {
     if (fileName.equals(CONFIGURATION + ".cfg")) {
       return new TLAFile(configuration.toString(), this);
     }
-    // Classes come from the loader of this run: others would not know its copy of TLC.
+    // Hide class files, so that overrides come from this run's class loader and link against its copy of TLC.
     for (Path directory : fileName.endsWith(".class") ? List.<Path>of() : directories) {
       Path file = directory.resolve(fileName);
       if (Files.isRegularFile(file)) {
@@ -77,7 +77,7 @@ public final class SpecFiles implements FilenameToStream {
     return new TLAFile(standardModule(fileName).toString(), true, this);
   }
 
-  /** The modules that were asked for and are not among the standard ones, by file name. */
+  /** Returns the non-standard modules resolved so far, by file name. */
   public Map<String, Path> found() {
     return Map.copyOf(found);
   }
@@ -102,8 +102,8 @@ public final class SpecFiles implements FilenameToStream {
   }
 
   /**
-   * The parser takes the level of a product from a placeholder definition that ignores the factors. So {@code 2 * x}
-   * counts as a constant, and TLC evaluates {@code <>(2 * x = 4)} without a state.
+   * Patches the placeholder definition of {@code a*b} to mention its operands. Otherwise the parser treats
+   * {@code 2 * x} as a constant, and TLC evaluates {@code <>(2 * x = 4)} without a state.
    */
   private static String withLevelOfProducts(String naturals) {
     String patched = naturals.replaceFirst("(?m)^(a\\*b +== )TRUE", "$1{a, b}");

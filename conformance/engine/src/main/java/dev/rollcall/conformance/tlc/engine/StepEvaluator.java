@@ -117,7 +117,7 @@ final class StepEvaluator {
     return values.stream().map(this::text).collect(Collectors.joining(", "));
   }
 
-  /** @param tool has loaded what {@link #write} returned */
+  /** Evaluates all formulas. The tool must have loaded the run that {@link #write} returned. */
   List<Formula> evaluate(FastTool tool) {
     ExprNode[] assumptions = tool.getAssumptions();
     for (ExprNode assumption : assumptions) {
@@ -159,7 +159,7 @@ final class StepEvaluator {
         : (IValue) meaning;
   }
 
-  /** Those under INVARIANTS, and properties of the form {@code []P}. */
+  /** Evaluates the configured INVARIANTS and the properties of the form {@code []P}. */
   private void addInvariants(Role role, FastTool tool, TLCState state) {
     Overrides names = new Overrides(tool);
     invariants.forEach(
@@ -180,7 +180,7 @@ final class StepEvaluator {
     } catch (RuntimeException e) {
       formulas.add(new Formula(role, name, false, SpecErrors.message(e)));
     } catch (StackOverflowError e) {
-      formulas.add(new Formula(role, name, false, "a recursion does not end"));
+      formulas.add(new Formula(role, name, false, "a recursion does not terminate"));
     }
   }
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Describes a syntax error by its place, its cause and its remedy, instead of in the parser's words. */
+/** Rewrites the parser's syntax errors as messages with a location, a cause and a remedy. */
 final class SyntaxErrors {
   private static final Pattern LEXICAL = Pattern.compile("Lexical error at line (\\d+), column (\\d+)\\.([^\n]*)");
   private static final Pattern CODE = Pattern.compile("\" \\((\\d{1,7})\\), after : \"");
@@ -59,8 +59,8 @@ final class SyntaxErrors {
   }
 
   /**
-   * Returns the first character outside comments and strings that is not ASCII. TLC takes it for the end of the
-   * configuration, and silently ignores the properties behind it.
+   * Reports the first non-ASCII character outside comments and strings. TLC treats such a character as the end of the
+   * configuration, and silently ignores the properties after it.
    */
   static Optional<SpecError> inConfiguration(String file, String text) {
     List<String> lines = text.lines().toList();

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** One run of TLC. It may rely on TLC's static state being that of a fresh copy. */
+/** Performs one TLC run inside the isolated class loader, which loads this class by name. */
 public final class TlcEngine implements Engine {
   @Override
   public CheckResult check(TlcRun run, Path scratch) {

@@ -31,12 +31,11 @@ import tlc2.value.impl.Value;
 import tlc2.value.impl.ValueExcept;
 
 /**
- * All that TLC's classes call here in place of something else. TLC would end the JVM where it gives up, leave threads and
- * open ports behind, miss violations, and say nothing of the steps that it finds, and only its bytes can be changed.
- * {@code ClassPatcher} does so while a class is loaded: it leads each call to the method of the same name here. Where the
- * method of an object was called, that object comes first.
+ * The methods that patched TLC code calls. Unpatched, TLC exits the JVM on fatal errors, leaks threads and ports,
+ * misses some violations, and does not report transitions. At load time, {@code ClassPatcher} redirects each affected
+ * call to the method of the same name here. The receiver of an instance call becomes the first argument.
  *
- * <p>A copy of this class serves one run at a time: its fields stand for that run.
+ * <p>Each loaded copy of this class serves one run at a time, so its static fields belong to that run.
  */
 public final class TlcHooks {
   private static volatile Recorder recorder;
@@ -45,7 +44,7 @@ public final class TlcHooks {
 
   private TlcHooks() {}
 
-  /** Begins a run. */
+  /** Resets the hooks for a new run, whose messages go to the given recorder. */
   static synchronized void reportTo(Recorder target) {
     recorder = target;
     beans = null;
@@ -55,13 +54,13 @@ public final class TlcHooks {
     observer = target;
   }
 
-  /** Replaces {@link System#exit}, which TLC calls where it gives up. */
-  @SuppressWarnings("DoNotCallSuggester") // Called by what was TLC's System.exit.
+  /** Replaces {@link System#exit}, which TLC calls on fatal errors. */
+  @SuppressWarnings("DoNotCallSuggester") // Called by patched TLC code.
   public static void exit(int code) {
-    throw new IllegalStateException("TLC gave up with exit code " + code);
+    throw new IllegalStateException("TLC aborted with exit code " + code);
   }
 
-  /** Replaces that of {@code Executors}: TLC never shuts some of these pools down. */
+  /** Replaces the {@code Executors} method with a pool whose threads time out, because TLC leaks some pools. */
   public static ExecutorService newFixedThreadPool(int threads) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(threads, threads, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
@@ -70,12 +69,12 @@ public final class TlcHooks {
     return pool;
   }
 
-  /** Replaces that of {@code Executors}, for the same reason. */
+  /** Replaces the {@code Executors} method with an executor whose thread times out. */
   public static ExecutorService newSingleThreadExecutor() {
     return newFixedThreadPool(1);
   }
 
-  /** A thread that ends with the JVM, with the stack that TLC needs: it evaluates recursively. */
+  /** Creates a daemon thread with a stack large enough for TLC's recursive evaluation. */
   public static Thread deepThread(Runnable work) {
     return deepThread(work, "tlc-worker");
   }
@@ -86,7 +85,7 @@ public final class TlcHooks {
     return thread;
   }
 
-  /** Replaces that of {@code ManagementFactory}: beans of several runs would share their names, and outlive them. */
+  /** Returns a per-run MBean server. In the platform's server, TLC's beans would clash and outlive their runs. */
   public static synchronized MBeanServer getPlatformMBeanServer() {
     if (beans == null) {
       beans = MBeanServerFactory.newMBeanServer();
@@ -95,26 +94,26 @@ public final class TlcHooks {
   }
 
   /**
-   * Replaces {@code UnicastRemoteObject}, which the set of fingerprints extends: each one would open a port, and a thread
-   * that is no daemon would wait for callers from other machines.
+   * Replaces {@code UnicastRemoteObject} as the superclass of TLC's fingerprint set. Otherwise each set would open a
+   * port and start a non-daemon thread that accepts remote calls.
    */
   public static class Local {
     protected Local() {}
 
     protected Local(int port) {}
 
-    /** Nothing was exported. */
+    /** Does nothing, because the object was never exported through RMI. */
     public static boolean unexportObject(Remote object, boolean force) {
       return true;
     }
   }
 
-  /** Called by {@code MP} for each message, in place of a recorder whose type depends on the version. */
+  /** Receives each message of TLC's message printer, bypassing its recorder, whose type depends on the version. */
   public static void record(Object tlcRecorder, int code, Object[] parameters) {
     recorder.record(code, parameters);
   }
 
-  /** Called by the checker for each initial state within the constraints, in place of a writer of state graphs. */
+  /** Called by TLC's checker, instead of its state graph writer, for each initial state within the constraints. */
   public static void writeState(IStateWriter writer, TLCState state) {
     observer.initial(state);
   }
@@ -124,26 +123,26 @@ public final class TlcHooks {
     observer.found(to, isNew);
   }
 
-  /** Called by newer versions of TLC, where 0 stands for a new state. */
+  /** The overload that newer TLC versions call for each step; {@code flags} is 0 for a new state. */
   public static void writeState(IStateWriter writer, TLCState from, TLCState to, short flags, Action action) {
     observer.found(to, flags == 0);
   }
 
-  /** Called by a worker for steps that change nothing, which are none of the spec. */
+  /** Ignores the stuttering steps that TLC adds, which are not steps of the next-state relation. */
   public static void writeState(IStateWriter writer, TLCState from, TLCState to, boolean isNew, Visualization how) {}
 
-  /** Called by newer versions of TLC. */
+  /** Ignores stuttering steps in newer TLC versions. */
   public static void writeState(IStateWriter writer, TLCState from, TLCState to, short flags, Visualization how) {}
 
-  /** Called by a worker for each state that it takes from the queue: from here, listeners hear of each step. */
+  /** Replaces a worker's successor computation, so that listeners can observe each transition. */
   public static boolean getNextStates(ITool tool, INextStateFunctor worker, TLCState state) {
     observer.expand(worker, state);
     return false;
   }
 
   /**
-   * Adds a node to the graph in which TLC looks for behaviours that violate a temporal property. Before release 1.7.4, TLC
-   * then forgets that the state of the node is explored already, and never looks at what follows the node.
+   * Adds a node to TLC's liveness graph, preserving the state's "explored" mark. Before release 1.7.4, TLC clears the
+   * mark and never examines the node's successors.
    */
   public static void recordNode(TableauDiskGraph graph, long state, int node) {
     boolean isExplored = graph.isDone(state);
@@ -153,7 +152,7 @@ public final class TlcHooks {
     }
   }
 
-  /** Applies EXCEPTs to a function. Before release 1.8.0, that uses them up, though other functions may share them. */
+  /** Applies copies of EXCEPT clauses. Before release 1.8.0, TLC mutates clauses that other functions may share. */
   public static Value takeExcept(Value function, ValueExcept[] excepts) {
     return function.takeExcept(
         Arrays.stream(excepts).map(except -> new ValueExcept(except, except.idx)).toArray(ValueExcept[]::new));
@@ -163,51 +162,45 @@ public final class TlcHooks {
     return function.takeExcept(new ValueExcept(except, except.idx));
   }
 
-  /**
-   * Replaces the body of a function's own method, which returns it as a sequence, or null if it is none. Before release
-   * 1.8.0, TLC leaves out its EXCEPTs.
-   */
+  /** Converts a function to a sequence, or returns null. Before release 1.8.0, TLC's method drops EXCEPT updates. */
   public static Value toTuple(Value function) {
     return function.toFcnRcd().toTuple();
   }
 
   /**
-   * Evaluates the body of a LAMBDA. Before release 1.8.0, TLC forgets on the way that it is within an ENABLED, and takes
-   * one variable for another if the action is of an INSTANCE.
+   * Evaluates the body of a LAMBDA. Before release 1.8.0, TLC loses the flag that it is inside an ENABLED, and then
+   * confuses the variables of an action from an INSTANCE.
    */
   public static IValue eval(ITool tool, SemanticNode body, Context context, TLCState from, TLCState to, int control) {
     return tool.eval(body, context, from, to, to instanceof TLCStateFun ? EvalControl.setEnabled(control) : control);
   }
 
-  /**
-   * Asked before TLC compares a set of functions by its domain and its range, which is wrong if one of them is empty.
-   */
+  /** Detects equal function sets with an empty domain or range, which TLC compares incorrectly. */
   public static boolean areEqual(Object functions, Object other) {
     return other instanceof SetOfFcnsValue those && SetSizes.areTriviallyEqual((SetOfFcnsValue) functions, those);
   }
 
-  /** Asked before TLC calls a set infinite because a part of it is. */
+  /** Detects finite sets that TLC would consider infinite because one of their operands is. */
   public static boolean isFinite(Object set) {
     return SetSizes.isTriviallyFinite(set);
   }
 
   /**
-   * Prepares the formula whose models are counterexamples. TLC's tableau ignores a negated temporal formula below
-   * another temporal operator, and so finds counterexamples that are none. Here all negations are moved to the leaves
-   * first.
+   * Simplifies a liveness formula after pushing its negations to the leaves. Otherwise TLC's tableau ignores a negated
+   * temporal formula under another temporal operator, and finds spurious counterexamples.
    */
   public static LiveExprNode simplify(LiveExprNode formula) {
     return formula.pushNeg(false).simplify();
   }
 
-  /** Asked before TLC accepts a node of the tableau. Older versions overlook FALSE in it, as of {@code FALSE ~> P}. */
+  /** Detects FALSE in a tableau node, as produced by {@code FALSE ~> P}. Older TLC versions accept such a node. */
   public static boolean containsFalse(Object node) {
     TBPar formulas = (TBPar) node;
     return IntStream.range(0, formulas.size()).mapToObj(formulas::exprAt)
         .anyMatch(formula -> formula.getLevel() == 0 && !formula.eval(null, null, null));
   }
 
-  /** Replaces a multiplication. Before release 1.8.0 it overflows to 0, and TLC drops the formula as unsatisfiable. */
+  /** Multiplies disjunct counts. Before release 1.8.0, TLC overflows to 0 and drops the formula as unsatisfiable. */
   public static int countDisjuncts(int these, int those) {
     if ((long) these * those > Integer.MAX_VALUE) {
       throw new IllegalArgumentException(
@@ -217,12 +210,12 @@ public final class TlcHooks {
     return these * those;
   }
 
-  /** Binds a parameter of a temporal formula, which all workers then share. */
+  /** Binds a parameter of a temporal formula, and normalizes its value because all workers share it. */
   public static Context cons(Context context, SymbolNode name, Object value) {
     return shared(context.cons(name, value));
   }
 
-  /** Binds the variables of a quantifier around a temporal formula; null after the last binding. */
+  /** Returns the next binding of a quantifier around a temporal formula, normalized, or null after the last. */
   public static Context nextElement(IContextEnumerator bindings) {
     Context next = bindings.nextElement();
     return next == null ? null : shared(next);

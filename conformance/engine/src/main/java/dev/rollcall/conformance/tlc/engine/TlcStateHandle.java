@@ -14,7 +14,7 @@ import tlc2.tool.ITool;
 import tlc2.tool.TLCState;
 import tlc2.value.IValue;
 
-/** A state that is converted when its values are asked for. */
+/** Wraps a TLC state and converts its values lazily. */
 final class TlcStateHandle implements StateHandle {
   private final TLCState state;
   private final ITool tool;
@@ -25,9 +25,7 @@ final class TlcStateHandle implements StateHandle {
   private long fingerprint;
   private boolean hasFingerprint;
 
-  /**
-   * @param source the state it follows from, to which TLC's values are compared; null if there is none
-   */
+  /** @param source the predecessor state, whose converted values are reused if unchanged; may be null */
   TlcStateHandle(TLCState state, TlcStateHandle source, ITool tool, ActionTable actions) {
     this.state = state;
     this.source = source;
@@ -43,7 +41,7 @@ final class TlcStateHandle implements StateHandle {
     return new TlcStateHandle(to, this, tool, actions);
   }
 
-  /** Keeps what TLC would compute again: under symmetry that takes all permutations. */
+  /** Caches a known fingerprint. Recomputing it under symmetry would try all permutations. */
   synchronized TlcStateHandle withFingerprint(long computed) {
     fingerprint = computed;
     hasFingerprint = true;
@@ -59,13 +57,13 @@ final class TlcStateHandle implements StateHandle {
   public synchronized VariableMap values() {
     if (values == null) {
       values = source == null ? ValueConverter.state(state, actions) : changed(source.values());
-      // Else a state that is kept would keep all that led to it.
+      // Otherwise a retained state would keep all its predecessors in memory.
       source = null;
     }
     return values;
   }
 
-  /** TLC shares the values that a step leaves unchanged, which are most. */
+  /** Converts only the variables that a step changed. TLC shares unchanged values, so identity detects them. */
   private VariableMap changed(VariableMap before) {
     Value[] converted = new Value[before.size()];
     for (int i = 0; i < converted.length; i++) {

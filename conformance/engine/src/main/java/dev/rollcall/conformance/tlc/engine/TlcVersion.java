@@ -10,7 +10,7 @@ import tlc2.tool.TLCState;
 import tlc2.tool.TLCStateInfo;
 import tlc2.value.impl.Value;
 
-/** Finds by name what has another place or type in newer versions of TLC than in the one that this is compiled with. */
+/** Uses reflection to access the TLC members that have moved or changed type between versions. */
 public final class TlcVersion {
   private static final Method SET_PREDECESSOR =
       method(TLCState.class, "setPredecessor", TLCState.class).orElseThrow();
@@ -24,21 +24,21 @@ public final class TlcVersion {
     try {
       return (String) (get.isPresent() ? get.get().invoke(null) : TLCGlobals.class.getField("versionOfTLC").get(null));
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this TLC does not tell its version", e);
+      throw new IllegalStateException("this TLC does not expose its version", e);
     }
   }
 
-  /** Gives a state its level, by the state before it. */
+  /** Sets a state's predecessor, from which TLC derives its search depth. */
   public static void setPredecessor(TLCState state, TLCState predecessor) {
     call(SET_PREDECESSOR, state, predecessor);
   }
 
-  /** The state of the spec where TLC shows one, which may look other by the configuration's ALIAS. */
+  /** Returns a state of the error trace as it was before the configuration's ALIAS was applied. */
   static TLCState original(TLCStateInfo shown) {
     return ORIGINAL_STATE.map(method -> (TLCState) call(method, shown)).orElse(shown.state);
   }
 
-  /** The S of {@code Seq(S)}, which TLC does not expose. */
+  /** Returns the S of {@code Seq(S)}, which TLC does not expose. */
   static Value elementsOf(Sequences sequences) {
     try {
       Field range = Sequences.class.getDeclaredField("range");

@@ -61,11 +61,11 @@ import tlc2.value.impl.ModelValue;
 import tlc2.value.impl.StringValue;
 
 /**
- * Turns TLC's syntax tree into expressions, with the configuration's overrides applied. What has no expression becomes
- * the application of an operator that names it, and that no translation knows. Not thread-safe.
+ * Converts TLC's syntax tree to {@link Expression}s, applying the configuration's overrides. An unsupported construct
+ * becomes a call of an unknown operator whose name describes the construct. Not thread-safe.
  */
 final class TreeReader {
-  /** TLC has a second name for what stands in a list with bullets. */
+  /** Maps TLC's operators for bulleted lists to their infix equivalents. */
   private static final Map<String, String> SAME = Map.of("$ConjList", "\\land", "$DisjList", "\\lor");
 
   private final FastTool tool;
@@ -73,12 +73,12 @@ final class TreeReader {
   private final Overrides overrides;
   private final Set<String> standardModules;
   private final Set<String> modelValues;
-  /** What the names mean at the end of the root module. */
+  /** The symbols in scope at the end of the root module, by name. */
   private final Map<String, SymbolNode> names = new HashMap<>();
   private final Map<Symbol, Value> constants = new LinkedHashMap<>();
   private final Set<String> appliedOverrides = new TreeSet<>();
   private final IdentityHashMap<SymbolNode, Symbol> symbols = new IdentityHashMap<>();
-  /** What {@code @} stands for, by the clause of an EXCEPT to which it belongs. */
+  /** The symbol for {@code @} in each EXCEPT clause. */
   private final IdentityHashMap<OpApplNode, Symbol> formerValues = new IdentityHashMap<>();
 
   TreeReader(FastTool tool) {
@@ -92,7 +92,7 @@ final class TreeReader {
         .filter(ModuleNode::isStandard).map(module -> module.getName().toString()).collect(Collectors.toSet());
   }
 
-  /** @param values those of the constants in the configuration */
+  /** Converts the whole spec; {@code values} holds the configured values of its constants. */
   Spec read(List<String> invariants, List<String> properties, Map<String, Value> values) {
     ModelConfig config = tool.getModelConfig();
     for (SymbolNode constant : root.getConstantDecls()) {
@@ -112,13 +112,13 @@ final class TreeReader {
         properties.stream().map(this::named).toList(), Set.copyOf(names.keySet()), List.copyOf(appliedOverrides));
   }
 
-  /** TLC checks an ASSUME, but no AXIOM: a proof from a false one would say nothing about this configuration. */
+  /** Rejects a false AXIOM, which TLC does not check, and which would make every proof vacuous. */
   private void refuseFalseAxioms() {
     ExprNode[] assumptions = tool.getAssumptions();
     for (int i = 0; i < assumptions.length; i++) {
       if (tool.getAssumptionIsAxiom()[i] && isFalse(assumptions[i])) {
         throw new IllegalArgumentException("an AXIOM is false for the constants of the configuration ("
-            + place(assumptions[i]) + "): correct the one or the other");
+            + place(assumptions[i]) + "): correct the formula or the constants");
       }
     }
   }
@@ -127,7 +127,7 @@ final class TreeReader {
     try {
       return !tool.isValid(formula);
     } catch (RuntimeException e) {
-      // What TLC cannot evaluate is the usual reason for an AXIOM.
+      // Accept the AXIOM: being beyond TLC's evaluator is the usual reason for writing one.
       return false;
     }
   }
@@ -146,9 +146,7 @@ final class TreeReader {
         : ValueConverter.convert(value);
   }
 
-  /**
-   * A value does not say whether it is a model value, but None is not equal to "None": so this one keeps its quotes.
-   */
+  /** Converts a string, adding quotes if it could be confused with a model value, as "None" could with None. */
   private Value string(String text) {
     return Value.of(modelValues.contains(text) || text.startsWith("\"") ? '"' + text + '"' : text);
   }
@@ -157,7 +155,7 @@ final class TreeReader {
     return name == null || name.isEmpty() ? null
         : overrides.named(name).map(this::symbol).filter(symbol -> symbol.body() != null)
             .orElseThrow(
-                () -> new IllegalArgumentException(name + ", which the configuration names, is no definition"));
+                () -> new IllegalArgumentException(name + ", which the configuration names, is not a definition"));
   }
 
   private Symbol symbol(SymbolNode node) {
@@ -213,9 +211,7 @@ final class TreeReader {
     }
   }
 
-  /**
-   * A definition that is given model values becomes a constant: as for any other, its value says in which sets it is.
-   */
+  /** Converts an override's value. One with model values becomes a constant, whose value determines its sets. */
   private Expression expression(String name, Value value, Place at) {
     if (!hasModelValues(value)) {
       return value instanceof Value.Set set ? new Apply("$SetEnumerate",
@@ -285,9 +281,7 @@ final class TreeReader {
         at);
   }
 
-  /**
-   * Returns an operator that is passed on. The bodies in the standard modules are placeholders: there a < b is a = b.
-   */
+  /** Converts an operator argument. Standard operators are wrapped, because their bodies are only placeholders. */
   private Expression argument(SymbolNode operator, Place at) {
     List<Symbol> params = newParams(operator);
     Expression body = applied(operator, uses(params, at), at);
@@ -316,7 +310,7 @@ final class TreeReader {
         : new Apply(use.getOperator().getName().toString(), args, bounds, at);
   }
 
-  /** The result never leads back to a definition that is being read, so expressions have no cycles. */
+  /** Converts an operator call. A recursive call becomes an opaque operator, so expressions have no cycles. */
   private Expression applied(SymbolNode operator, List<Expression> args, Place at) {
     OpDefNode original =
         operator instanceof OpDefNode definition && overrides.of(operator).isEmpty() ? definition : null;

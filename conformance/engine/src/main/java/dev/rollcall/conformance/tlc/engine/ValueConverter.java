@@ -24,12 +24,11 @@ import tlc2.value.impl.TupleValue;
 import util.UniqueString;
 
 /**
- * Converts TLC's values to ours, and back. What TLA+ calls equal becomes equal, however TLC happens to hold it: a function
- * on {@code 1..n} is a sequence, one on strings a record. Thread-safe.
+ * Converts between TLC's values and {@link Value}. Values that are equal in TLA+ become equal, whatever TLC's
+ * representation: a function on {@code 1..n} is a sequence, and one on strings is a record. Thread-safe.
  *
- * <p>An object of this class converts equal values of a run to one object, so that they are mostly compared at once. It finds
- * what was made before by its parts, which are such objects themselves. A spec whose values hardly ever occur again gets new
- * objects after a while, rather than filling memory.
+ * <p>An instance also interns the values of a run (hash-consing), so that most comparisons succeed by identity. The
+ * tables are cleared when full, which bounds memory for specs whose values rarely repeat.
  */
 final class ValueConverter {
   private static final int MOST = 500_000;
@@ -64,7 +63,7 @@ final class ValueConverter {
     return atom == null ? Parts.of(value, ValueConverter::convert).value() : atom;
   }
 
-  /** Returns the object that stands for this value and all that are equal to it. */
+  /** Converts a TLC value, and returns the canonical instance of the result. */
   Value shared(IValue value) {
     Value atom = atom(value);
     if (atom != null) {
@@ -92,7 +91,7 @@ final class ValueConverter {
     map.put(key, value);
   }
 
-  /** Returns the one object for a value without parts; null for any other. */
+  /** Returns the canonical instance of a scalar value, or null for a compound value. */
   private static Value atom(IValue value) {
     if (value instanceof IntValue number) {
       return ATOMS.computeIfAbsent(number.val, key -> Value.of((long) number.val));
@@ -112,8 +111,8 @@ final class ValueConverter {
     SET, SEQUENCE, RECORD, FUNCTION
   }
 
-  /** What a value is made of, compared by identity. Of records and functions, the domain comes first, then the results. */
-  @SuppressWarnings("EnumOrdinal") // Spreads hashes, which nothing keeps.
+  /** The interning key of a compound value: its parts, compared by identity. All keys precede all results. */
+  @SuppressWarnings("EnumOrdinal") // Used only in a hash that is never stored.
   private static final class Parts {
     private final Form form;
     private final Value[] values;
@@ -140,12 +139,12 @@ final class ValueConverter {
       } else if (value instanceof FcnRcdValue function) {
         return ofFunction(function, convert);
       }
-      // What TLC holds by its definition: 1..n, SUBSET S, [S -> T].
+      // Enumerate values that TLC represents symbolically, such as 1..n, SUBSET S and [S -> T].
       tlc2.value.impl.Value defined = (tlc2.value.impl.Value) value;
       tlc2.value.impl.Value listed = defined.toSetEnum();
       listed = listed == null ? defined.toFcnRcd() : listed;
       if (listed == null) {
-        throw new IllegalArgumentException("no finite value: " + defined.getKindString() + " " + value);
+        throw new IllegalArgumentException("not a finite value: " + defined.getKindString() + " " + value);
       }
       return of(listed, convert);
     }
@@ -155,7 +154,7 @@ final class ValueConverter {
       if ((domain.length == 0 || domain[0] instanceof IntValue) && function.toTuple() instanceof TupleValue tuple) {
         return of(tuple, convert);
       }
-      // TLC makes no sequence of an empty function on an interval such as 5..4.
+      // The domain may be empty here: TLC does not convert a function on an interval such as 5..4 to a sequence.
       return new Parts(domain.length > 0 && domain[0] instanceof StringValue ? Form.RECORD : Form.FUNCTION,
           joined(all(convert, domain), all(convert, function.values)));
     }
@@ -207,9 +206,9 @@ final class ValueConverter {
   }
 
   /**
-   * Converts a value to TLC's. A text is the model value of that name, if the configuration has one.
+   * Converts a value to TLC's representation. A string becomes the model value of that name, if there is one.
    *
-   * @throws IllegalArgumentException if TLC has no such value
+   * @throws IllegalArgumentException if TLC cannot represent the value
    */
   static tlc2.value.impl.Value build(Value value) {
     if (value instanceof Value.Int number) {

@@ -27,10 +27,7 @@ import tlc2.tool.StateVec;
 import tlc2.tool.TLCState;
 import tlc2.tool.impl.FastTool;
 
-/**
- * Random walks over the state graph, on TLC's evaluator but without its simulator: that one draws among
- * successors in the order in which its threads get there.
- */
+/** Performs random walks with TLC's evaluator. TLC's own simulator is not used: it depends on thread timing. */
 final class Walker {
   private static final class Stop extends RuntimeException {
     final transient Outcome outcome;
@@ -72,7 +69,7 @@ final class Walker {
       SplittableRandom random = new SplittableRandom(options.seed());
       StateVec initial = tool.getInitStates();
       for (int i = 0; i < options.count(); i++) {
-        // Each trace has random numbers of its own: it does not change with the length of the others.
+        // Each trace has its own generator, so it does not depend on the lengths of earlier traces.
         traces.add(trace(initial, random.split()));
       }
     } catch (Stop stop) {

@@ -10,7 +10,7 @@ import tlc2.tool.queue.DiskStateQueue;
 
 class QueueThreadsTest {
   @Test
-  void when_a_queue_ends_before_its_threads_have_begun_to_wait_then_they_end_too(@TempDir Path files) throws Exception {
+  void queue_threads_exit_even_if_the_queue_is_closed_right_after_creation(@TempDir Path files) throws Exception {
     FutureTask<Integer> threadsLeft = new FutureTask<>(() -> {
       for (int i = 0; i < 200; i++) {
         QueueThreads.end(new DiskStateQueue(files.toString()));
