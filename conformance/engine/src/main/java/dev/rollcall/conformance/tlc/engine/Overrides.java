@@ -87,7 +87,7 @@ final class Overrides {
   private Optional<Replacement> find(SymbolNode node, String prefix, Map<?, ?> names, Vect<?> lines) {
     String name = node.getName().toString();
     if (names != null && names.get(name) instanceof String other) {
-      return Optional.of(named(other).<Replacement>map(ByName::new)
+      return Optional.of(named(root, other).<Replacement>map(ByName::new)
           .orElseGet(() -> new Unsupported("the override " + name + " <- " + other)));
     }
     for (int i = 0; lines != null && i < lines.size(); i++) {
@@ -101,7 +101,7 @@ final class Overrides {
   }
 
   /** Returns the definition or constant that the root module knows by this name. */
-  Optional<SymbolNode> named(String name) {
+  static Optional<SymbolNode> named(ModuleNode root, String name) {
     return Optional.<SymbolNode>ofNullable(root.getOpDef(name)).or(() -> Arrays.stream(root.getConstantDecls())
         .filter(constant -> constant.getName().toString().equals(name)).findFirst());
   }

@@ -20,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tla2sany.semantic.ExprNode;
+import tla2sany.semantic.ModuleNode;
 import tla2sany.semantic.OpDefNode;
 import tla2sany.semantic.SymbolNode;
 import tlc2.tool.Action;
@@ -161,9 +162,9 @@ final class StepEvaluator {
 
   /** Evaluates the configured INVARIANTS and the properties of the form {@code []P}. */
   private void addInvariants(Role role, FastTool tool, TLCState state) {
-    Overrides names = new Overrides(tool);
+    ModuleNode root = tool.getSpecProcessor().getRootModule();
     invariants.forEach(
-        name -> add(role, name, () -> ((BoolValue) value(tool, names.named(name).orElseThrow(), state)).val));
+        name -> add(role, name, () -> ((BoolValue) value(tool, Overrides.named(root, name).orElseThrow(), state)).val));
     addProperties(role, tool.getInvariants(), tool.getInvNames(), part -> tool.isValid(part, state));
   }
 

@@ -153,7 +153,7 @@ final class TreeReader {
 
   private Symbol named(String name) {
     return name == null || name.isEmpty() ? null
-        : overrides.named(name).map(this::symbol).filter(symbol -> symbol.body() != null)
+        : Overrides.named(root, name).map(this::symbol).filter(symbol -> symbol.body() != null)
             .orElseThrow(
                 () -> new IllegalArgumentException(name + ", which the configuration names, is not a definition"));
   }
