@@ -25,6 +25,8 @@ final class Cluster implements ClusterListener {
   static CheckResult check(TlcRun run) {
     Cluster cluster = new Cluster(2);
     CheckResult result = Distributed.check(cluster.of(run).withLocalWorkers(0, "1g"));
+    // Stop late workers from retrying a port that another test may get.
+    cluster.over.set(true);
     // A stopped run may end before any worker has connected.
     boolean isStopped = result.outcome() instanceof Outcome.Cancelled || result.outcome() instanceof Outcome.TimedOut;
     if (!cluster.failures.isEmpty() && !isStopped) {

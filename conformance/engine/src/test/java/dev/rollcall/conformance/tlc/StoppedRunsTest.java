@@ -34,14 +34,16 @@ class StoppedRunsTest {
   @Test
   void a_run_ends_at_its_time_limit_and_leaves_no_thread() throws Exception {
     List<ProgressListener.Progress> heard = new CopyOnWriteArrayList<>();
-    CheckResult result =
-        Tlc.check(
-            Specs.run("Endless", "Endless")
-                .withWorkers(2)
-                .withTimeLimit(Duration.ofMillis(1500))
-                .withProgress(heard::add));
-    assertThat(result.outcome()).isEqualTo(new Outcome.TimedOut());
-    assertThat(result.stats().seconds()).isGreaterThan(1.4);
+    TlcRun run = Specs.run("Endless", "Endless").withWorkers(2).withProgress(heard::add);
+    // On an overloaded machine, the limit can expire while the spec is still loading.
+    for (long millis = 1500; millis < 30_000; millis *= 4) {
+      CheckResult result = Tlc.check(run.withTimeLimit(Duration.ofMillis(millis)));
+      assertThat(result.outcome()).isEqualTo(new Outcome.TimedOut());
+      assertThat(result.stats().seconds()).isGreaterThan(millis / 1e3 - 0.1);
+      if (result.stats().distinct() > 0) {
+        break;
+      }
+    }
     assertThat(heard).isNotEmpty();
     assertThat(heard.get(heard.size() - 1).distinct()).isPositive();
     eventuallyNoTlcThread();

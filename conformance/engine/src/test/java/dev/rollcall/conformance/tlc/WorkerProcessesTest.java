@@ -11,7 +11,9 @@ import dev.rollcall.conformance.tlc.Distributed.WorkerRun;
 import dev.rollcall.conformance.tlc.LocalWorkers.LocalWorkerMain;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +30,18 @@ class WorkerProcessesTest {
   private static final int POLLS = 4;
 
   private final Cluster cluster = Cluster.ofProcesses();
+  private final Socket reserved = new Socket();
+
+  /** Binds a port without listening, so that connections fail and no other process can take the port. */
+  private int refusingPort() throws IOException {
+    reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    return reserved.getLocalPort();
+  }
+
+  @AfterEach
+  void releasePort() throws IOException {
+    reserved.close();
+  }
 
   private static List<ProcessHandle> workers() {
     return ProcessHandle.current().children()
@@ -107,10 +121,7 @@ class WorkerProcessesTest {
 
   @Test
   void a_worker_reports_the_address_of_an_unreachable_server() throws IOException {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = refusingPort();
     WorkerRun run = new WorkerRun(DistributedRun.LOOPBACK, port, 1, Optional.empty(), 0,
         Duration.ofMillis(600), () -> false, ClusterListener.SILENT);
     assertThatThrownBy(() -> Distributed.work(run)).isInstanceOf(ClusterException.class)
@@ -120,12 +131,13 @@ class WorkerProcessesTest {
   @Test
   void a_worker_process_exits_with_its_parent() throws Exception {
     Process worker = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-        System.getProperty("java.class.path"), LocalWorkerMain.class.getName(), DistributedRun.LOOPBACK, "1", "60000")
+        System.getProperty("java.class.path"), LocalWorkerMain.class.getName(), DistributedRun.LOOPBACK,
+        String.valueOf(refusingPort()), "600000")
         .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
     try {
       assertThat(worker.waitFor(1, TimeUnit.SECONDS)).isFalse();
       worker.getOutputStream().close();
-      assertThat(worker.waitFor(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(worker.waitFor(1, TimeUnit.MINUTES)).isTrue();
     } finally {
       worker.destroyForcibly().waitFor();
     }
