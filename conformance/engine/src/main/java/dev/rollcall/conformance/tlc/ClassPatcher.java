@@ -43,7 +43,7 @@ final class ClassPatcher extends ClassVisitor {
    * Redirected instance calls: maps "calling class.method name" to the hook's receiver type. The hook takes a
    * supertype, because the exact receiver type differs between TLC versions.
    */
-  private static final Map<String, String> OBJECT_CALLS = Map.of(
+  private static final Map<String, String> INSTANCE_CALLS = Map.of(
       "tlc2/tool/Worker.getNextStates", "tlc2/tool/ITool",
       "tlc2/tool/Worker.writeState", WRITER,
       "tlc2/tool/ModelChecker$DoInitFunctor.writeState", WRITER,
@@ -84,14 +84,14 @@ final class ClassPatcher extends ClassVisitor {
    * @param classFiles looks up the jar's unpatched classes by name
    */
   static List<String> unmatched(Function<String, Optional<byte[]>> classFiles) {
-    List<String> places = Stream.of(OBJECT_CALLS.keySet(), PREDICATES.keySet(), Set.of(TO_TUPLE, TO_DNF))
+    List<String> sites = Stream.of(INSTANCE_CALLS.keySet(), PREDICATES.keySet(), Set.of(TO_TUPLE, TO_DNF))
         .flatMap(Set::stream).sorted().toList();
     Set<String> matched = new HashSet<>();
-    places.stream().map(place -> place.substring(0, place.indexOf('.')).replace('/', '.')).distinct()
+    sites.stream().map(site -> site.substring(0, site.indexOf('.')).replace('/', '.')).distinct()
         .flatMap(name -> classFiles.apply(name).stream()).map(ClassReader::new).forEach(reader -> reader.accept(
             new ClassPatcher(new ClassWriter(0), reader.getClassName(), matched), ClassReader.SKIP_DEBUG));
-    return places.stream().filter(place -> !matched.contains(place))
-        .map(place -> "the code for the patch " + place.replace('/', '.')).toList();
+    return sites.stream().filter(site -> !matched.contains(site))
+        .map(site -> "the code for the patch " + site.replace('/', '.')).toList();
   }
 
   static byte[] patch(byte[] classFile) {
@@ -157,7 +157,7 @@ final class ClassPatcher extends ClassVisitor {
         }
         // TLC's trace files also have writeState methods, which must not be redirected.
         boolean isOther = called.equals("writeState") && !owner.equals(WRITER);
-        String object = isOther ? null : OBJECT_CALLS.get(caller + "." + called);
+        String object = isOther ? null : INSTANCE_CALLS.get(caller + "." + called);
         if (STATIC_CALLS.contains(owner + "." + called + type)) {
           super.visitMethodInsn(opcode, HOOKS, called, type, false);
         } else if (object != null) {

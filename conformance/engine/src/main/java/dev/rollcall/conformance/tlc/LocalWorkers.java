@@ -23,10 +23,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class LocalWorkers implements AutoCloseable {
   private static final long GRACE_SECONDS = 5;
 
-  private record Member(Process process, Path log) {}
+  private record WorkerProcess(Process process, Path log) {}
 
   private final DistributedRun run;
-  private final List<Member> members = new ArrayList<>();
+  private final List<WorkerProcess> workers = new ArrayList<>();
 
   LocalWorkers(DistributedRun run) {
     this.run = run;
@@ -39,7 +39,7 @@ public final class LocalWorkers implements AutoCloseable {
         log.toFile().deleteOnExit();
         Process process = new ProcessBuilder(command(port))
             .redirectErrorStream(true).redirectOutput(log.toFile()).start();
-        members.add(new Member(process, log));
+        workers.add(new WorkerProcess(process, log));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot start a worker on this machine", e);
@@ -59,13 +59,13 @@ public final class LocalWorkers implements AutoCloseable {
 
   /** Returns the exit code and last output line of a worker that has exited, or empty if all are running. */
   public synchronized Optional<String> failure() {
-    return members.stream().filter(member -> !member.process.isAlive()).findFirst()
-        .map(member -> "a worker process on this machine ended with exit code " + member.process.exitValue() + ": "
-            + lastLine(member.log));
+    return workers.stream().filter(worker -> !worker.process.isAlive()).findFirst()
+        .map(worker -> "a worker process on this machine ended with exit code " + worker.process.exitValue() + ": "
+            + lastLine(worker.log));
   }
 
   public synchronized boolean isAlive() {
-    return members.stream().anyMatch(member -> member.process.isAlive());
+    return workers.stream().anyMatch(worker -> worker.process.isAlive());
   }
 
   private static String lastLine(Path log) {
@@ -81,17 +81,17 @@ public final class LocalWorkers implements AutoCloseable {
   @Override
   public synchronized void close() {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(GRACE_SECONDS);
-    for (Member member : members) {
+    for (WorkerProcess worker : workers) {
       try {
-        if (!member.process.waitFor(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-          member.process.destroyForcibly().waitFor();
+        if (!worker.process.waitFor(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+          worker.process.destroyForcibly().waitFor();
         }
       } catch (InterruptedException e) {
-        member.process.destroyForcibly();
+        worker.process.destroyForcibly();
         Thread.currentThread().interrupt();
       }
       // If this fails, the log is deleted when the JVM exits.
-      member.log.toFile().delete();
+      worker.log.toFile().delete();
     }
   }
 

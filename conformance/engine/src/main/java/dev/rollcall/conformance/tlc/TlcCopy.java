@@ -50,8 +50,8 @@ final class TlcCopy implements AutoCloseable {
 
   /** The pool of idle copies. The most recently used comes first, because the JIT has optimized it most. */
   private static final Deque<TlcCopy> IDLE = new ConcurrentLinkedDeque<>();
-  private static final int MOST_IDLE = Math.max(2, Runtime.getRuntime().availableProcessors());
-  private static final int END_MILLIS = 200;
+  private static final int MAX_IDLE = Math.max(2, Runtime.getRuntime().availableProcessors());
+  private static final int THREAD_EXIT_MILLIS = 200;
 
   private final IsolatedLoader loader;
   private final boolean mayBeReused;
@@ -122,7 +122,7 @@ final class TlcCopy implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot close the libraries of a run of TLC", e);
     }
-    if (pristine != null && IDLE.size() < MOST_IDLE && haveThreadsEnded() && !hasUnknownState()) {
+    if (pristine != null && IDLE.size() < MAX_IDLE && haveThreadsEnded() && !hasUnknownState()) {
       IDLE.push(this);
     }
   }
@@ -144,8 +144,8 @@ final class TlcCopy implements AutoCloseable {
     Thread[] all = new Thread[2 * threads.activeCount() + 1];
     try {
       for (Thread thread : Arrays.copyOf(all, threads.enumerate(all))) {
-        for (int waited = 0; isAtWork(thread); waited++) {
-          if (waited == END_MILLIS) {
+        for (int waited = 0; isBusy(thread); waited++) {
+          if (waited == THREAD_EXIT_MILLIS) {
             return false;
           }
           thread.join(1);
@@ -159,7 +159,7 @@ final class TlcCopy implements AutoCloseable {
   }
 
   /** Returns whether a thread may still run TLC code. Idle pool threads do not: they get no further tasks. */
-  private static boolean isAtWork(Thread thread) {
+  private static boolean isBusy(Thread thread) {
     return thread.isAlive() && !(thread instanceof ForkJoinWorkerThread)
         && !(thread.getName().equals(Engine.POOL_THREAD) && thread.getState() == Thread.State.TIMED_WAITING);
   }

@@ -69,9 +69,9 @@ final class ItfInput implements AutoCloseable {
         throw fail("truncated: the file ends before the trace does",
             "Copy the file again, or let the tool that writes it finish", json.currentLocation(), e);
       }
-      boolean isTwice = e.getOriginalMessage().startsWith("Duplicate field");
-      throw fail((isTwice ? "" : "not JSON: ") + e.getOriginalMessage(), isTwice ? "Remove one of them" : WRITE_AGAIN,
-          e.getLocation(), e);
+      boolean isDuplicate = e.getOriginalMessage().startsWith("Duplicate field");
+      throw fail((isDuplicate ? "" : "not JSON: ") + e.getOriginalMessage(),
+          isDuplicate ? "Remove one of them" : WRITE_AGAIN, e.getLocation(), e);
     } catch (CharacterCodingException e) {
       throw fail("not UTF-8 text", WRITE_AGAIN, json.currentLocation(), e);
     } catch (IOException e) {
@@ -101,7 +101,7 @@ final class ItfInput implements AutoCloseable {
   /** Advances to the next token and returns it, or null at the end of the input. */
   JsonToken next() throws IOException {
     if (++tokens > limits.tokensPerState()) {
-      throw tooMuch("more than " + limits.tokensPerState() + " JSON tokens", "tokensPerState");
+      throw limitExceeded("more than " + limits.tokensPerState() + " JSON tokens", "tokensPerState");
     }
     return json.nextToken();
   }
@@ -114,7 +114,7 @@ final class ItfInput implements AutoCloseable {
 
   void expect(JsonToken wanted, String what) throws IOException {
     if (json.currentToken() != wanted) {
-      throw wrong(what);
+      throw unexpected(what);
     }
   }
 
@@ -127,7 +127,7 @@ final class ItfInput implements AutoCloseable {
     String text = json.getText();
     chars += text.length();
     if (chars > limits.charsPerState()) {
-      throw tooMuch("more than " + limits.charsPerState() + " characters of text", "charsPerState");
+      throw limitExceeded("more than " + limits.charsPerState() + " characters of text", "charsPerState");
     }
     return text;
   }
@@ -140,10 +140,10 @@ final class ItfInput implements AutoCloseable {
     expect(JsonToken.VALUE_STRING, "the digits of #bigint as a string");
     String digits = text();
     if (digits.length() > limits.integerDigits()) {
-      throw tooMuch("an integer of " + digits.length() + " digits", "integerDigits");
+      throw limitExceeded("an integer of " + digits.length() + " digits", "integerDigits");
     }
     if (!INTEGER.matcher(digits).matches()) {
-      throw wrong("decimal digits in #bigint, with a leading - if negative");
+      throw unexpected("decimal digits in #bigint, with a leading - if negative");
     }
     return new BigInteger(digits);
   }
@@ -160,7 +160,7 @@ final class ItfInput implements AutoCloseable {
       case VALUE_NUMBER_FLOAT -> throw fail(
           "expected an integer as {\"#bigint\": \"123\"}, found the fraction " + text(),
           "TLA+ traces have no fractions: fix the tool that wrote this number");
-      default -> throw wrong("a value");
+      default -> throw unexpected("a value");
     };
   }
 
@@ -250,11 +250,11 @@ final class ItfInput implements AutoCloseable {
   }
 
   /** Returns an "expected ..., found ..." error for the current token. */
-  TraceFormatException wrong(String expected) throws IOException {
+  TraceFormatException unexpected(String expected) throws IOException {
     return fail("expected " + expected + ", found " + found(), WRITE_AGAIN);
   }
 
-  private TraceFormatException tooMuch(String found, String limit) {
+  private TraceFormatException limitExceeded(String found, String limit) {
     return fail((stateIndex < 0 ? "the header" : "one state") + " holds " + found, RAISE.formatted(limit));
   }
 

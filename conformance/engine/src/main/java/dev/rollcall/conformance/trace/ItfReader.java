@@ -105,7 +105,7 @@ public final class ItfReader implements TraceStream {
           case "params" -> constants = names(key);
           case "loop" -> {
             if (!(in.value() instanceof Value.Int index)) {
-              throw in.wrong("the index of a state");
+              throw in.unexpected("the index of a state");
             }
             loop = Optional.of(index);
           }
@@ -246,9 +246,9 @@ public final class ItfReader implements TraceStream {
   private TraceState finish() throws IOException {
     isFinished = true;
     in.enterState(-1);
-    Header behind = new Header(in);
-    behind.read();
-    loop = behind.loop.or(() -> loop);
+    Header trailer = new Header(in);
+    trailer.read();
+    loop = trailer.loop.or(() -> loop);
     Value end = Value.of(states.count());
     if (loop.isPresent() && (loop.get().compareTo(Value.of(0)) < 0 || loop.get().compareTo(end) >= 0)) {
       throw in.fail("\"loop\" is " + loop.get() + ", but the trace has " + end + " states, counted from 0",

@@ -184,21 +184,21 @@ final class ItfStates {
 
     private final ItfOptions given;
     /** Maps each of Quint's action fields to the field that holds its nondeterministic picks. */
-    private final Map<String, String> quints = new LinkedHashMap<>();
+    private final Map<String, String> quintFields = new LinkedHashMap<>();
 
     /**
      * @param declared the variables that the trace declares; null if it has declared none before its states
      */
     StepFields(ItfOptions given, Collection<String> declared) {
       this.given = given;
-      quints.put(QUINT + "actionTaken", QUINT + "nondetPicks");
+      quintFields.put(QUINT + "actionTaken", QUINT + "nondetPicks");
       if (declared == null || declared.contains(OLD_ACTION) == declared.contains(OLD_PICKS)) {
-        quints.put(OLD_ACTION, OLD_PICKS);
+        quintFields.put(OLD_ACTION, OLD_PICKS);
       }
     }
 
     boolean contains(String field) {
-      return field.startsWith(QUINT) || quints.containsKey(field) || quints.containsValue(field)
+      return field.startsWith(QUINT) || quintFields.containsKey(field) || quintFields.containsValue(field)
           || field.equals(given.action()) || field.equals(given.params());
     }
 
@@ -208,8 +208,8 @@ final class ItfStates {
         in.inside("variable " + given.action());
         return Optional.of(step(fields.get(given.action()), fields.get(given.params()), in));
       }
-      return quints.entrySet().stream().filter(names -> fields.get(names.getKey()) instanceof Value.Str).findFirst()
-          .map(names -> new Step(
+      return quintFields.entrySet().stream().filter(names -> fields.get(names.getKey()) instanceof Value.Str)
+          .findFirst().map(names -> new Step(
               fields.get(names.getKey()).toString(), picked(fieldsOf(fields.get(names.getValue())))));
     }
 

@@ -32,7 +32,7 @@ class DistributedTest {
   @CsvSource({"Lock, Three", "Lock, Symmetric", "Counter, Constrained", "Fork, Constrained"})
   void distributed_counts_and_coverage_match_a_single_process_run(String module, String config) {
     CheckResult alone = Tlc.check(run(module, config));
-    CheckResult together = Cluster.check(run(module, config));
+    CheckResult together = TlcCluster.check(run(module, config));
     assertThat(together.outcome()).as(together.rawOutput()).isEqualTo(new Outcome.Passed());
     assertThat(together.stats().distinct()).isEqualTo(alone.stats().distinct());
     assertThat(together.stats().transitions()).isEqualTo(alone.stats().transitions());
@@ -47,7 +47,7 @@ class DistributedTest {
       "Counter, WrongStart", "Counter, Assumption", "Wheel, NeverBack"})
   void a_distributed_run_reports_the_same_violation_as_a_single_process_run(String module, String config) {
     Violated alone = Specs.violated(Tlc.check(run(module, config)));
-    Violated together = Specs.violated(Cluster.check(run(module, config)));
+    Violated together = Specs.violated(TlcCluster.check(run(module, config)));
     assertThat(together.property()).isEqualTo(alone.property());
     assertThat(together.kind()).isEqualTo(alone.kind());
     assertThat(together.counterexample().steps().isEmpty()).isEqualTo(alone.counterexample().steps().isEmpty());
@@ -56,7 +56,7 @@ class DistributedTest {
   @Test
   void a_counterexample_shows_each_step_with_its_action_and_parameters() {
     List<TraceState> steps =
-        Specs.violated(Cluster.check(Specs.lock("InvariantViolated"))).counterexample().steps();
+        Specs.violated(TlcCluster.check(Specs.lock("InvariantViolated"))).counterexample().steps();
     assertThat(steps.get(0).action()).isEqualTo(TraceState.INIT);
     assertThat(steps).hasSizeGreaterThanOrEqualTo(4);
     assertThat(steps.subList(1, steps.size())).allSatisfy(step -> {
@@ -67,7 +67,7 @@ class DistributedTest {
 
   @Test
   void an_action_property_is_checked_on_the_step_that_leads_to_a_known_state() {
-    Violated violated = Specs.violated(Cluster.check(Specs.run("Wheel", "WheelNeverBack")));
+    Violated violated = Specs.violated(TlcCluster.check(Specs.run("Wheel", "WheelNeverBack")));
     assertThat(violated.kind()).isEqualTo(Kind.ACTION_PROPERTY);
     List<TraceState> steps = violated.counterexample().steps();
     assertThat(steps).hasSize(6);
@@ -77,14 +77,14 @@ class DistributedTest {
   @Test
   void a_deadlock_is_reported_only_if_the_check_is_enabled() {
     TlcRun run = Specs.counter("Deadlock");
-    assertThat(Cluster.check(run).passed()).isTrue();
-    assertThat(Specs.violated(Cluster.check(run.withDeadlockCheck(true))).kind()).isEqualTo(Kind.DEADLOCK);
+    assertThat(TlcCluster.check(run).passed()).isTrue();
+    assertThat(Specs.violated(TlcCluster.check(run.withDeadlockCheck(true))).kind()).isEqualTo(Kind.DEADLOCK);
   }
 
   @Test
   void a_distributed_run_reports_the_same_evaluation_error_as_a_single_process_run() {
     SpecError alone = Specs.error(Tlc.check(Specs.counter("EvaluationError")));
-    SpecError together = Specs.error(Cluster.check(Specs.counter("EvaluationError")));
+    SpecError together = Specs.error(TlcCluster.check(Specs.counter("EvaluationError")));
     assertThat(together.file()).isEqualTo(alone.file());
     assertThat(together.line()).isEqualTo(alone.line());
     assertThat(together.message()).isEqualTo(alone.message());
@@ -94,7 +94,7 @@ class DistributedTest {
   @ParameterizedTest
   @CsvSource({"Unparsable, InitNext", "LacksModule, InitNext", "Lock, LockMissingConstant"})
   void an_invalid_spec_is_reported_without_waiting_for_workers(String module, String config) {
-    Cluster cluster = Cluster.ofProcesses();
+    TlcCluster cluster = TlcCluster.ofProcesses();
     SpecError together = Specs.error(Distributed.check(cluster.of(Specs.run(module, config))));
     SpecError alone = Specs.error(Tlc.check(Specs.run(module, config)));
     assertThat(together.file()).isEqualTo(alone.file());
@@ -104,7 +104,7 @@ class DistributedTest {
 
   @Test
   void temporal_properties_are_rejected_without_waiting_for_workers() {
-    Cluster cluster = Cluster.ofProcesses();
+    TlcCluster cluster = TlcCluster.ofProcesses();
     SpecError error = Specs.error(Distributed.check(cluster.of(Specs.lock("TemporalViolated"))));
     assertThat(error.message()).contains("[EventuallyHeld, HeldForEver]", "without --distributed");
     assertThat(error.file()).contains("LockTemporalViolated.cfg");
@@ -116,20 +116,20 @@ class DistributedTest {
     String original = Files.readString(Specs.DIRECTORY.resolve("Lock.tla"));
     Files.writeString(overlay.resolve("Lock.tla"), original.replace("holder = Free /\\ uses[c]", "uses[c]")
         .replace("holder' = {c}", "holder' = holder \\cup {c}"));
-    CheckResult result = Cluster.check(Specs.lock("Passes").withOverlay(overlay));
+    CheckResult result = TlcCluster.check(Specs.lock("Passes").withOverlay(overlay));
     assertThat(Specs.violated(result).property()).isEqualTo("MutualExclusion");
   }
 
   @Test
   void a_run_ends_at_its_time_limit() {
     CheckResult result =
-        Cluster.check(Specs.run("Endless", "Endless").withTimeLimit(Duration.ofMillis(1500)));
+        TlcCluster.check(Specs.run("Endless", "Endless").withTimeLimit(Duration.ofMillis(1500)));
     assertThat(result.outcome()).isEqualTo(new Outcome.TimedOut());
   }
 
   @Test
   void a_cancelled_run_ends() {
-    CheckResult result = Cluster.check(Specs.run("Endless", "Endless").withCancellation(() -> true));
+    CheckResult result = TlcCluster.check(Specs.run("Endless", "Endless").withCancellation(() -> true));
     assertThat(result.outcome()).isEqualTo(new Outcome.Cancelled());
   }
 }

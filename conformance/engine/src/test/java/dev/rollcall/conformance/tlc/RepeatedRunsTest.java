@@ -27,14 +27,14 @@ class RepeatedRunsTest {
           Specs.counter("LoopViolated"), Specs.run("Undefined", "InitNext"));
 
   /** Returns the parts of a result that must not depend on earlier runs. */
-  private static String essence(CheckResult result) {
+  private static String summary(CheckResult result) {
     RunStats s = result.stats();
     return result.outcome() + " " + s.generated() + " " + s.distinct() + " " + s.depth() + " "
         + result.coverage();
   }
 
   /** Records a run's class loader. Attaching it also forces a fresh copy of TLC, as listeners may retain states. */
-  private static final class Copy implements TransitionListener {
+  private static final class LoaderRecorder implements TransitionListener {
     volatile ClassLoader loader;
 
     @Override
@@ -47,7 +47,7 @@ class RepeatedRunsTest {
   }
 
   private static ClassLoader copyUsedBy(TlcRun run) {
-    Copy copy = new Copy();
+    LoaderRecorder copy = new LoaderRecorder();
     return Tlc.check(run.withTransitions(copy), result -> copy.loader);
   }
 
@@ -87,7 +87,7 @@ class RepeatedRunsTest {
 
   @Test
   void a_copy_of_tlc_is_not_reused_if_a_listener_may_retain_its_states() {
-    Copy kept = new Copy();
+    LoaderRecorder kept = new LoaderRecorder();
     Tlc.check(Specs.lock("Passes").withTransitions(kept));
     assertThat(copyUsedBy(Specs.lock("Passes"))).isNotSameAs(kept.loader);
   }
@@ -105,16 +105,16 @@ class RepeatedRunsTest {
           Next == UNCHANGED x
           Never == x # x
           ====""".formatted(strings));
-      assertThat(essence(Tlc.check(run))).isEqualTo(essence(Tlc.check(run.withTransitions(new Copy()))));
+      assertThat(summary(Tlc.check(run))).isEqualTo(summary(Tlc.check(run.withTransitions(new LoaderRecorder()))));
     }
   }
 
   @Test
   void concurrent_runs_give_the_same_results_as_isolated_runs() {
     Map<TlcRun, String> alone = new LinkedHashMap<>();
-    RUNS.forEach(run -> alone.put(run, essence(Tlc.check(run.withTransitions(new Copy())))));
+    RUNS.forEach(run -> alone.put(run, summary(Tlc.check(run.withTransitions(new LoaderRecorder())))));
     Map<TlcRun, CompletableFuture<String>> again = new LinkedHashMap<>();
-    RUNS.forEach(run -> again.put(run, CompletableFuture.supplyAsync(() -> essence(Tlc.check(run)))));
-    alone.forEach((run, essence) -> assertThat(again.get(run).join()).as("%s", run.configFile()).isEqualTo(essence));
+    RUNS.forEach(run -> again.put(run, CompletableFuture.supplyAsync(() -> summary(Tlc.check(run)))));
+    alone.forEach((run, summary) -> assertThat(again.get(run).join()).as("%s", run.configFile()).isEqualTo(summary));
   }
 }

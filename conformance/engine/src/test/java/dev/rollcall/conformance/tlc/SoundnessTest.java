@@ -28,7 +28,7 @@ class SoundnessTest {
     Violated found = Specs.violated(Tlc.check(run));
     assertThat(found.kind()).isEqualTo(Kind.DEADLOCK);
     assertThat(ModelCheck.describe(found)).isEqualTo("no step is possible after 2 steps");
-    assertThat(Specs.violated(Cluster.check(run)).kind()).isEqualTo(Kind.DEADLOCK);
+    assertThat(Specs.violated(TlcCluster.check(run)).kind()).isEqualTo(Kind.DEADLOCK);
     assertThat(Tlc.walk(run, new WalkOptions(1, 1, 9)).outcome())
         .isInstanceOfSatisfying(Violated.class, violated -> assertThat(violated.kind()).isEqualTo(Kind.DEADLOCK));
     assertThat(Tlc.check(run.withoutProperties()).passed()).isTrue();

@@ -33,8 +33,8 @@ class StoppedRunsTest {
 
   @Test
   void a_run_ends_at_its_time_limit_and_leaves_no_thread() throws Exception {
-    List<ProgressListener.Progress> heard = new CopyOnWriteArrayList<>();
-    TlcRun run = Specs.run("Endless", "Endless").withWorkers(2).withProgress(heard::add);
+    List<ProgressListener.Progress> reports = new CopyOnWriteArrayList<>();
+    TlcRun run = Specs.run("Endless", "Endless").withWorkers(2).withProgress(reports::add);
     // On an overloaded machine, the limit can expire while the spec is still loading.
     for (long millis = 1500; millis < 30_000; millis *= 4) {
       CheckResult result = Tlc.check(run.withTimeLimit(Duration.ofMillis(millis)));
@@ -44,8 +44,8 @@ class StoppedRunsTest {
         break;
       }
     }
-    assertThat(heard).isNotEmpty();
-    assertThat(heard.get(heard.size() - 1).distinct()).isPositive();
+    assertThat(reports).isNotEmpty();
+    assertThat(reports.get(reports.size() - 1).distinct()).isPositive();
     eventuallyNoTlcThread();
   }
 
@@ -116,14 +116,14 @@ class StoppedRunsTest {
   @Test
   void workers_that_wait_for_a_failed_worker_also_exit() throws Exception {
     TlcRun run = Specs.run("Grid", "Grid").withWorkers(4).withTransitions(new TransitionListener() {
-      private final AtomicInteger heard = new AtomicInteger();
+      private final AtomicInteger expanded = new AtomicInteger();
 
       @Override
       public void onInitial(StateHandle state) {}
 
       @Override
       public void onExpanded(StateHandle state, List<Transition> steps) {
-        if (heard.incrementAndGet() == 2_000) {
+        if (expanded.incrementAndGet() == 2_000) {
           throw new IllegalStateException("enough");
         }
       }

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class TransitionListenerTest {
-  private final List<String> heard = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
   private final List<StateHandle> initial = new ArrayList<>();
   private VariableMap before;
   private VariableMap after;
@@ -21,21 +21,21 @@ class TransitionListenerTest {
   private final TransitionListener listener = new TransitionListener() {
     @Override
     public void onInitial(StateHandle state) {
-      heard.add("initial " + n(state));
+      events.add("initial " + n(state));
       initial.add(state);
     }
 
     @Override
     public void onExpanded(StateHandle from, List<Transition> steps) {
       for (Transition step : steps) {
-        heard.add(n(from) + " " + step.label().action() + " " + n(step.to()) + (step.isNew() ? " new" : "")
+        events.add(n(from) + " " + step.label().action() + " " + n(step.to()) + (step.isNew() ? " new" : "")
             + (step.isExcluded() ? " excluded" : ""));
         if (step.label().action().equals("Idle")) {
           before = from.values();
           after = step.to().values();
         }
       }
-      heard.add("expanded " + n(from));
+      events.add("expanded " + n(from));
     }
 
     private Value n(StateHandle state) {
@@ -46,7 +46,7 @@ class TransitionListenerTest {
   @Test
   void the_listener_receives_all_transitions_including_those_excluded_by_a_constraint() {
     Tlc.check(Specs.counter("Constrained").withTransitions(listener));
-    assertThat(heard).containsExactly(
+    assertThat(events).containsExactly(
         "initial 0",
         "0 Increment 1 new", "0 Idle 0", "expanded 0",
         "1 Increment 2 new", "1 Idle 1", "expanded 1",

@@ -29,7 +29,7 @@ class WorkerProcessesTest {
   /** The number of server polls, about 50 ms apart, before a fault is injected. */
   private static final int POLLS = 4;
 
-  private final Cluster cluster = Cluster.ofProcesses();
+  private final TlcCluster cluster = TlcCluster.ofProcesses();
   private final Socket reserved = new Socket();
 
   /** Binds a port without listening, so that connections fail and no other process can take the port. */
@@ -55,11 +55,11 @@ class WorkerProcessesTest {
   }
 
   /** Checks the Grid model, which takes seconds, and injects a fault about 200 ms after both workers have joined. */
-  private CheckResult gridWhile(Consumer<List<ProcessHandle>> what, Duration patience) {
+  private CheckResult checkGrid(Consumer<List<ProcessHandle>> fault, Duration patience) {
     AtomicInteger polls = new AtomicInteger();
     TlcRun run = Specs.run("Grid", "Grid").withCancellation(() -> {
       if (cluster.joined.size() == 2 && polls.incrementAndGet() == POLLS) {
-        what.accept(workers());
+        fault.accept(workers());
       }
       return false;
     });
@@ -68,7 +68,7 @@ class WorkerProcessesTest {
     return result;
   }
 
-  private void hasTheNumbersOfTheGrid(CheckResult result) {
+  private void assertGridCounts(CheckResult result) {
     assertThat(result.outcome()).as(result.rawOutput()).isEqualTo(new Outcome.Passed());
     assertThat(result.stats().distinct()).isEqualTo(151 * 151);
     assertThat(result.stats().transitions()).isEqualTo(2 * 150 * 151);
@@ -77,20 +77,20 @@ class WorkerProcessesTest {
 
   @Test
   void the_states_of_a_killed_worker_are_reassigned_and_counts_stay_exact() {
-    hasTheNumbersOfTheGrid(gridWhile(workers -> workers.get(0).destroyForcibly(), Duration.ofSeconds(20)));
+    assertGridCounts(checkGrid(workers -> workers.get(0).destroyForcibly(), Duration.ofSeconds(20)));
     assertThat(cluster.lost).hasSize(1);
   }
 
   @Test
   void an_unresponsive_worker_is_dropped_and_counts_stay_exact() {
-    hasTheNumbersOfTheGrid(gridWhile(workers -> signal("STOP", workers.get(0)), Duration.ofSeconds(4)));
+    assertGridCounts(checkGrid(workers -> signal("STOP", workers.get(0)), Duration.ofSeconds(4)));
     assertThat(cluster.lost).singleElement().asString().endsWith("silent for 4 s");
   }
 
   @Test
   void a_run_fails_after_losing_all_workers() {
     Duration patience = Duration.ofSeconds(2);
-    assertThatThrownBy(() -> gridWhile(workers -> workers.forEach(ProcessHandle::destroyForcibly), patience))
+    assertThatThrownBy(() -> checkGrid(workers -> workers.forEach(ProcessHandle::destroyForcibly), patience))
         .isInstanceOf(ClusterException.class)
         .hasMessageContaining("all workers were lost, and no other joined within 2 s; states left to expand: ");
   }

@@ -1,10 +1,10 @@
 package dev.rollcall.conformance.tlc.distributed;
 
 import dev.rollcall.conformance.tlc.engine.ActionTable;
-import dev.rollcall.conformance.tlc.engine.ActionTable.Named;
+import dev.rollcall.conformance.tlc.engine.ActionTable.LabelledAction;
 import dev.rollcall.conformance.tlc.engine.LoadedSpec;
-import dev.rollcall.conformance.tlc.engine.Properties;
-import dev.rollcall.conformance.tlc.engine.Properties.RunFinding;
+import dev.rollcall.conformance.tlc.engine.PropertyChecker;
+import dev.rollcall.conformance.tlc.engine.PropertyChecker.CheckFailure;
 import dev.rollcall.conformance.tlc.engine.SpecErrors;
 import dev.rollcall.conformance.tlc.engine.TlcHooks;
 import dev.rollcall.conformance.tlc.engine.TlcVersion;
@@ -39,7 +39,7 @@ final class BlockWorker implements TLCWorkerRMI {
   /** Called when the server ends the run. */
   private final Runnable ended;
   // TLC evaluates recursively, and would overflow the stack of an RMI thread.
-  private final ExecutorService thread = Executors.newSingleThreadExecutor(TlcHooks::deepThread);
+  private final ExecutorService thread = Executors.newSingleThreadExecutor(TlcHooks::largeStackThread);
 
   BlockWorker(LoadedSpec spec, ActionTable actions, ServerApi serverApi, boolean checksDeadlock, IntConsumer expanded,
       Runnable ended) {
@@ -115,7 +115,7 @@ final class BlockWorker implements TLCWorkerRMI {
 
   private final class Expansion {
     private final FastTool tool = spec.tool();
-    private final Properties properties = new Properties(tool);
+    private final PropertyChecker properties = new PropertyChecker(tool);
     private final long start = System.currentTimeMillis();
     private final long[] taken = new long[actions.rows()];
     // Sorted by fingerprint, which makes the server's lookups fastest.
@@ -126,21 +126,21 @@ final class BlockWorker implements TLCWorkerRMI {
     private TLCState to;
 
     /** Expands the states, checking every step and every successor that is new to the server. */
-    Block of(TLCState[] states) throws RunFinding, IOException {
+    Block of(TLCState[] states) throws CheckFailure, IOException {
       try {
         for (TLCState state : states) {
           expand(state);
         }
         return block();
       } catch (RuntimeException | StackOverflowError e) {
-        throw new RunFinding(EC.GENERAL, SpecErrors.message(e), from, to);
+        throw new CheckFailure(EC.GENERAL, SpecErrors.message(e), from, to);
       }
     }
 
-    private void expand(TLCState state) throws RunFinding {
+    private void expand(TLCState state) throws CheckFailure {
       from = state;
       long before = generated;
-      for (Named action : actions.in(state)) {
+      for (LabelledAction action : actions.in(state)) {
         to = null;
         StateVec successors = tool.getNextStates(action.action(), state);
         for (int i = 0; i < successors.size(); i++) {
@@ -149,14 +149,14 @@ final class BlockWorker implements TLCWorkerRMI {
         }
       }
       if (checksDeadlock && generated == before) {
-        throw new RunFinding(EC.TLC_DEADLOCK_REACHED, "", state, null);
+        throw new CheckFailure(EC.TLC_DEADLOCK_REACHED, "", state, null);
       }
     }
 
-    private void step(Named action) throws RunFinding {
+    private void step(LabelledAction action) throws CheckFailure {
       generated++;
       if (!tool.isGoodState(to)) {
-        throw new RunFinding(EC.GENERAL,
+        throw new CheckFailure(EC.GENERAL,
             "action " + action.label().action() + " leaves a variable unassigned", from, null);
       }
       TlcVersion.setPredecessor(to, from);
@@ -169,7 +169,7 @@ final class BlockWorker implements TLCWorkerRMI {
       }
     }
 
-    private Block block() throws RunFinding, IOException {
+    private Block block() throws CheckFailure, IOException {
       LongVec fingerprints = new LongVec();
       found.keySet().forEach(fingerprints::addElement);
       BitVector unseen = serverApi.unseen(fingerprints);

@@ -14,7 +14,7 @@ import java.rmi.NotBoundException;
 public final class RmiEngine implements DistributedEngine {
   @Override
   public CheckResult serve(DistributedRun run, Path scratch, LocalWorkers local) {
-    callBackHere();
+    setContextClassLoader();
     try {
       return new ServeJob(run, scratch, local).perform();
     } catch (IOException | NotBoundException e) {
@@ -24,7 +24,7 @@ public final class RmiEngine implements DistributedEngine {
 
   @Override
   public long work(WorkerRun run, Path scratch) {
-    callBackHere();
+    setContextClassLoader();
     try {
       return new WorkJob(run, scratch).perform();
     } catch (IOException e) {
@@ -37,7 +37,7 @@ public final class RmiEngine implements DistributedEngine {
   }
 
   /** Makes RMI deserialize into this copy of TLC: it uses the context class loader of the exporting thread. */
-  private void callBackHere() {
+  private void setContextClassLoader() {
     Thread.currentThread().setContextClassLoader(getClass().getClassLoader());
   }
 }

@@ -2,8 +2,8 @@ package dev.rollcall.conformance.tlc.distributed;
 
 import dev.rollcall.conformance.tlc.ProgressListener.Progress;
 import dev.rollcall.conformance.tlc.distributed.BlockWorker.Block;
-import dev.rollcall.conformance.tlc.engine.Properties;
-import dev.rollcall.conformance.tlc.engine.Properties.RunFinding;
+import dev.rollcall.conformance.tlc.engine.PropertyChecker;
+import dev.rollcall.conformance.tlc.engine.PropertyChecker.CheckFailure;
 import dev.rollcall.conformance.tlc.engine.QueueThreads;
 import dev.rollcall.conformance.tlc.engine.SpecErrors;
 import java.io.IOException;
@@ -31,7 +31,7 @@ final class StateServer extends TLCServer {
   private final long[] taken;
   private long generated;
   private long initial;
-  private long atWorkers;
+  private long inFlight;
   // The superclass constructor assigns this field, so an initializer here would overwrite the value.
   private FPSet fingerprints;
 
@@ -48,8 +48,8 @@ final class StateServer extends TLCServer {
   }
 
   /** Checks and queues the initial states, up to the first violation or error. */
-  void queueInitial(ITool tool) throws RunFinding {
-    RunFinding[] finding = new RunFinding[1];
+  void queueInitial(ITool tool) throws CheckFailure {
+    CheckFailure[] finding = new CheckFailure[1];
     tool.getInitStates(new IStateFunctor() {
       /** Called for every initial state; the return value cannot stop TLC's enumeration. */
       @Override
@@ -59,12 +59,12 @@ final class StateServer extends TLCServer {
           if (finding[0] == null) {
             add(state, tool);
           }
-        } catch (RunFinding e) {
+        } catch (CheckFailure e) {
           finding[0] = e;
         } catch (IOException e) {
           throw new UncheckedIOException("cannot write TLC's state files", e);
         } catch (RuntimeException | StackOverflowError e) {
-          finding[0] = new RunFinding(EC.GENERAL, SpecErrors.message(e), state, null);
+          finding[0] = new CheckFailure(EC.GENERAL, SpecErrors.message(e), state, null);
         }
         return this;
       }
@@ -74,9 +74,9 @@ final class StateServer extends TLCServer {
     }
   }
 
-  private void add(TLCState state, ITool tool) throws RunFinding, IOException {
+  private void add(TLCState state, ITool tool) throws CheckFailure, IOException {
     if (!tool.isGoodState(state)) {
-      throw new RunFinding(EC.GENERAL, "an initial state leaves a variable unassigned", state, null);
+      throw new CheckFailure(EC.GENERAL, "an initial state leaves a variable unassigned", state, null);
     }
     if (tool.isInModel(state)) {
       long fingerprint = state.fingerPrint();
@@ -87,7 +87,7 @@ final class StateServer extends TLCServer {
       stateQueue.enqueue(state);
       initial++;
     }
-    new Properties(tool).checkInitial(state);
+    new PropertyChecker(tool).checkInitial(state);
   }
 
   long initial() {
@@ -99,14 +99,14 @@ final class StateServer extends TLCServer {
   }
 
   /** Adjusts the number of states that workers are currently expanding. */
-  synchronized void addAtWorkers(int states) {
-    atWorkers += states;
+  synchronized void addInFlight(int states) {
+    inFlight += states;
   }
 
   /** Returns the number of states left to expand. TLC's implementation throws while a worker's thread exits. */
   @Override
   public synchronized long getNewStates() {
-    return stateQueue.size() + atWorkers;
+    return stateQueue.size() + inFlight;
   }
 
   synchronized void count(Block block) {

@@ -3,7 +3,7 @@ package dev.rollcall.conformance.tlc.distributed;
 import dev.rollcall.conformance.tlc.Distributed.DistributedRun;
 import dev.rollcall.conformance.tlc.distributed.BlockWorker.Block;
 import dev.rollcall.conformance.tlc.distributed.ServerApi.Job;
-import dev.rollcall.conformance.tlc.engine.Properties.RunFinding;
+import dev.rollcall.conformance.tlc.engine.PropertyChecker.CheckFailure;
 import dev.rollcall.conformance.tlc.engine.Recorder;
 import dev.rollcall.conformance.tlc.engine.SpecErrors;
 import dev.rollcall.conformance.tlc.engine.TlcHooks;
@@ -34,7 +34,7 @@ import util.UniqueString;
 
 /** Tracks the workers of a distributed run, and the first error that any of them finds. Thread-safe. */
 final class WorkerRegistry implements ServerApi, AutoCloseable {
-  private static final long DISMISS_MILLIS = 2000;
+  private static final long EXIT_TIMEOUT_MILLIS = 2000;
 
   private final DistributedRun run;
   private final Job job;
@@ -42,7 +42,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
   private final Recorder recorder;
   private final Set<RemoteWorker> workers = ConcurrentHashMap.newKeySet();
   private final AtomicReference<WorkerException> finding = new AtomicReference<>();
-  private final ExecutorService calls = Executors.newCachedThreadPool(TlcHooks::deepThread);
+  private final ExecutorService calls = Executors.newCachedThreadPool(TlcHooks::largeStackThread);
   private volatile boolean over;
 
   WorkerRegistry(DistributedRun run, Job job, StateServer server, Recorder recorder) {
@@ -104,12 +104,12 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
   public void close() {
     over = true;
     server.finish();
-    List<Callable<Void>> goodbyes = workers.stream().map(worker -> (Callable<Void>) () -> {
+    List<Callable<Void>> exitCalls = workers.stream().map(worker -> (Callable<Void>) () -> {
       worker.exit();
       return null;
     }).toList();
     try {
-      calls.invokeAll(goodbyes, DISMISS_MILLIS, TimeUnit.MILLISECONDS);
+      calls.invokeAll(exitCalls, EXIT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
@@ -139,7 +139,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
         throw new RemoteException(name + " was dropped");
       }
       Future<NextStateResult> answer = calls.submit(() -> worker.getNextStates(states));
-      server.addAtWorkers(states.length);
+      server.addInFlight(states.length);
       try {
         Block block = (Block) await(answer);
         server.count(block);
@@ -148,7 +148,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
         if (e.getCause() instanceof WorkerException found) {
           // Record the error first, so that it precedes TLC's messages about the exiting thread.
           if (finding.compareAndSet(null, found)) {
-            recorder.record(found instanceof RunFinding known ? known.code : EC.GENERAL, found.getMessage());
+            recorder.record(found instanceof CheckFailure known ? known.code : EC.GENERAL, found.getMessage());
           }
           // An exception without a state makes TLC end the run without printing a trace.
           throw new WorkerException("ended by " + name);
@@ -157,7 +157,7 @@ final class WorkerRegistry implements ServerApi, AutoCloseable {
       } catch (InterruptedException e) {
         throw lost("interrupted");
       } finally {
-        server.addAtWorkers(-states.length);
+        server.addInFlight(-states.length);
       }
     }
 

@@ -51,7 +51,7 @@ final class ActionSplitter {
   private final boolean raisesLevel;
   /** Present if splitting should also yield the actions that a false guard in the next-state relation disables. */
   private final Optional<GuardReader> guardReader;
-  private final Deque<OpDefNode> open = new ArrayDeque<>();
+  private final Deque<OpDefNode> callStack = new ArrayDeque<>();
 
   ActionSplitter(FastTool tool, Optional<GuardReader> guardReader) {
     this.guardReader = guardReader;
@@ -82,7 +82,7 @@ final class ActionSplitter {
 
   /** A candidate action, with its enclosing guards that have not been evaluated. */
   record Offer(Action action, List<Guard> guards) {
-    Offer behind(Guard guard) {
+    Offer guardedBy(Guard guard) {
       return new Offer(action, Stream.concat(Stream.of(guard), guards.stream()).toList());
     }
   }
@@ -95,16 +95,16 @@ final class ActionSplitter {
   /**
    * A subformula of the next-state relation.
    *
-   * @param wholes all actions that splitting can yield, in any state
+   * @param leaves all actions that splitting can yield, in any state
    * @param isFixed whether splitting depends only on constants, and so yields the same actions in every state
    */
-  record Part(List<Whole> wholes, boolean isFixed, Splitter splitter) {
+  record Part(List<Leaf> leaves, boolean isFixed, Splitter splitter) {
     private Part(Part body, boolean isFixed, Splitter splitter) {
-      this(body.wholes, isFixed && body.isFixed, splitter);
+      this(body.leaves, isFixed && body.isFixed, splitter);
     }
 
-    boolean isWhole() {
-      return splitter instanceof Whole;
+    boolean isLeaf() {
+      return splitter instanceof Leaf;
     }
 
     void split(Context context, TLCState state, Consumer<Offer> found) {
@@ -113,16 +113,16 @@ final class ActionSplitter {
   }
 
   /** An action formula that cannot be split further. */
-  record Whole(SemanticNode formula, OpDefNode name) implements Splitter {
+  record Leaf(SemanticNode formula, OpDefNode name) implements Splitter {
     @Override
     public void split(Context context, TLCState state, Consumer<Offer> found) {
       found.accept(new Offer(new Action(formula, context, name), List.of()));
     }
   }
 
-  private static Part whole(SemanticNode formula, OpDefNode name) {
-    Whole whole = new Whole(formula, name);
-    return new Part(List.of(whole), true, whole);
+  private static Part leaf(SemanticNode formula, OpDefNode name) {
+    Leaf leaf = new Leaf(formula, name);
+    return new Part(List.of(leaf), true, leaf);
   }
 
   /** Returns TLC's actions, split further wherever the split depends only on constants. */
@@ -131,7 +131,7 @@ final class ActionSplitter {
     boolean areConstant = areConstantsFixed();
     for (Action action : tool.getActions()) {
       Part part = of(action);
-      if (areConstant && part.isFixed() && !part.isWhole()) {
+      if (areConstant && part.isFixed() && !part.isLeaf()) {
         part.split(action.con, TLCState.Empty, offer -> found.add(offer.action()));
       } else {
         found.add(action);
@@ -147,7 +147,7 @@ final class ActionSplitter {
 
   /** Compiles a TLC action into a part that can be split in each state. */
   Part of(Action action) {
-    return raisesLevel ? whole(action.pred, action.getOpDef())
+    return raisesLevel ? leaf(action.pred, action.getOpDef())
         : part(action.pred, action.getOpDef(), UnaryOperator.identity());
   }
 
@@ -167,7 +167,7 @@ final class ActionSplitter {
     } else if (formula instanceof OpApplNode application) {
       return application(application, name, around);
     }
-    return whole(around.apply(formula), name);
+    return leaf(around.apply(formula), name);
   }
 
   private Part application(OpApplNode formula, OpDefNode name, UnaryOperator<SemanticNode> around) {
@@ -176,36 +176,36 @@ final class ActionSplitter {
       case 0 :
         return call(formula, name, around);
       case ToolGlobals.OPCODE_be :
-        return Arrays.stream(formula.getBdedQuantBounds()).allMatch(ActionSplitter::isOfState)
-            ? tried(exists(formula, part(args[0], name, around)), around.apply(formula))
-            : whole(around.apply(formula), name);
+        return Arrays.stream(formula.getBdedQuantBounds()).allMatch(ActionSplitter::isStateLevel)
+            ? withFallback(exists(formula, part(args[0], name, around)), around.apply(formula))
+            : leaf(around.apply(formula), name);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor :
         return either(Arrays.stream(args).map(arg -> part(arg, name, around)).toList());
       case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land :
         return conjunction(formula, name, around);
       case ToolGlobals.OPCODE_ite :
-        return isNamed(name) || !isOfState(args[0])
-            ? whole(around.apply(formula), name)
-            : tried(either(List.of(when(args[0], true, part(args[1], name, around)),
+        return isNamed(name) || !isStateLevel(args[0])
+            ? leaf(around.apply(formula), name)
+            : withFallback(either(List.of(when(args[0], true, part(args[1], name, around)),
                 when(args[0], false, part(args[2], name, around)))), around.apply(formula));
       default :
-        return whole(around.apply(formula), name);
+        return leaf(around.apply(formula), name);
     }
   }
 
   private Part call(OpApplNode formula, OpDefNode name, UnaryOperator<SemanticNode> around) {
     if (!(tool.lookup(formula.getOperator()) instanceof OpDefNode called)
         || BuiltInOPs.getOpCode(called.getName()) != 0) {
-      return whole(around.apply(formula), name);
+      return leaf(around.apply(formula), name);
     }
-    boolean canBeEvaluated = Arrays.stream(formula.getArgs()).allMatch(ActionSplitter::isOfState);
+    boolean canBeEvaluated = Arrays.stream(formula.getArgs()).allMatch(ActionSplitter::isStateLevel);
     OpDefNode named = fromRoot(called, name);
-    if (!canBeEvaluated || open.contains(called)) {
-      return whole(around.apply(formula), named);
+    if (!canBeEvaluated || callStack.contains(called)) {
+      return leaf(around.apply(formula), named);
     }
-    open.push(called);
+    callStack.push(called);
     Part body = part(called.getBody(), named, around);
-    open.pop();
+    callStack.pop();
     return formula.getArgs().length == 0 ? body : call(formula.getArgs(), called.getParams(), body);
   }
 
@@ -219,23 +219,23 @@ final class ActionSplitter {
 
   /** Splits the one conjunct that contains named actions, and conjoins the other conjuncts with each action. */
   private Part conjunction(OpApplNode formula, OpDefNode name, UnaryOperator<SemanticNode> around) {
-    Part whole = whole(around.apply(formula), name);
+    Part leaf = leaf(around.apply(formula), name);
     ExprOrOpArgNode[] conjuncts = formula.getArgs();
     if (isNamed(name)) {
-      return whole;
+      return leaf;
     }
     List<Integer> naming =
-        IntStream.range(0, conjuncts.length).boxed().filter(i -> names(conjuncts[i], name) > 0).toList();
+        IntStream.range(0, conjuncts.length).boxed().filter(i -> countNamedActions(conjuncts[i], name) > 0).toList();
     if (naming.size() > 1) {
       // Prefer the conjunct with several actions: a single one beside it, such as a clock tick, is part of each.
-      naming = naming.stream().filter(i -> names(conjuncts[i], name) > 1).toList();
+      naming = naming.stream().filter(i -> countNamedActions(conjuncts[i], name) > 1).toList();
     }
     if (naming.size() != 1) {
-      return whole;
+      return leaf;
     }
     int named = naming.get(0);
     int guards = 0;
-    while (isOfState(conjuncts[guards])) {
+    while (isStateLevel(conjuncts[guards])) {
       guards++;
     }
     int first = guards;
@@ -249,13 +249,13 @@ final class ActionSplitter {
       split = when(conjuncts[i], true, split);
     }
     // Wrap the part: a bare Leaf would keep the name that TLC gave to the conjunction.
-    return guards == 0 ? either(List.of(split)) : tried(split, around.apply(formula));
+    return guards == 0 ? either(List.of(split)) : withFallback(split, around.apply(formula));
   }
 
   /** Counts the named actions in a conjunct of the next-state relation. */
-  private long names(ExprOrOpArgNode conjunct, OpDefNode name) {
-    return isOfState(conjunct) ? 0 : part(conjunct, name, UnaryOperator.identity()).wholes().stream()
-        .filter(whole -> isNamed(whole.name())).count();
+  private long countNamedActions(ExprOrOpArgNode conjunct, OpDefNode name) {
+    return isStateLevel(conjunct) ? 0 : part(conjunct, name, UnaryOperator.identity()).leaves().stream()
+        .filter(leaf -> isNamed(leaf.name())).count();
   }
 
   /** Returns whether a definition names an action. The next-state relation itself does not count. */
@@ -264,7 +264,7 @@ final class ActionSplitter {
   }
 
   /** Returns whether a formula can be evaluated in a state, without the next one. */
-  static boolean isOfState(SemanticNode node) {
+  static boolean isStateLevel(SemanticNode node) {
     return !(node instanceof OpArgNode) && ((LevelNode) node).getLevel() <= LevelConstants.VariableLevel;
   }
 
@@ -273,7 +273,7 @@ final class ActionSplitter {
   }
 
   private static Part either(List<Part> parts) {
-    return new Part(parts.stream().flatMap(part -> part.wholes().stream()).toList(),
+    return new Part(parts.stream().flatMap(part -> part.leaves().stream()).toList(),
         parts.stream().allMatch(Part::isFixed),
         (context, state, found) -> parts.forEach(part -> part.split(context, state, found)));
   }
@@ -300,7 +300,7 @@ final class ActionSplitter {
     }
     FormalParamNode name = exists.getBdedQuantSymbolLists()[0][0];
     BiConsumer<Object, Scoped> split = (element, condition) -> body.split(context.cons(name, element), state,
-        offer -> found.accept(offer.behind(new Guard(condition, true))));
+        offer -> found.accept(offer.guardedBy(new Guard(condition, true))));
     int code = BuiltInOPs.getOpCode(use.getOperator().getName());
     int wider = code == ToolGlobals.OPCODE_cap && isConstant(use.getArgs()[0]) ? 1 : 0;
     if ((code == ToolGlobals.OPCODE_cap || code == ToolGlobals.OPCODE_setdiff)
@@ -319,14 +319,14 @@ final class ActionSplitter {
   }
 
   private static boolean bindsOneName(OpApplNode binder) {
-    FormalParamNode[][] names = binder.getBdedQuantSymbolLists();
-    return names.length == 1 && names[0].length == 1 && !binder.isBdedQuantATuple()[0];
+    FormalParamNode[][] countNamedActions = binder.getBdedQuantSymbolLists();
+    return countNamedActions.length == 1 && countNamedActions[0].length == 1 && !binder.isBdedQuantATuple()[0];
   }
 
   private Part when(SemanticNode condition, boolean expected, Part then) {
     if (guardReader.isPresent()) {
       return new Part(then, true, (context, state, found) -> then.split(context, state,
-          offer -> found.accept(offer.behind(new Guard(new Scoped(condition, context), expected)))));
+          offer -> found.accept(offer.guardedBy(new Guard(new Scoped(condition, context), expected)))));
     }
     return new Part(then, isConstant(condition), (context, state, found) -> {
       if (((BoolValue) tool.eval(condition, context, state)).val == expected) {
@@ -358,7 +358,7 @@ final class ActionSplitter {
    * Returns a part that falls back to the unsplit formula if splitting fails with an evaluation error. The failing
    * expression is either guarded by a primed conjunct, so TLC finds no step, or wrong, so TLC reports the error.
    */
-  private Part tried(Part part, SemanticNode formula) {
+  private Part withFallback(Part part, SemanticNode formula) {
     return new Part(part, true, (context, state, found) -> {
       List<Offer> actions = new ArrayList<>();
       try {
@@ -366,7 +366,7 @@ final class ActionSplitter {
       } catch (RuntimeException e) {
         // If guards are skipped, a quantifier's set may be undefined, and then it yields no actions.
         if (guardReader.isEmpty()) {
-          new Whole(formula, part.wholes().get(0).name()).split(context, state, found);
+          new Leaf(formula, part.leaves().get(0).name()).split(context, state, found);
           return;
         }
       }

@@ -6,7 +6,7 @@ import dev.rollcall.conformance.tlc.SpecInfo;
 import dev.rollcall.conformance.tlc.SpecInfo.ActionInfo;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.engine.ActionSplitter.Part;
-import dev.rollcall.conformance.tlc.engine.ActionSplitter.Whole;
+import dev.rollcall.conformance.tlc.engine.ActionSplitter.Leaf;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import java.util.ArrayList;
@@ -39,22 +39,22 @@ import util.UniqueString;
 /** Holds the labelled actions of the next-state relation, and the caches shared by a run's states. Thread-safe. */
 public final class ActionTable {
   /** An action with bound parameters, its label, and its row in the coverage table. */
-  public record Named(Action action, ActionLabel label, int row) {}
+  public record LabelledAction(Action action, ActionLabel label, int row) {}
 
-  record Successor(Named action, TLCState state) {}
+  record Successor(LabelledAction action, TLCState state) {}
 
-  private record Step(String action, Map<String, Value> params) {}
+  private record LabelKey(String action, Map<String, Value> params) {}
 
   private final FastTool tool;
   private final List<Action> actions;
   /** The splittable form of each element of {@link #actions}. */
   private final List<Part> parts;
   /** All actions, if they are the same in each state. */
-  private final Optional<List<Named>> fixed;
+  private final Optional<List<LabelledAction>> fixed;
   private final Map<String, Integer> rows = new LinkedHashMap<>();
   private final List<ActionInfo> infos = new ArrayList<>();
   private final Set<String> unnamed = new HashSet<>();
-  private final Map<Step, ActionLabel> labels = new ConcurrentHashMap<>();
+  private final Map<LabelKey, ActionLabel> labels = new ConcurrentHashMap<>();
   private final AtomicInteger nextId = new AtomicInteger();
   private final List<UniqueString> variables;
   private final VariableMap.Names names;
@@ -73,21 +73,21 @@ public final class ActionTable {
     this.actions = splitter.actions();
     new SharedValues().normalize(actions, tool);
     this.parts = actions.stream().map(splitter::of).toList();
-    List<Whole> wholes = parts.stream().flatMap(part -> part.wholes().stream()).toList();
+    List<Leaf> leaves = parts.stream().flatMap(part -> part.leaves().stream()).toList();
     ParameterSets sets = new ParameterSets(tool.getNextStateSpec(), new SourceText(tool.getResolver()));
     // If the relation is a single action, its name counts. TLC repeats that action per element of a constant set.
-    boolean isOneAction = wholes.stream().allMatch(whole -> whole.formula() == wholes.get(0).formula());
-    for (Whole whole : wholes) {
-      String name = nameOf(whole.name());
-      boolean isNamed = splitter.isNamed(whole.name()) || (isOneAction && whole.name() != null);
+    boolean isOneAction = leaves.stream().allMatch(leaf -> leaf.formula() == leaves.get(0).formula());
+    for (Leaf leaf : leaves) {
+      String name = nameOf(leaf.name());
+      boolean isNamed = splitter.isNamed(leaf.name()) || (isOneAction && leaf.name() != null);
       if (!isNamed) {
         unnamed.add(name);
       }
       rows.putIfAbsent(name, rows.size());
-      infos.add(new ActionInfo(name, isNamed ? "" : whole.formula().getLocation().toString(),
-          sets.of(whole.name())));
+      infos.add(new ActionInfo(name, isNamed ? "" : leaf.formula().getLocation().toString(),
+          sets.of(leaf.name())));
     }
-    this.fixed = parts.stream().allMatch(Part::isWhole)
+    this.fixed = parts.stream().allMatch(Part::isLeaf)
         ? Optional.of(actions.stream().map(this::named).toList()) : Optional.empty();
   }
 
@@ -99,29 +99,29 @@ public final class ActionTable {
   public SpecInfo describe(LoadedSpec spec, TlcRun run) {
     List<String> properties = Stream.concat(spec.invariants().stream(), spec.properties().stream()).toList();
     return new SpecInfo(RunSets.values(spec.tool(), run), names.list(), infos.stream().distinct().toList(), properties,
-        spec.constraints(), spec.symmetry(), spec.lacksStates());
+        spec.constraints(), spec.symmetry(), spec.mergesStates());
   }
 
   /** Returns the enabled and disabled actions of a state, in spec order. */
-  public List<Named> in(TLCState state) {
+  public List<LabelledAction> in(TLCState state) {
     if (fixed.isPresent()) {
       return fixed.get();
     }
-    List<Named> found = new ArrayList<>();
+    List<LabelledAction> found = new ArrayList<>();
     for (int i = 0; i < parts.size(); i++) {
       parts.get(i).split(actions.get(i).con, state, offer -> found.add(named(offer.action())));
     }
     return found;
   }
 
-  private Named named(Action action) {
+  private LabelledAction named(Action action) {
     ActionLabel label = label(action);
-    return new Named(action, label, rows.get(label.action()));
+    return new LabelledAction(action, label, rows.get(label.action()));
   }
 
   private ActionLabel label(Action action) {
     String name = nameOf(action.getOpDef());
-    return labels.computeIfAbsent(new Step(name, paramsOf(action)),
+    return labels.computeIfAbsent(new LabelKey(name, paramsOf(action)),
         step -> new ActionLabel(nextId.getAndIncrement(), name, step.params, unnamed.contains(name)));
   }
 
@@ -133,8 +133,8 @@ public final class ActionTable {
   }
 
   /** Converts a TLC value, and returns this run's canonical instance of the result. */
-  Value shared(IValue value) {
-    return values.shared(value);
+  Value intern(IValue value) {
+    return values.intern(value);
   }
 
   void clearCaches() {
@@ -155,7 +155,7 @@ public final class ActionTable {
   /** Returns the successors of a state in spec order, including those that a CONSTRAINT excludes. */
   List<Successor> successors(TLCState state) {
     List<Successor> found = new ArrayList<>();
-    for (Named action : in(state)) {
+    for (LabelledAction action : in(state)) {
       addSuccessors(action, state, found);
     }
     return found;
@@ -166,7 +166,7 @@ public final class ActionTable {
     return in(state).stream().flatMap(action -> evaluableSuccessors(action, state).stream()).toList();
   }
 
-  private List<Successor> evaluableSuccessors(Named action, TLCState state) {
+  private List<Successor> evaluableSuccessors(LabelledAction action, TLCState state) {
     try {
       List<Successor> found = new ArrayList<>();
       addSuccessors(action, state, found);
@@ -176,7 +176,7 @@ public final class ActionTable {
     }
   }
 
-  private void addSuccessors(Named action, TLCState state, List<Successor> found) {
+  private void addSuccessors(LabelledAction action, TLCState state, List<Successor> found) {
     StateVec states = tool.getNextStates(action.action(), state);
     for (int i = 0; i < states.size(); i++) {
       found.add(new Successor(action, states.elementAt(i)));
@@ -189,10 +189,10 @@ public final class ActionTable {
   }
 
   /** Returns the coverage table: one row per action name, in spec order. */
-  public List<ActionCount> coverage(long[] taken, long[] fresh) {
+  public List<ActionCount> coverage(long[] taken, long[] newStates) {
     return rows.entrySet().stream()
         .map(row -> new ActionCount(
-            row.getKey(), taken[row.getValue()], fresh[row.getValue()], unnamed.contains(row.getKey())))
+            row.getKey(), taken[row.getValue()], newStates[row.getValue()], unnamed.contains(row.getKey())))
         .toList();
   }
 

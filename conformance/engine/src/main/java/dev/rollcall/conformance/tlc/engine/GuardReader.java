@@ -39,7 +39,7 @@ import util.UniqueString;
 /** Finds the conjuncts of an action that are false in a state, through all definitions that it uses. Not thread-safe. */
 final class GuardReader {
   /** The limit on expanding nested definitions and connectives, which stops at recursive definitions. */
-  private static final int DEEPEST = 12;
+  private static final int MAX_DEPTH = 12;
 
   private final FastTool tool;
   private final SourceText source;
@@ -69,7 +69,7 @@ final class GuardReader {
     Scoped inner = unwrapped(at, state);
     // The parser has not computed the level of conjunctions built by ActionSplitter, so always descend into them.
     boolean isGuard = !(inner.formula instanceof OpApplNode made && isConjunction(made))
-        && ActionSplitter.isOfState(inner.formula);
+        && ActionSplitter.isStateLevel(inner.formula);
     if (isGuard && isTrue(inner.formula, inner.names, state) || !(inner.formula instanceof OpApplNode use)) {
       return List.of();
     }
@@ -79,16 +79,16 @@ final class GuardReader {
       case ToolGlobals.OPCODE_ite ->
           of(new Scoped(use.getArgs()[isTrue(use.getArgs()[0], inner.names, state) ? 1 : 2], inner.names), state);
       case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor ->
-          isGuard ? List.of(falseGuard(at, state)) : nearest(args.toList(), state);
+          isGuard ? List.of(falseGuard(at, state)) : fewestFalse(args.toList(), state);
       case ToolGlobals.OPCODE_be ->
-          isGuard ? List.of(falseGuard(at, state)) : nearest(choices(use, inner.names, state), state);
+          isGuard ? List.of(falseGuard(at, state)) : fewestFalse(choices(use, inner.names, state), state);
       default -> isGuard ? List.of(falseGuard(at, state)) : List.of();
     };
   }
 
   /** Returns the false conjuncts of the alternative that has the fewest. */
-  private List<FalseConjunct> nearest(List<Scoped> ways, TLCState state) {
-    return ways.stream().map(way -> of(way, state)).min(Comparator.comparingInt(List::size)).orElse(List.of());
+  private List<FalseConjunct> fewestFalse(List<Scoped> alternatives, TLCState state) {
+    return alternatives.stream().map(way -> of(way, state)).min(Comparator.comparingInt(List::size)).orElse(List.of());
   }
 
   List<Scoped> choices(OpApplNode exists, Context names, TLCState state) {
@@ -103,7 +103,7 @@ final class GuardReader {
   private FalseConjunct falseGuard(Scoped at, TLCState state) {
     Map<String, Value> values = new LinkedHashMap<>();
     Map<String, Value> constants = new LinkedHashMap<>();
-    addCompared(at, state, values, constants, DEEPEST);
+    addCompared(at, state, values, constants, MAX_DEPTH);
     Location place = at.formula.getLocation();
     return new FalseConjunct(source.of(at.formula), place.source(), place.beginLine(),
         values.isEmpty() ? constants : values, variablesRead(at, state));
@@ -148,19 +148,19 @@ final class GuardReader {
     if (code == ToolGlobals.OPCODE_bf && isFalse(inner, state)) {
       addCompared(counterexample(use, inner.names, state, values), state, values, constants, depth - 1);
       Arrays.stream(use.getBdedQuantBounds())
-          .forEach(set -> addVariables(new Scoped(set, inner.names), state, values, DEEPEST));
+          .forEach(set -> addVariables(new Scoped(set, inner.names), state, values, MAX_DEPTH));
     } else if (isJunction || code == ToolGlobals.OPCODE_lnot || code == ToolGlobals.OPCODE_implies) {
       args.stream().filter(arg -> !isJunction || isFalse(arg, state) == isFalse(inner, state))
           .forEach(arg -> addCompared(arg, state, values, constants, depth - 1));
     } else {
       for (Scoped arg : args) {
         Map<String, Value> read = new LinkedHashMap<>();
-        addVariables(arg, state, read, DEEPEST);
+        addVariables(arg, state, read, MAX_DEPTH);
         if (path(arg, state).isEmpty()) {
           addValue(source.of(arg.formula), arg, state, read.isEmpty() ? constants : values);
         }
       }
-      addVariables(inner, state, values, DEEPEST);
+      addVariables(inner, state, values, MAX_DEPTH);
     }
   }
 

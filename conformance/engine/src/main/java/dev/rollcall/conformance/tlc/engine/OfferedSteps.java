@@ -71,7 +71,7 @@ final class OfferedSteps {
         || (action.getOpDef() != null && hasRow.test(action.getOpDef().getName().toString()));
     this.actions = tool.getActions();
     this.parts = Arrays.stream(actions).map(splitter::of).toList();
-    this.isFixed = parts.stream().allMatch(splitter.areConstantsFixed() ? Part::isFixed : Part::isWhole);
+    this.isFixed = parts.stream().allMatch(splitter.areConstantsFixed() ? Part::isFixed : Part::isLeaf);
   }
 
   /** Returns the candidate steps of a state. All states share the result if it depends only on constants. */
@@ -116,7 +116,7 @@ final class OfferedSteps {
       OpApplNode use = (OpApplNode) inner.formula();
       // Quantifiers in guards are not choices. If guards are ignored, only the depth limit ends a recursion.
       boolean isLeaf = (isOffer && depth > 2 * MAX_DEPTH)
-          || (!GuardReader.isConjunction(use) && ActionSplitter.isOfState(use));
+          || (!GuardReader.isConjunction(use) && ActionSplitter.isStateLevel(use));
       SemanticNode[] args = isLeaf ? new SemanticNode[0] : use.getArgs();
       ways = (switch (isLeaf ? 0 : BuiltInOPs.getOpCode(use.getOperator().getName())) {
         case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> Arrays.stream(args).reduce(Stream.of(known),
@@ -148,7 +148,7 @@ final class OfferedSteps {
       return false;
     }
     if (node instanceof OpApplNode use && BuiltInOPs.getOpCode(use.getOperator().getName()) == ToolGlobals.OPCODE_be
-        && !ActionSplitter.isOfState(use) && Arrays.stream(use.getBdedQuantSymbolLists()).flatMap(Arrays::stream)
+        && !ActionSplitter.isStateLevel(use) && Arrays.stream(use.getBdedQuantSymbolLists()).flatMap(Arrays::stream)
             .anyMatch(bound -> bound.getName().toString().equals(name))) {
       return true;
     }
@@ -163,12 +163,12 @@ final class OfferedSteps {
   /** Implements {@link dev.rollcall.conformance.tlc.StateHandle#guards}. */
   synchronized Map<String, Boolean> guards(List<Offer> offers, TLCState state, Predicate<String> isWanted) {
     // Fast path: usually all requested guards hold, so the others need not be evaluated.
-    Reading wanted = new Reading(state, isWanted);
+    GuardEvaluation wanted = new GuardEvaluation(state, isWanted);
     if (!wanted.findsFalse(offers)) {
       return wanted.guards;
     }
-    Reading all = new Reading(state, guard -> true);
-    Lack.any(offers.stream().map(all::of).toList()).sole.forEach(guard -> all.guards.put(guard, true));
+    GuardEvaluation all = new GuardEvaluation(state, guard -> true);
+    GuardResult.any(offers.stream().map(all::of).toList()).sole.forEach(guard -> all.guards.put(guard, true));
     return all.guards;
   }
 
@@ -178,28 +178,28 @@ final class OfferedSteps {
    * @param holds whether all guards of some alternative are true
    * @param sole the guards that are the only false guard of some alternative
    */
-  private record Lack(boolean holds, List<String> sole) {
-    static final Lack NOTHING = new Lack(true, List.of());
+  private record GuardResult(boolean holds, List<String> sole) {
+    static final GuardResult HOLDS = new GuardResult(true, List.of());
 
-    static Lack all(List<Lack> conjuncts) {
-      List<Lack> failing = conjuncts.stream().filter(conjunct -> !conjunct.holds).toList();
-      return failing.isEmpty() ? NOTHING : failing.size() == 1 ? failing.get(0) : new Lack(false, List.of());
+    static GuardResult all(List<GuardResult> conjuncts) {
+      List<GuardResult> failing = conjuncts.stream().filter(conjunct -> !conjunct.holds).toList();
+      return failing.isEmpty() ? HOLDS : failing.size() == 1 ? failing.get(0) : new GuardResult(false, List.of());
     }
 
-    static Lack any(List<Lack> ways) {
-      return ways.stream().anyMatch(Lack::holds) ? NOTHING
-          : new Lack(false, ways.stream().flatMap(way -> way.sole.stream()).toList());
+    static GuardResult any(List<GuardResult> ways) {
+      return ways.stream().anyMatch(GuardResult::holds) ? HOLDS
+          : new GuardResult(false, ways.stream().flatMap(way -> way.sole.stream()).toList());
     }
   }
 
   /** Collects the guards of a step while it evaluates them. */
-  private final class Reading {
+  private final class GuardEvaluation {
     private final TLCState state;
     private final Map<String, Boolean> guards = new LinkedHashMap<>();
     private final Predicate<String> isEvaluated;
     private boolean hasFalse;
 
-    Reading(TLCState state, Predicate<String> isEvaluated) {
+    GuardEvaluation(TLCState state, Predicate<String> isEvaluated) {
       this.state = state;
       this.isEvaluated = isEvaluated;
     }
@@ -209,59 +209,60 @@ final class OfferedSteps {
       return hasFalse;
     }
 
-    Lack of(Offer offer) {
-      return Lack.all(Stream.concat(
+    GuardResult of(Offer offer) {
+      return GuardResult.all(Stream.concat(
           offer.guards().stream().map(
               before -> before.expected() ? of(before.condition(), MAX_DEPTH) : guard(before.condition(), false)),
           Stream.of(of(new Scoped(offer.action().pred, offer.action().con), MAX_DEPTH))).toList());
     }
 
-    private Lack of(Scoped at, int depth) {
+    private GuardResult of(Scoped at, int depth) {
       Scoped inner = reader.unwrapped(at, state);
       if (depth == 0 || !(inner.formula() instanceof OpApplNode use)) {
-        return Lack.NOTHING;
-      } else if (!GuardReader.isConjunction(use) && ActionSplitter.isOfState(use)) {
+        return GuardResult.HOLDS;
+      } else if (!GuardReader.isConjunction(use) && ActionSplitter.isStateLevel(use)) {
         return guard(at, true);
       }
-      Function<SemanticNode, Lack> part = formula -> of(new Scoped(formula, inner.names()), depth - 1);
+      Function<SemanticNode, GuardResult> part = formula -> of(new Scoped(formula, inner.names()), depth - 1);
       SemanticNode[] args = use.getArgs();
       return switch (BuiltInOPs.getOpCode(use.getOperator().getName())) {
-        case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> Lack.all(Arrays.stream(args).map(part).toList());
-        case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> Lack.any(Arrays.stream(args).map(part).toList());
+        case ToolGlobals.OPCODE_cl, ToolGlobals.OPCODE_land -> GuardResult.all(Arrays.stream(args).map(part).toList());
+        case ToolGlobals.OPCODE_dl, ToolGlobals.OPCODE_lor -> GuardResult.any(Arrays.stream(args).map(part).toList());
         case ToolGlobals.OPCODE_ite -> {
-          List<Lack> branches = List.of(part.apply(args[1]), part.apply(args[2]));
+          List<GuardResult> branches = List.of(part.apply(args[1]), part.apply(args[2]));
           yield evaluated(() -> branches.get(reader.isTrue(args[0], inner.names(), state) ? 0 : 1));
         }
         case ToolGlobals.OPCODE_be -> {
           // Collects the guards of the body even if the set is empty.
           of(new Scoped(args[0], inner.names()), depth - 1);
-          yield evaluated(() -> Lack
+          yield evaluated(() -> GuardResult
               .any(reader.choices(use, inner.names(), state).stream().map(way -> of(way, depth - 1)).toList()));
         }
-        default -> Lack.NOTHING;
+        default -> GuardResult.HOLDS;
       };
     }
 
-    private Lack guard(Scoped at, boolean expected) {
+    private GuardResult guard(Scoped at, boolean expected) {
       String text =
           (expected ? "" : "not ") + texts.computeIfAbsent(at.formula().getLocation(), any -> text(at.formula()));
       if (text.startsWith("TRUE (")) {
         // PlusCal translates skip to TRUE, which is not a guard.
-        return Lack.NOTHING;
+        return GuardResult.HOLDS;
       }
       guards.put(text, false);
-      Lack lack = evaluated(() -> !isEvaluated.test(text) || reader.isTrue(at.formula(), at.names(), state) == expected
-          ? Lack.NOTHING : new Lack(false, List.of(text)));
-      hasFalse |= !lack.holds;
-      return lack;
+      GuardResult result = evaluated(
+          () -> !isEvaluated.test(text) || reader.isTrue(at.formula(), at.names(), state) == expected
+          ? GuardResult.HOLDS : new GuardResult(false, List.of(text)));
+      hasFalse |= !result.holds;
+      return result;
     }
 
     /** Treats a guard that fails to evaluate as true: it depends on an earlier guard, or on the next state. */
-    private Lack evaluated(Supplier<Lack> evaluation) {
+    private GuardResult evaluated(Supplier<GuardResult> evaluation) {
       try {
         return evaluation.get();
       } catch (RuntimeException | StackOverflowError e) {
-        return Lack.NOTHING;
+        return GuardResult.HOLDS;
       }
     }
   }

@@ -34,7 +34,7 @@ public final class OutcomeReader {
       EC.TLC_INVARIANT_VIOLATED_INITIAL, EC.TLC_INVARIANT_VIOLATED_BEHAVIOR,
       EC.TLC_PROPERTY_VIOLATED_INITIAL, EC.TLC_ACTION_PROPERTY_VIOLATED_BEHAVIOR,
       EC.TLC_DEADLOCK_REACHED, EC.TLC_TEMPORAL_PROPERTY_VIOLATED, EC.TLC_ASSUMPTION_FALSE);
-  private static final Set<Integer> NEWS = Set.of(
+  private static final Set<Integer> INFORMATIONAL = Set.of(
       EC.TLC_STARTING, EC.TLC_FINISHED, EC.TLC_COMPUTING_INIT, EC.TLC_COMPUTING_INIT_PROGRESS,
       EC.TLC_INIT_GENERATED1, EC.TLC_INIT_GENERATED2, EC.TLC_INIT_GENERATED3, EC.TLC_INIT_GENERATED4,
       EC.TLC_PROGRESS_STATS, EC.TLC_STATS, EC.TLC_SEARCH_DEPTH, EC.TLC_STATE_GRAPH_OUTDEGREE,
@@ -46,7 +46,7 @@ public final class OutcomeReader {
       EC.TLC_DISTRIBUTED_WORKER_DEREGISTERED, EC.TLC_DISTRIBUTED_WORKER_LOST);
 
   /** A configured property, and the number of formulas of each kind into which TLC decomposes it. */
-  public record Share(String property, int inits, int actions, int temporals, List<String> invariants) {
+  public record PropertyFormulas(String property, int inits, int actions, int temporals, List<String> invariants) {
     Kind kind(Kind single) {
       return inits > 0 && actions + temporals > 0 ? Kind.REFINEMENT : single;
     }
@@ -56,7 +56,7 @@ public final class OutcomeReader {
   private final LoadedSpec spec;
   private final Recorder recorder;
   private final Supplier<Optional<TLCState>> errorState;
-  private final Behaviours behaviours;
+  private final ErrorTraceBuilder traces;
 
   /**
    * @param errorState the state in which the run ended, if TLC holds one
@@ -68,7 +68,7 @@ public final class OutcomeReader {
     this.spec = spec;
     this.recorder = recorder;
     this.errorState = errorState;
-    this.behaviours = new Behaviours(actions);
+    this.traces = new ErrorTraceBuilder(actions);
   }
 
   /** Returns the outcome, or empty if the run was stopped before TLC reported success or an error. */
@@ -82,7 +82,7 @@ public final class OutcomeReader {
     if (messages.stream().anyMatch(m -> m.code() == EC.TLC_SUCCESS)) {
       return Optional.of(new Outcome.Passed());
     }
-    return messages.stream().filter(m -> !NEWS.contains(m.code())).findFirst().map(this::error);
+    return messages.stream().filter(m -> !INFORMATIONAL.contains(m.code())).findFirst().map(this::error);
   }
 
   private Outcome violated(Message message) {
@@ -99,13 +99,13 @@ public final class OutcomeReader {
       Counterexample trace = finite(states);
       int index = firstOf(spec.tool().getImpliedActNames(), name, i -> states.size() < 2 || !spec.tool().isValid(
           spec.tool().getImpliedActions()[i], states.get(states.size() - 2), states.get(states.size() - 1)));
-      return named(Kind.ACTION_PROPERTY, name, index, Share::actions, trace);
+      return named(Kind.ACTION_PROPERTY, name, index, PropertyFormulas::actions, trace);
     } else if (code == EC.TLC_PROPERTY_VIOLATED_INITIAL) {
       List<TLCState> states = initial();
       Counterexample trace = finite(states);
       int index = firstOf(spec.tool().getImpliedInitNames(), name,
           i -> states.isEmpty() || !spec.tool().isValid(spec.tool().getImpliedInits()[i], states.get(0)));
-      return named(Kind.INVARIANT, name, index, Share::inits, trace);
+      return named(Kind.INVARIANT, name, index, PropertyFormulas::inits, trace);
     }
     boolean atStart = code == EC.TLC_INVARIANT_VIOLATED_INITIAL;
     return invariant(name, finite(atStart ? initial() : violating(breaksInvariant())));
@@ -116,15 +116,16 @@ public final class OutcomeReader {
    * formula's property, but it preserves their order, so loading each property alone reveals the mapping. This
    * overwrites TLC's static state, so {@code spec} cannot be evaluated afterwards.
    */
-  public static List<Share> shares(TlcRun run, LoadedSpec spec) {
+  public static List<PropertyFormulas> formulasByProperty(TlcRun run, LoadedSpec spec) {
     List<String> properties = spec.properties();
     return properties.size() == 1
-        ? List.of(share(properties.get(0), spec.tool()))
-        : properties.stream().map(p -> share(p, LoadedSpec.load(run, spec.scratch(), Optional.of(p)).tool())).toList();
+        ? List.of(formulas(properties.get(0), spec.tool()))
+        : properties.stream().map(p -> formulas(p, LoadedSpec.load(run, spec.scratch(), Optional.of(p)).tool()))
+            .toList();
   }
 
-  private static Share share(String property, FastTool alone) {
-    return new Share(property, alone.getImpliedInits().length, alone.getImpliedActions().length,
+  private static PropertyFormulas formulas(String property, FastTool alone) {
+    return new PropertyFormulas(property, alone.getImpliedInits().length, alone.getImpliedActions().length,
         alone.getImpliedTemporals().length, Arrays.asList(alone.getInvNames()));
   }
 
@@ -142,12 +143,13 @@ public final class OutcomeReader {
     return byName;
   }
 
-  private Outcome named(Kind kind, String reported, int index, ToIntFunction<Share> count, Counterexample trace) {
+  private Outcome named(
+      Kind kind, String reported, int index, ToIntFunction<PropertyFormulas> count, Counterexample trace) {
     int before = 0;
-    for (Share share : shares(run, spec)) {
-      before += count.applyAsInt(share);
+    for (PropertyFormulas formulas : formulasByProperty(run, spec)) {
+      before += count.applyAsInt(formulas);
       if (index >= 0 && index < before) {
-        return new Violated(share.kind(kind), share.property(), trace);
+        return new Violated(formulas.kind(kind), formulas.property(), trace);
       }
     }
     return new Violated(kind, reported, trace);
@@ -157,9 +159,9 @@ public final class OutcomeReader {
     if (spec.invariants().contains(reported)) {
       return new Violated(Kind.INVARIANT, reported, trace);
     }
-    for (Share share : shares(run, spec)) {
-      if (share.invariants().contains(reported)) {
-        return new Violated(share.kind(Kind.INVARIANT), share.property(), trace);
+    for (PropertyFormulas formulas : formulasByProperty(run, spec)) {
+      if (formulas.invariants().contains(reported)) {
+        return new Violated(formulas.kind(Kind.INVARIANT), formulas.property(), trace);
       }
     }
     return new Violated(Kind.INVARIANT, reported, trace);
@@ -167,23 +169,23 @@ public final class OutcomeReader {
 
   /** Identifies the violated temporal property. TLC does not name it, so each candidate is checked alone, in order. */
   private Outcome temporal() {
-    Counterexample trace = behaviours.lasso(recorder.states(), recorder.loopStart(), recorder.stuttering());
-    List<Share> temporal = shares(run, spec).stream().filter(s -> s.temporals() > 0).toList();
+    Counterexample trace = traces.lasso(recorder.states(), recorder.loopStart(), recorder.stuttering());
+    List<PropertyFormulas> temporal = formulasByProperty(run, spec).stream().filter(s -> s.temporals() > 0).toList();
     if (temporal.size() == 1) {
-      Share only = temporal.get(0);
+      PropertyFormulas only = temporal.get(0);
       return new Violated(only.kind(Kind.TEMPORAL), only.property(), trace);
     }
-    for (Share share : temporal) {
+    for (PropertyFormulas formulas : temporal) {
       TlcRun alone =
           TlcRun.of(run.specDir(), run.rootModule(),
-              LoadedSpec.checkingOnly(share.property(), run.configFile(), spec.scratch()))
+              LoadedSpec.checkingOnly(formulas.property(), run.configFile(), spec.scratch()))
               .withWorkers(run.workers()).withLibrary(run.libraries().toArray(Path[]::new));
       alone = run.overlayDir().isPresent() ? alone.withOverlay(run.overlayDir().get()) : alone;
       if (Tlc.check(alone.withCancellation(run.cancelled())).outcome() instanceof Violated found) {
-        return new Violated(share.kind(Kind.TEMPORAL), share.property(), found.counterexample());
+        return new Violated(formulas.kind(Kind.TEMPORAL), formulas.property(), found.counterexample());
       }
     }
-    return new Violated(Kind.TEMPORAL, "one of " + temporal.stream().map(Share::property).toList(), trace);
+    return new Violated(Kind.TEMPORAL, "one of " + temporal.stream().map(PropertyFormulas::property).toList(), trace);
   }
 
   private Outcome error(Message message) {
@@ -191,7 +193,7 @@ public final class OutcomeReader {
     List<TLCState> states = recorder.states().isEmpty() ? initial() : shown((a, b) -> true);
     String stack = stackOfInvariant(states, text).or(() -> recorder.messages().stream()
         .filter(m -> m.code() == EC.TLC_NESTED_EXPRESSION).map(m -> m.parameter(0)).findFirst()).orElse("");
-    return SpecErrors.whileEvaluating(plain(text), stack, behaviours.label(states));
+    return SpecErrors.whileEvaluating(plain(text), stack, traces.label(states));
   }
 
   /**
@@ -213,13 +215,13 @@ public final class OutcomeReader {
 
   /** Strips the boilerplate that TLC puts before the message of an evaluation error. */
   private static String plain(String text) {
-    int said = text.indexOf("\n: ");
-    boolean wrapped = said >= 0 && text.contains("The exception was a");
-    return (wrapped ? text.substring(said + 3) : text).strip();
+    int start = text.indexOf("\n: ");
+    boolean wrapped = start >= 0 && text.contains("The exception was a");
+    return (wrapped ? text.substring(start + 3) : text).strip();
   }
 
   private Counterexample finite(List<TLCState> states) {
-    return Counterexample.of(behaviours.label(states));
+    return Counterexample.of(traces.label(states));
   }
 
   private List<TLCState> initial() {
@@ -227,7 +229,7 @@ public final class OutcomeReader {
   }
 
   private List<TLCState> shown(BiPredicate<TLCState, TLCState> violates) {
-    return behaviours.follow(recorder.states(), violates);
+    return traces.follow(recorder.states(), violates);
   }
 
   /** Returns the error trace with its violating state, which TLC omits if a sibling step fails to evaluate. */
@@ -236,7 +238,7 @@ public final class OutcomeReader {
     errorState.get()
         .filter(last -> !states.isEmpty() && last.fingerPrint() != states.get(states.size() - 1).fingerPrint())
         .ifPresent(states::add);
-    return behaviours.follow(states, violates);
+    return traces.follow(states, violates);
   }
 
   private BiPredicate<TLCState, TLCState> violates(Action[] formulas) {
@@ -251,13 +253,13 @@ public final class OutcomeReader {
    * Converts TLC's error trace into a behaviour with action labels. Under symmetry, TLC's last state may follow only
    * from a permutation of its predecessor; it is then replaced by a real successor with the same fingerprint.
    */
-  private static final class Behaviours {
+  private static final class ErrorTraceBuilder {
     /** A state and the action that led to it; no action for an initial state. */
     private record Step(TLCState state, Optional<ActionLabel> label) {}
 
     private final ActionTable actions;
 
-    Behaviours(ActionTable actions) {
+    ErrorTraceBuilder(ActionTable actions) {
       this.actions = actions;
     }
 

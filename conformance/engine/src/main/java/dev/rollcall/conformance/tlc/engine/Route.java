@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.tlc.engine;
 
-import dev.rollcall.conformance.tlc.engine.ActionTable.Named;
+import dev.rollcall.conformance.tlc.engine.ActionTable.LabelledAction;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -32,7 +32,7 @@ final class Route {
       Map<Long, TLCState> next = new HashMap<>();
       reached.forEach((fingerprint, state) -> {
         exits.computeIfAbsent(fingerprint, any -> new HashSet<>()).add(step);
-        for (Named action : matching(state, Set.of(step))) {
+        for (LabelledAction action : matching(state, Set.of(step))) {
           StateVec successors = tool.getNextStates(action.action(), state);
           for (int i = 0; i < successors.size(); i++) {
             next.putIfAbsent(successors.elementAt(i).fingerPrint(), successors.elementAt(i));
@@ -44,11 +44,11 @@ final class Route {
   }
 
   /** Returns the actions that the search takes in this state. */
-  List<Named> from(TLCState state) {
+  List<LabelledAction> from(TLCState state) {
     return matching(state, exits.getOrDefault(state.fingerPrint(), Set.of()));
   }
 
-  private List<Named> matching(TLCState state, Set<String> wanted) {
+  private List<LabelledAction> matching(TLCState state, Set<String> wanted) {
     return actions.in(state).stream().filter(action -> wanted.contains(action.label().step())).toList();
   }
 }

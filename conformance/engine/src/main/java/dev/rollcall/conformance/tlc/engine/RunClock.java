@@ -22,7 +22,7 @@ public final class RunClock {
   }
 
   /** Returns the outcome of a run that was cancelled or has reached its time limit; empty if it may go on. */
-  public Optional<Outcome> cut() {
+  public Optional<Outcome> stopReason() {
     if (run.cancelled().getAsBoolean()) {
       return Optional.of(new Outcome.Cancelled());
     }

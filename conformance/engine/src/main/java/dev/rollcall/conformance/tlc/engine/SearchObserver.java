@@ -3,7 +3,7 @@ package dev.rollcall.conformance.tlc.engine;
 import dev.rollcall.conformance.tlc.CheckResult.ActionCount;
 import dev.rollcall.conformance.tlc.Transition;
 import dev.rollcall.conformance.tlc.TransitionListener;
-import dev.rollcall.conformance.tlc.engine.ActionTable.Named;
+import dev.rollcall.conformance.tlc.engine.ActionTable.LabelledAction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class SearchObserver {
   private final Optional<TransitionListener> listener;
   private final Optional<Route> route;
   private final Queue<Worker> workers = new ConcurrentLinkedQueue<>();
-  private final ThreadLocal<Worker> mine = ThreadLocal.withInitial(Worker::new);
+  private final ThreadLocal<Worker> currentWorker = ThreadLocal.withInitial(Worker::new);
   private final Set<Long> initials = ConcurrentHashMap.newKeySet();
   private final AtomicLong initialStates = new AtomicLong();
   private volatile boolean isStopped;
@@ -43,7 +43,7 @@ final class SearchObserver {
    */
   private final Set<Long> unreported = ConcurrentHashMap.newKeySet();
   /** Set when a worker aborts, so that others stop waiting for states that it will never report. */
-  private volatile boolean isOver;
+  private volatile boolean isAborted;
 
   SearchObserver(FastTool tool, ActionTable actions, Optional<TransitionListener> listener, Optional<Route> route) {
     this.route = route;
@@ -70,12 +70,12 @@ final class SearchObserver {
 
   /** Finds the successors of a state, and has TLC's worker check and queue them. */
   void expand(INextStateFunctor worker, TLCState state) {
-    mine.get().expand(worker, state);
+    currentWorker.get().expand(worker, state);
   }
 
   /** Counts the step that this thread's worker is checking. */
   void found(TLCState to, boolean isNew) {
-    mine.get().found(to, isNew);
+    currentWorker.get().found(to, isNew);
   }
 
   /** Sums the action counts of all workers. Call it only after the workers have stopped. */
@@ -103,7 +103,7 @@ final class SearchObserver {
     // The state being expanded, and the transition being processed.
     private TlcStateHandle source;
     private List<Transition> steps;
-    private Named action;
+    private LabelledAction action;
     private boolean isExcluded;
     private boolean isNew;
     private long fingerprint;
@@ -127,13 +127,13 @@ final class SearchObserver {
         isComplete = true;
       } finally {
         if (!isComplete) {
-          isOver = true;
+          isAborted = true;
         }
       }
     }
 
     private void findSuccessors(TLCState state, INextStateFunctor to) {
-      for (Named next : route.isEmpty() ? actions.in(state) : route.get().from(state)) {
+      for (LabelledAction next : route.isEmpty() ? actions.in(state) : route.get().from(state)) {
         action = next;
         StateVec found = tool.getNextStates(next.action(), state);
         for (int i = 0; i < found.size(); i++) {
@@ -173,7 +173,7 @@ final class SearchObserver {
 
     private void report() {
       while (unreported.contains(source.fingerprint())) {
-        if (isOver) {
+        if (isAborted) {
           return;
         }
         LockSupport.parkNanos(PAUSE_NANOS);

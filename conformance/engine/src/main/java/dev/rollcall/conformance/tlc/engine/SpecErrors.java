@@ -40,28 +40,28 @@ public final class SpecErrors {
           missing.getMessage(), Optional.of(missing.file.getFileName().toString()), 0, 0, List.of());
     }
     if (error instanceof LinkageError) {
-      return new SpecError("the Java classes of a library do not match this TLC, " + TlcVersion.name() + ", which lacks "
+      return new SpecError("the Java classes of a library do not fit this TLC, " + TlcVersion.name() + ", which lacks "
           + error.getMessage() + ". Take another release of the library, or of TLC with -Dtla2tools.jar=PATH.",
           Optional.empty(), 0, 0, List.of());
     }
     if (error instanceof SpecErrorException described) {
       return described.error();
     }
-    String said = message(error);
-    Matcher inConfig = IN_CONFIG.matcher(said);
+    String message = message(error);
+    Matcher inConfig = IN_CONFIG.matcher(message);
     if (inConfig.find()) {
       return new SpecError(
-          said, Optional.of(run.configFile().getFileName().toString()),
+          message, Optional.of(run.configFile().getFileName().toString()),
           Integer.parseInt(inConfig.group(1)), 0, List.of());
     }
-    if (!said.contains("arsing") && !said.isBlank()) {
+    if (!message.contains("arsing") && !message.isBlank()) {
       String file =
-          said.contains("configuration file")
+          message.contains("configuration file")
               ? run.configFile().getFileName().toString()
               : run.rootModule() + ".tla";
-      return located(said, Optional.of(file), List.of());
+      return located(message, Optional.of(file), List.of());
     }
-    String text = (said + "\n" + essence(output)).strip();
+    String text = (message + "\n" + withoutNoise(output)).strip();
     Optional<String> file =
         last(IMPORTER, text).or(() -> last(UNPARSED, text)).map(module -> module + ".tla");
     Optional<SpecError> syntax =
@@ -114,7 +114,7 @@ public final class SpecErrors {
   }
 
   /** Removes progress lines and duplicates from TLC's output, which repeats an error for each open module. */
-  private static String essence(String output) {
+  private static String withoutNoise(String output) {
     return output
         .lines()
         .filter(line -> !line.isBlank() && !NOISE.matcher(line).matches())

@@ -16,7 +16,7 @@ final class SyntaxErrors {
       Pattern.compile("Encountered \"([^\n]*)\" at line (\\d+), column (\\d+)");
   private static final Pattern EXPECTED = Pattern.compile("Was expecting \"([^\n]*)\"");
   private static final Pattern OPEN_COMMENT = Pattern.compile("open comment starting around line (\\d+)");
-  private static final int LAST_OF_ASCII = 127;
+  private static final int MAX_ASCII = 127;
 
   private SyntaxErrors() {}
 
@@ -77,7 +77,7 @@ final class SyntaxErrors {
         } else if (line.startsWith("(*", at) || (depth > 0 && line.startsWith("*)", at))) {
           depth += next == '(' ? 1 : -1;
           at++;
-        } else if (depth == 0 && next > LAST_OF_ASCII) {
+        } else if (depth == 0 && next > MAX_ASCII) {
           return Optional.of(at(file, row + 1, at + 1, misplaced(line.codePointAt(at))));
         } else {
           isInString = depth == 0 && next == '"';
@@ -95,7 +95,7 @@ final class SyntaxErrors {
       case Character.INITIAL_QUOTE_PUNCTUATION, Character.FINAL_QUOTE_PUNCTUATION ->
           "Replace it with a straight quote: \" for a string, ' for a prime";
       case Character.FORMAT -> "It is invisible: delete it, or type the line again";
-      default -> character > LAST_OF_ASCII ? "Write it in ASCII, such as \\in, /\\ or ->"
+      default -> character > MAX_ASCII ? "Write it in ASCII, such as \\in, /\\ or ->"
           : "Remove it, or correct what precedes it";
     };
     return name(character) + " is not allowed here. " + remedy;

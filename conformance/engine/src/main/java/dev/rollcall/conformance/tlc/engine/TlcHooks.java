@@ -64,7 +64,7 @@ public final class TlcHooks {
   public static ExecutorService newFixedThreadPool(int threads) {
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(threads, threads, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-            work -> deepThread(work, Engine.POOL_THREAD));
+            work -> largeStackThread(work, Engine.POOL_THREAD));
     pool.allowCoreThreadTimeOut(true);
     return pool;
   }
@@ -75,11 +75,11 @@ public final class TlcHooks {
   }
 
   /** Creates a daemon thread with a stack large enough for TLC's recursive evaluation. */
-  public static Thread deepThread(Runnable work) {
-    return deepThread(work, "tlc-worker");
+  public static Thread largeStackThread(Runnable work) {
+    return largeStackThread(work, "tlc-worker");
   }
 
-  private static Thread deepThread(Runnable work, String name) {
+  private static Thread largeStackThread(Runnable work, String name) {
     Thread thread = new Thread(null, work, name, 64L << 20);
     thread.setDaemon(true);
     return thread;

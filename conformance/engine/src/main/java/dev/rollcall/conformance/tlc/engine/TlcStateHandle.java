@@ -70,7 +70,7 @@ final class TlcStateHandle implements StateHandle {
       IValue value = state.lookup(actions.variable(i));
       converted[i] = value == source.state.lookup(actions.variable(i))
           ? before.value(i)
-          : actions.shared(value);
+          : actions.intern(value);
     }
     return new VariableMap(before.names(), converted);
   }

@@ -66,7 +66,7 @@ import tlc2.value.impl.StringValue;
  */
 final class TreeReader {
   /** Maps TLC's operators for bulleted lists to their infix equivalents. */
-  private static final Map<String, String> SAME = Map.of("$ConjList", "\\land", "$DisjList", "\\lor");
+  private static final Map<String, String> INFIX_NAMES = Map.of("$ConjList", "\\land", "$DisjList", "\\lor");
 
   private final FastTool tool;
   private final ModuleNode root;
@@ -316,7 +316,7 @@ final class TreeReader {
         operator instanceof OpDefNode definition && overrides.of(operator).isEmpty() ? definition : null;
     if (original != null && isBuiltIn(original)) {
       String name = original.getSource().getName().toString();
-      return new Apply(SAME.getOrDefault(name, name), args, List.of(), at);
+      return new Apply(INFIX_NAMES.getOrDefault(name, name), args, List.of(), at);
     }
     Symbol symbol = symbol(operator);
     if (symbol.kind() == Symbol.Kind.DEFINITION && symbol.body() == null) {

@@ -31,7 +31,7 @@ import util.UniqueString;
  * tables are cleared when full, which bounds memory for specs whose values rarely repeat.
  */
 final class ValueConverter {
-  private static final int MOST = 500_000;
+  private static final int MAX_CACHED = 500_000;
   private static final Map<Object, Value> ATOMS = new ConcurrentHashMap<>();
 
   private final Map<Value, Value> known = new ConcurrentHashMap<>();
@@ -41,7 +41,7 @@ final class ValueConverter {
   static VariableMap state(TLCState state, ActionTable actions) {
     Value[] values = new Value[actions.names().list().size()];
     for (int i = 0; i < values.length; i++) {
-      values[i] = actions.shared(state.lookup(actions.variable(i)));
+      values[i] = actions.intern(state.lookup(actions.variable(i)));
     }
     return new VariableMap(actions.names(), values);
   }
@@ -64,12 +64,12 @@ final class ValueConverter {
   }
 
   /** Converts a TLC value, and returns the canonical instance of the result. */
-  Value shared(IValue value) {
+  Value intern(IValue value) {
     Value atom = atom(value);
     if (atom != null) {
       return atom;
     }
-    Parts parts = Parts.of(value, this::shared);
+    Parts parts = Parts.of(value, this::intern);
     Value before = byParts.get(parts);
     if (before == null) {
       Value made = parts.value();
@@ -85,7 +85,7 @@ final class ValueConverter {
   }
 
   private static <T> void put(Map<T, Value> map, T key, Value value) {
-    if (map.size() > MOST) {
+    if (map.size() > MAX_CACHED) {
       map.clear();
     }
     map.put(key, value);

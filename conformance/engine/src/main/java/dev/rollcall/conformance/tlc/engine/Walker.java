@@ -9,7 +9,7 @@ import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.tlc.WalkOptions;
 import dev.rollcall.conformance.tlc.WalkResult;
 import dev.rollcall.conformance.tlc.engine.ActionTable.Successor;
-import dev.rollcall.conformance.tlc.engine.Properties.RunFinding;
+import dev.rollcall.conformance.tlc.engine.PropertyChecker.CheckFailure;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import java.nio.file.Path;
@@ -87,7 +87,7 @@ final class Walker {
     TLCState state = initial.elementAt(random.nextInt(initial.size()));
     List<TraceState> steps = new ArrayList<>();
     steps.add(step(0, TraceState.INIT, Map.of(), state));
-    Properties properties = new Properties(tool);
+    PropertyChecker properties = new PropertyChecker(tool);
     try {
       properties.checkState(state, state);
       for (int i = 0; i < options.length(); i++) {
@@ -106,14 +106,14 @@ final class Walker {
         properties.checkStep(state, move.state());
         state = move.state();
       }
-    } catch (RunFinding e) {
+    } catch (CheckFailure e) {
       throw violated(
           e.code == EC.TLC_INVARIANT_VIOLATED_BEHAVIOR ? Kind.INVARIANT : Kind.ACTION_PROPERTY, e.getMessage(), steps);
     } catch (Stop stop) {
       throw stop;
     } catch (RuntimeException e) {
-      String said = SpecErrors.message(e);
-      throw new Stop(SpecErrors.whileEvaluating(said, said, steps));
+      String message = SpecErrors.message(e);
+      throw new Stop(SpecErrors.whileEvaluating(message, message, steps));
     }
     return List.copyOf(steps);
   }
@@ -149,10 +149,10 @@ final class Walker {
   }
 
   private void checkLimits() {
-    Optional<Outcome> cut =
-        Thread.currentThread().isInterrupted() ? Optional.of(new Outcome.Cancelled()) : clock.cut();
-    if (cut.isPresent()) {
-      throw new Stop(cut.get());
+    Optional<Outcome> stopReason =
+        Thread.currentThread().isInterrupted() ? Optional.of(new Outcome.Cancelled()) : clock.stopReason();
+    if (stopReason.isPresent()) {
+      throw new Stop(stopReason.get());
     }
   }
 

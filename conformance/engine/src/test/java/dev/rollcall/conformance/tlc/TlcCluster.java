@@ -10,20 +10,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Runs a distributed TLC server and its workers on loopback, and records which workers join or are lost. */
-final class Cluster implements ClusterListener {
+final class TlcCluster implements ClusterListener {
   final List<String> joined = new CopyOnWriteArrayList<>();
   final List<String> lost = new CopyOnWriteArrayList<>();
   final List<RuntimeException> failures = new CopyOnWriteArrayList<>();
   private final int threads;
   private final AtomicBoolean over = new AtomicBoolean();
 
-  private Cluster(int threads) {
+  private TlcCluster(int threads) {
     this.threads = threads;
   }
 
   /** Checks a model with in-process workers, which start quickly. Each has its own copy of TLC. */
   static CheckResult check(TlcRun run) {
-    Cluster cluster = new Cluster(2);
+    TlcCluster cluster = new TlcCluster(2);
     CheckResult result = Distributed.check(cluster.of(run).withLocalWorkers(0, "1g"));
     // Stop late workers from retrying a port that another test may get.
     cluster.over.set(true);
@@ -36,8 +36,8 @@ final class Cluster implements ClusterListener {
   }
 
   /** Returns a cluster whose workers all run in separate processes. */
-  static Cluster ofProcesses() {
-    return new Cluster(0);
+  static TlcCluster ofProcesses() {
+    return new TlcCluster(0);
   }
 
   DistributedRun of(TlcRun run) {
