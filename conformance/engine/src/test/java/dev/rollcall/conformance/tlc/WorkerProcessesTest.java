@@ -43,9 +43,10 @@ class WorkerProcessesTest {
     reserved.close();
   }
 
+  /** Finds workers by their JVM options: the JDK truncates a long command line before it names the main class. */
   private static List<ProcessHandle> workers() {
     return ProcessHandle.current().children()
-        .filter(child -> child.info().commandLine().orElse("").contains(LocalWorkerMain.class.getName()))
+        .filter(child -> child.info().commandLine().orElse("").contains("-Xmx1g -XX:+UseSerialGC"))
         .toList();
   }
 
