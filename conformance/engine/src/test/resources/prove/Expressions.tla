@@ -1,5 +1,5 @@
 ---- MODULE Expressions ----
-\* What the expressions of ExpressionsTest are about: variables of each kind, and definitions.
+\* The variables, one of each type, and the definitions that the expressions of ExpressionsTest use.
 EXTENDS Integers, FiniteSets, Sequences, TLC
 CONSTANTS Nodes, None, Home, Away, Limit
 VARIABLES n, b, node, word, pair, entry, members, numbers, count, seen, grid, entries, links, flags, log, trail, size, x0, value

@@ -1,5 +1,5 @@
 ---- MODULE Instantiated ----
-\* Its names stand for others: see Expressions.
+\* The module Expressions instantiates this one, with substitutions for its names.
 EXTENDS Integers
 CONSTANT Set
 VARIABLES v, w

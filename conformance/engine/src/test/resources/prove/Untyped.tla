@@ -1,5 +1,5 @@
 ---- MODULE Untyped ----
-\* No invariant gives these variables a type, and each has another value initially than later.
+\* No invariant gives these variables a type, and their initial values have narrower types than later ones.
 EXTENDS Integers, FiniteSets, Sequences, TLC
 CONSTANTS Nodes, None
 VARIABLES turn, table, groups, queue, pair

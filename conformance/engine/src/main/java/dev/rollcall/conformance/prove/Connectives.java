@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Makes formulas of formulas, without parts that are true or false anyway. Not thread-safe. */
+/** Builds Boolean connectives, and simplifies constant operands away. Not thread-safe. */
 abstract class Connectives {
   final Context z3;
   final BoolExpr yes;
@@ -54,12 +54,12 @@ abstract class Connectives {
     return then.equals(otherwise) ? then : and(implies(condition, then), or(condition, otherwise));
   }
 
-  BoolExpr same(BoolExpr a, BoolExpr b) {
+  BoolExpr iff(BoolExpr a, BoolExpr b) {
     return a.equals(b) ? yes : a.equals(yes) ? b : b.equals(yes) ? a : a.equals(no) ? not(b) : b.equals(no) ? not(a)
         : z3.mkEq(a, b);
   }
 
-  Expr<?> either(BoolExpr condition, Expr<?> then, Expr<?> otherwise) {
+  Expr<?> ite(BoolExpr condition, Expr<?> then, Expr<?> otherwise) {
     return condition.equals(yes) || then.equals(otherwise) ? then : condition.equals(no) ? otherwise
         : z3.mkITE(condition, then, otherwise);
   }
@@ -71,15 +71,15 @@ abstract class Connectives {
   /** Returns how many of the formulas are true. */
   Expr<IntSort> count(Stream<BoolExpr> formulas) {
     List<Expr<IntSort>> ones = formulas.filter(formula -> !formula.equals(no))
-        .map(formula -> number(either(formula, z3.mkInt(1), z3.mkInt(0)))).toList();
+        .map(formula -> number(ite(formula, z3.mkInt(1), z3.mkInt(0)))).toList();
     return ones.stream().reduce(z3.mkInt(0), z3::mkAdd);
   }
 
   Expr<IntSort> atLeastZero(Expr<IntSort> number) {
-    return number(either(z3.mkGe(number, z3.mkInt(0)), number, z3.mkInt(0)));
+    return number(ite(z3.mkGe(number, z3.mkInt(0)), number, z3.mkInt(0)));
   }
 
-  /** @param trigger Z3 applies the formula wherever it has terms like all of these */
+  /** Returns a universal quantifier that Z3 instantiates for terms that match all patterns of the trigger. */
   BoolExpr forAll(List<Expr<?>> variables, List<Expr<?>> trigger, int weight, BoolExpr formula) {
     return variables.isEmpty() ? formula : z3.mkForall(variables.toArray(Expr[]::new), formula, weight,
         new Pattern[] {z3.mkPattern(trigger.toArray(Expr[]::new))}, null, null, null);

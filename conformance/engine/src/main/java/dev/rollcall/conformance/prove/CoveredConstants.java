@@ -15,23 +15,22 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The values that a covered model gives to the constants of a proof, checked against the kinds that {@link Theory}
- * derives from the proof's configuration.
+ * Checks the constant values of a model against the types that {@link Theory} derives from a proof's configuration.
  *
- * <p>A proof may have more constants than the model. Such a set is taken as empty if the behavior or a property uses
- * it: a proof for any set of misconfigured processes covers a model that has none. Other constants keep the proof's
- * value.
+ * <p>A proof may have constants that the model lacks. If the behavior or a property uses such a set, the set is treated
+ * as empty: a proof for any set of misconfigured processes covers a model that has none. Other missing constants keep
+ * the proof's value.
  */
 final class CoveredConstants {
   private final Spec proof;
   private final Spec model;
-  /** By the proof's constants; null where TLC has no finite value. */
+  /** The model's value for each constant of the proof; null if TLC has no finite value. */
   private final Map<Symbol, Value> values = new HashMap<>();
   private final List<Symbol> undeclared = new ArrayList<>();
   private final Set<Symbol> empty = new HashSet<>();
 
-  /** A kind of value, as a message names it. */
-  private record Kind(String name, Predicate<Value> includes) {}
+  /** A requirement on a constant's value, with its description for error messages. */
+  private record Requirement(String name, Predicate<Value> includes) {}
 
   CoveredConstants(Spec proof, Spec model) {
     this.proof = proof;
@@ -55,20 +54,20 @@ final class CoveredConstants {
     return Set.copyOf(empty);
   }
 
-  /** Returns the assignments that the model's configuration lacks, as TLC reads them. */
+  /** Returns the constant assignments that the model's configuration lacks, in TLC's syntax. */
   List<String> undeclared() {
     return undeclared.stream().filter(constant -> values.get(constant) != null)
         .map(constant -> constant + " = " + text(values.get(constant), proof)).toList();
   }
 
-  /** Returns the first constant whose value is not of the proved kind. */
+  /** Describes the first constant whose value violates a hypothesis of the proof. */
   Optional<String> mismatch() {
     for (Map.Entry<Symbol, Value> constant : proof.constants().entrySet()) {
       Value value = values.get(constant.getKey());
       Spec source = undeclared.contains(constant.getKey()) ? proof : model;
-      for (Kind kind : kinds(constant.getKey(), source)) {
-        if (!kind.includes.test(value)) {
-          return Optional.of("the proof takes " + constant.getKey() + " to be " + kind.name + ", but it "
+      for (Requirement requirement : requirements(constant.getKey(), source)) {
+        if (!requirement.includes.test(value)) {
+          return Optional.of("the proof takes " + constant.getKey() + " to be " + requirement.name + ", but it "
               + (value == null ? "has no finite value" : "is " + text(value, source)));
         }
       }
@@ -76,59 +75,56 @@ final class CoveredConstants {
     return Optional.empty();
   }
 
-  /** Returns none for a value of which the proof knows only what is ASSUMEd. */
-  private List<Kind> kinds(Symbol constant, Spec source) {
+  /** Returns the proof's requirements on a constant; none if the proof relies only on ASSUME statements. */
+  private List<Requirement> requirements(Symbol constant, Spec source) {
     Value example = proof.constants().get(constant);
     if (example instanceof Value.Int number) {
-      return List.of(number.value().signum() < 0 ? new Kind("an integer", Value.Int.class::isInstance)
-          : new Kind("a natural number", value -> value instanceof Value.Int n && n.value().signum() >= 0));
+      return List.of(number.value().signum() < 0 ? new Requirement("an integer", Value.Int.class::isInstance)
+          : new Requirement("a natural number", value -> value instanceof Value.Int n && n.value().signum() >= 0));
     } else if (example instanceof Value.Bool) {
-      return List.of(new Kind("a boolean", Value.Bool.class::isInstance));
+      return List.of(new Requirement("a boolean", Value.Bool.class::isInstance));
     } else if (example instanceof Value.Str) {
-      return kindsOfName(example, source);
+      return nameRequirements(example, source);
     }
-    List<Kind> kinds =
-        example instanceof Value.Set set && !set.elements().isEmpty() ? kindsOfSet(set, source) : List.of();
+    List<Requirement> requirements =
+        example instanceof Value.Set set && !set.elements().isEmpty() ? setRequirements(set, source) : List.of();
     // A record reads as a function only if its fields are a constant set, which may differ between the two specs.
-    return !kinds.isEmpty() ? kinds : Theory.shape(constant, proof).map(type -> new Kind("an element of " + type,
-        value -> Stream.of(source, proof).flatMap(spec -> Theory.shape(value, spec).stream()).anyMatch(type::includes)))
+    return !requirements.isEmpty() ? requirements : Theory.configuredType(constant, proof).map(type -> new Requirement("an element of " + type,
+        value -> Stream.of(source, proof).flatMap(spec -> Theory.configuredType(value, spec).stream()).anyMatch(type::includes)))
         .stream().toList();
   }
 
-  private List<Kind> kindsOfName(Value example, Spec source) {
-    List<Kind> elements = setsOfNames(set -> set.contains(example)).stream()
-        .map(set -> new Kind("an element of " + set, value -> value != null && contains(set, value))).toList();
+  private List<Requirement> nameRequirements(Value example, Spec source) {
+    List<Requirement> elements = setsOfNames(set -> set.contains(example)).stream()
+        .map(set -> new Requirement("an element of " + set, value -> value != null && contains(set, value))).toList();
     if (!elements.isEmpty()) {
       return elements;
     }
     return List.of(isModelValue(example, proof)
-        ? new Kind("the model value " + example, value -> example.equals(value) && isModelValue(value, source))
-        : new Kind("a string", value -> value instanceof Value.Str && !isModelValue(value, source)));
+        ? new Requirement("the model value " + example, value -> example.equals(value) && isModelValue(value, source))
+        : new Requirement("a string", value -> value instanceof Value.Str && !isModelValue(value, source)));
   }
 
-  private List<Kind> kindsOfSet(Value.Set example, Spec source) {
+  private List<Requirement> setRequirements(Value.Set example, Spec source) {
     if (isSetOf(example, element -> isModelValue(element, proof))) {
-      // The proof knows that a model value which stands for itself, such as None, is in no such set.
+      // The proof assumes that a standalone model value, such as None, is in no set of model values.
       List<Value> apart = source.modelValues().stream().sorted().map(Value::of)
           .filter(name -> isModelValue(name, proof) && setsOfNames(set -> set.contains(name)).isEmpty()).toList();
-      return List.of(new Kind("a set of model values" + (apart.isEmpty() ? "" : " other than " + Value.setOf(apart)),
+      return List.of(new Requirement("a set of model values" + (apart.isEmpty() ? "" : " other than " + Value.setOf(apart)),
           value -> isSetOf(value, element -> isModelValue(element, source) && !apart.contains(element))));
     } else if (isSetOf(example, Value.Str.class::isInstance)) {
       return List
-          .of(new Kind("a set of strings or model values", value -> isSetOf(value, Value.Str.class::isInstance)));
+          .of(new Requirement("a set of strings or model values", value -> isSetOf(value, Value.Str.class::isInstance)));
     } else if (isSetOf(example, Value.Int.class::isInstance)) {
-      return List.of(new Kind("a set of integers", value -> isSetOf(value, Value.Int.class::isInstance)));
+      return List.of(new Requirement("a set of integers", value -> isSetOf(value, Value.Int.class::isInstance)));
     }
     return setsOfNames(set -> isSetOf(example, member -> isSetOf(member, set::contains))).stream().limit(1)
-        .map(set -> new Kind("a set of subsets of " + set,
+        .map(set -> new Requirement("a set of subsets of " + set,
             value -> isSetOf(value, member -> isSetOf(member, element -> contains(set, element)))))
         .toList();
   }
 
-  /**
-   * Returns the constants that are sets of strings or model values in the proof's configuration, and pass the test
-   * there.
-   */
+  /** Returns the proof's constant sets of strings or model values whose configured value passes the test. */
   private List<Symbol> setsOfNames(Predicate<Value.Set> test) {
     return proof.constants().entrySet().stream()
         .filter(constant -> constant.getValue() instanceof Value.Set set && !set.elements().isEmpty()

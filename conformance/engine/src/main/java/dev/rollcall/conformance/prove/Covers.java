@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Checks that a model is an instance of a proof, before TLC skips the proved properties in it. It is one if its
- * behavior and these properties have the same definitions after the overrides of both configurations, its constants are
- * of the kinds that the proof takes for granted, and they satisfy the proof's assumptions. Thread-safe.
+ * Checks that a proof covers a model, so that TLC may skip the proved properties. The behavior and those properties
+ * must have the same definitions after the overrides of both configurations, and the model's constants must have the
+ * proof's types and satisfy its assumptions. Thread-safe.
  */
 public final class Covers {
   private static final String BOTH = "RollcallCovers";
@@ -32,7 +32,7 @@ public final class Covers {
   private final Path workDir;
   private final Map<Manifest.Proof, Spec> proofs = new ConcurrentHashMap<>();
 
-  /** @param workDir for generated modules */
+  /** @param workDir the directory for generated modules */
   public Covers(Path specDir, Path workDir) {
     this.specDir = specDir;
     this.workDir = workDir;
@@ -77,7 +77,7 @@ public final class Covers {
         .or(() -> properties("PROPERTY", general.properties(), instance.properties(), proved, same));
   }
 
-  /** The section matters: a state predicate under PROPERTY is only about initial states. */
+  /** Compares the properties of one section. Under PROPERTY, a state predicate constrains only the initial states. */
   private static Optional<String> properties(
       String section, List<Symbol> general, List<Symbol> instance, Set<String> proved, SameDefinitions same) {
     return instance.stream().filter(property -> proved.contains(property.name()))
@@ -88,7 +88,7 @@ public final class Covers {
         .findFirst();
   }
 
-  /** Has TLC evaluate the assumptions that the model lacks, in a module that extends the modules of both. */
+  /** Evaluates the proof's additional assumptions with TLC, in a module that extends both proof and model. */
   private Optional<String> assumptions(
       Manifest.Proof proof, Spec general, Manifest.Configured model, CoveredConstants constants) throws IOException {
     Path overlay = Files.createDirectories(workDir.resolve(model.name()));
@@ -106,7 +106,7 @@ public final class Covers {
           : "the proof's assumptions cannot be evaluated in a module that extends both modules: ")
           + ModelCheck.describe(outcome));
     }
-    // The model's overrides may have changed what an assumption says.
+    // The model's overrides may have changed the meaning of an assumption.
     return new SameDefinitions(Set.of()).firstMissing(general.assumptions(), Tlc.read(run).assumptions())
         .map(Expression::at).map(at -> "its configuration changes the meaning of an assumption (" + at + ")");
   }

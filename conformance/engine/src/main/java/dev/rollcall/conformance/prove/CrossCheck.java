@@ -34,25 +34,25 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A bounded run of TLC on the module and configuration of a proof. It guards against faults in the translation for Z3,
- * and checks the properties that the prover leaves to TLC. Samples of its steps must satisfy the translation, and
- * further runs try other constants. Immutable.
+ * The result of a bounded TLC run on the module and configuration of a proof. It guards against faults in the
+ * translation for Z3, and checks the properties that the prover leaves to TLC. Samples of TLC's steps must satisfy the
+ * translation, and further runs try other constants. Immutable.
  *
  * <p>The search is breadth-first with one worker and is bounded by a number of transitions, so its result does not
  * depend on the speed of the machine. The time limit is for specifications in which a single step is slow.
  *
  * @param states distinct states in which the invariants were checked
  * @param transitions steps on which the action properties were checked, including those that leave a CONSTRAINT
- * @param spec what TLC has loaded
- * @param outcome as TLC reports it; {@link Outcome.Cancelled} if it was not run, or stopped at the bound. If one of the
- *     instances has a violation, this and {@code spec} are those of that instance
- * @param instances the other constants that were tried or skipped
+ * @param spec the specification that TLC loaded
+ * @param outcome TLC's outcome; {@link Outcome.Cancelled} if TLC was not run, or stopped at the bound. If one of the
+ *     instances has a violation, the outcome and {@code spec} belong to that instance
+ * @param instances the runs with other constants, including skipped ones
  */
 public record CrossCheck(Result result, long states, long transitions, double seconds, SpecInfo spec, Outcome outcome,
     Translation translation, List<Instance> instances) {
   /** The default bound, in transitions. */
   public static final long BOUND = 50_000;
-  /** The bound where a check has to take about a second. */
+  /** The bound, in transitions, for a check that should take about a second. */
   public static final long QUICK_BOUND = 1_000;
   static final CrossCheck NOT_RUN = new CrossCheck(Result.NOT_RUN, 0, 0, 0, SpecInfo.NONE, new Outcome.Cancelled());
 
@@ -63,17 +63,17 @@ public record CrossCheck(Result result, long states, long transitions, double se
     instances = List.copyOf(instances);
   }
 
-  /** A run of TLC alone. */
+  /** Creates the result of a single TLC run, without a translation check or other constants. */
   public CrossCheck(Result result, long states, long transitions, double seconds, SpecInfo spec, Outcome outcome) {
     this(result, states, transitions, seconds, spec, outcome, new Translation(0, 0, ""), List.of());
   }
 
   /**
-   * How much a cross-check does.
+   * The limits of a cross-check.
    *
    * @param bound the number of transitions after which TLC stops; each initial state counts as one
    * @param samples how many initial states, and how many steps of each action, must satisfy the translation
-   * @param varied the number of transitions that the runs with other constants share; 0 for no such runs
+   * @param varied the total number of transitions for the runs with other constants; 0 disables those runs
    */
   public record Effort(long bound, int samples, long varied) {
     public static final Effort QUICK = new Effort(QUICK_BOUND, 1, 0);
@@ -82,18 +82,18 @@ public record CrossCheck(Result result, long states, long transitions, double se
   }
 
   /**
-   * Whether the translation for Z3 allows the sampled initial states and steps of TLC.
+   * Whether the translation for Z3 allows the initial states and steps sampled from TLC.
    *
-   * @param checked the samples that it allows
-   * @param undecided the samples for which Z3 has no answer
-   * @param dropped the first sample that it excludes, with its values; empty if there is none
+   * @param checked the number of samples that the translation allows
+   * @param undecided the number of samples that Z3 could not decide
+   * @param dropped a description of the first sample that the translation excludes; empty if there is none
    */
   public record Translation(int checked, int undecided, String dropped) {}
 
   /**
-   * A run with other constants.
+   * A TLC run with other constant values than the configured ones.
    *
-   * @param constants those that were changed, with their values
+   * @param constants the changed constants, with their values
    * @param result the {@link Result} in lower case, or {@code skipped}
    * @param detail how far TLC got, or why the instance was skipped
    */
@@ -121,7 +121,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
     NOT_RUN
   }
 
-  /** Returns the proof with a cross-check of at most so many transitions, and without other constants. */
+  /** Cross-checks the proof for at most {@code bound} transitions, with the configured constants only. */
   public static Proof of(Proof proof, TlcRun run, long bound) {
     return of(proof, run, new Effort(bound, 1, 0));
   }
@@ -134,12 +134,12 @@ public record CrossCheck(Result result, long states, long transitions, double se
     return isUseful ? always(proof, run, effort) : proof;
   }
 
-  /** Does the same even if nothing is proved. */
+  /** Cross-checks the proof, even if it has proved no property. */
   static Proof always(Proof proof, TlcRun run, Effort effort) {
     return always(proof, run, () -> Tlc.read(run), effort);
   }
 
-  /** @param translated returns what was translated for the proof */
+  /** @param translated supplies the specification whose translation is checked; tests supply a wrong one */
   static Proof always(Proof proof, TlcRun run, Supplier<Spec> translated, Effort effort) {
     CrossCheck check = run(proof, run, translated, effort);
     List<Property> properties = check.failed() ? proof.properties().stream().map(check::withdrawn).toList()
@@ -152,7 +152,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
     long start = System.nanoTime();
     Set<String> proved = proof.properties().stream().filter(property -> property.status() == Status.PROVED)
         .map(Property::name).collect(Collectors.toSet());
-    Budget budget = new Budget(effort.bound(), effort.samples());
+    BoundedSampler budget = new BoundedSampler(effort.bound(), effort.samples());
     CrossCheck configured = run(run, budget);
     if (configured.failed() || proved.isEmpty()) {
       return configured;
@@ -164,7 +164,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
         ? Optional.empty()
         : new Variations(run, spec, proved, instances).check(effort.varied(), run.timeLimit().orElse(TIME_LIMIT));
     CrossCheck shown = violated.orElse(configured);
-    // An instance has further constants, which only name its model values.
+    // Hides the helper constants that a varied run declares for its model values.
     Map<String, Value> constants = new TreeMap<>(shown.spec.constants());
     constants.keySet().retainAll(configured.spec.constants().keySet());
     SpecInfo loaded = new SpecInfo(constants, shown.spec.variables(), shown.spec.actions(), shown.spec.properties(),
@@ -175,10 +175,10 @@ public record CrossCheck(Result result, long states, long transitions, double se
   }
 
   static CrossCheck run(TlcRun run, long bound) {
-    return run(run, new Budget(bound, 0));
+    return run(run, new BoundedSampler(bound, 0));
   }
 
-  private static CrossCheck run(TlcRun run, Budget budget) {
+  private static CrossCheck run(TlcRun run, BoundedSampler budget) {
     CheckResult found = Tlc.check(run.withWorkers(1).withTransitions(budget)
         .withTimeLimit(run.timeLimit().orElse(TIME_LIMIT)), budget::readSamples);
     // TLC reports the exception that stops it as an error of the specification, and not always with its message.
@@ -242,7 +242,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
     };
   }
 
-  /** Returns why the cross-check failed, with the steps that lead there; empty if it did not. */
+  /** Returns why the cross-check failed, with TLC's trace; empty if it did not fail. */
   public Optional<String> problem(Manifest.Configured proof) {
     List<TraceState> steps = outcome instanceof Outcome.Violated violated ? violated.counterexample().steps()
         : outcome instanceof Outcome.SpecError error ? error.trace() : List.of();
@@ -250,7 +250,7 @@ public record CrossCheck(Result result, long states, long transitions, double se
         + (steps.isEmpty() ? "" : "\n" + Counterexamples.text(new Trace(proof.header(spec), steps))));
   }
 
-  /** The same, and writes the counterexample of a violation as a trace into the directory. */
+  /** Like {@link #problem}, but also writes the counterexample of a violation to the directory as a trace. */
   public Optional<String> write(Manifest.Proof proof, Path directory) throws IOException {
     return Counterexamples.write(proof, spec, outcome, directory, "").map(steps -> headline(proof) + "\n" + steps)
         .or(() -> problem(proof));
@@ -276,9 +276,9 @@ public record CrossCheck(Result result, long states, long transitions, double se
         + proof.cfg();
   }
 
-  /** Counts and samples what TLC has checked, and stops it at the bound. */
-  private static final class Budget implements TransitionListener {
-    /** 2^64 divided by the golden ratio: the least multiples are spread evenly over the search, without a seed. */
+  /** Counts and samples the states and steps that TLC checks, and stops TLC at the bound. */
+  private static final class BoundedSampler implements TransitionListener {
+    /** 2^64 divided by the golden ratio. Keeping the smallest multiples samples the search evenly, without a seed. */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
     private final long bound;
@@ -291,21 +291,21 @@ public record CrossCheck(Result result, long states, long transitions, double se
     private final AtomicLong transitions = new AtomicLong();
     private volatile boolean isSpent;
 
-    Budget(long bound, int perAction) {
+    BoundedSampler(long bound, int perAction) {
       this.bound = bound;
       this.perAction = perAction;
     }
 
     private synchronized void offer(String action, Supplier<List<TraceState>> sample) {
       TreeMap<Long, Supplier<List<TraceState>>> least = kept.computeIfAbsent(action, key -> new TreeMap<>());
-      // The first is kept too, because later states may be too large for Z3.
+      // The first sample is always kept, because later states may be too large for Z3.
       least.put(least.isEmpty() && perAction > 1 ? Long.MIN_VALUE : ++offered * SPREAD, sample);
       if (least.size() > perAction) {
         least.pollLastEntry();
       }
     }
 
-    /** The states can be read only as long as the run has its TLC. */
+    /** Reads the sampled states, which is possible only until the run releases its TLC instance. */
     synchronized CheckResult readSamples(CheckResult ended) {
       kept.values().forEach(least -> least.values().forEach(sample -> samples.add(sample.get())));
       return ended;

@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 
 /** Presents counterexamples to induction as text and as traces. Stateless. */
 public final class GapReport {
-  /** Further counterexamples mostly have the same cause. */
-  private static final int MOST_SHOWN = 3;
-  private static final int MOST_LISTED = 10;
+  /** The maximum number of counterexamples shown in full. Further ones usually have the same cause. */
+  private static final int MAX_SHOWN = 3;
+  private static final int MAX_LISTED = 10;
   /** The advice for a property that the prover cannot translate. */
   public static final String WAIVER = "; rewrite it, or add it to \"left\" in " + Manifest.FILE;
   private static final String PROVED_NOW = " is proved now; remove it from \"left\" in " + Manifest.FILE;
@@ -46,7 +46,7 @@ public final class GapReport {
     return when + ", " + gap.property() + " may not hold (" + gap.at() + ")";
   }
 
-  /** Returns a line for each property that is left to TLC but not listed so, or the other way round. */
+  /** Returns a line for each property whose status disagrees with the manifest's list of properties left to TLC. */
   public static List<String> unlisted(Manifest.Proof entry, Proof proof) {
     return entry.left() == null || !proof.holds() ? List.of() : proof.properties().stream()
         .filter(property -> entry.left().contains(property.name()) != (property.status() == Proof.Status.LEFT))
@@ -57,7 +57,7 @@ public final class GapReport {
         .toList();
   }
 
-  /** A property with a counterexample to induction may be false. */
+  /** Suggests a waiver only if there is no counterexample to induction, since the property may otherwise be false. */
   private static String advice(Proof.Property property, Proof proof) {
     return proof.leftGaps().isEmpty() || !proof.optional().contains(property.name()) ? WAIVER
         : "; see the counterexample to induction";
@@ -71,7 +71,7 @@ public final class GapReport {
         .map(name -> entry.name() + ": " + name + PROVED_NOW).toList();
   }
 
-  /** Returns the gaps of a failed proof, or else those of the properties that are left to TLC but not listed so. */
+  /** Returns the counterexamples of a failed proof, or else of the fallbacks to TLC that the manifest does not list. */
   public static List<Gap> shown(Manifest.Proof entry, Proof proof) {
     return !proof.holds() ? proof.gaps() : proof.leftGaps().stream()
         .filter(gap -> entry.left() == null || !entry.left().contains(gap.property())).toList();
@@ -87,12 +87,12 @@ public final class GapReport {
     return headline(proof, gap) + "\n" + (gap.counterexample().isEmpty() ? "" : states(gap) + "\n") + gap.explanation();
   }
 
-  /** Returns the gap with only the variables that the violated part of the property reads or the step changes. */
+  /** Restricts a counterexample to the variables that the violated goal reads or the step changes. */
   public static Gap narrowed(Gap gap, Spec spec) {
     List<TraceState> states = gap.counterexample();
     Predicate<String> isRelevant = name -> !states.get(0).vars().get(name)
         .equals(states.get(states.size() - 1).vars().get(name))
-        || Goal.of(spec).stream().filter(goal -> goal.formula().at().equals(gap.at())).anyMatch(goal -> new Search(
+        || ProofGoal.of(spec).stream().filter(goal -> goal.formula().at().equals(gap.at())).anyMatch(goal -> new ExpressionFinder(
             part -> part instanceof Use use && use.symbol().name().equals(name)).in(goal.formula(), null));
     return new Gap(gap.action(), gap.property(), gap.at(), states.stream().map(state -> {
       Map<String, Value> relevant = new TreeMap<>(state.vars());
@@ -101,12 +101,12 @@ public final class GapReport {
     }).toList(), gap.verdict(), gap.explanation());
   }
 
-  /** Returns the texts of the first few distinct counterexamples, and a list of the other gaps. */
+  /** Returns the first few distinct counterexamples in full, and a one-line summary of the others. */
   public static List<String> texts(Manifest.Configured proof, List<Gap> gaps) {
     return abridged(gaps, gap -> text(proof, gap));
   }
 
-  /** Does the same, and writes every counterexample as a trace. */
+  /** Like {@link #texts}, but also writes every counterexample as a trace. */
   public static List<String> write(Manifest.Configured proof, List<Gap> gaps, Path directory, String command)
       throws IOException {
     Map<Gap, String> texts = new HashMap<>();
@@ -121,15 +121,15 @@ public final class GapReport {
     List<String> others = new ArrayList<>();
     Set<List<TraceState>> shown = new HashSet<>();
     for (Gap gap : gaps) {
-      if (texts.size() < MOST_SHOWN && shown.add(gap.counterexample())) {
+      if (texts.size() < MAX_SHOWN && shown.add(gap.counterexample())) {
         texts.add(text.apply(gap));
       } else {
         others.add("\n        " + claim(gap) + ": " + (gap.counterexample().isEmpty() ? "undecided" : verdict(gap)));
       }
     }
     if (!others.isEmpty()) {
-      texts.add("also not proved:" + others.stream().limit(MOST_LISTED).collect(Collectors.joining())
-          + (others.size() > MOST_LISTED ? "\n        and " + (others.size() - MOST_LISTED) + " more" : ""));
+      texts.add("also not proved:" + others.stream().limit(MAX_LISTED).collect(Collectors.joining())
+          + (others.size() > MAX_LISTED ? "\n        and " + (others.size() - MAX_LISTED) + " more" : ""));
     }
     return texts;
   }
@@ -139,10 +139,10 @@ public final class GapReport {
   }
 
   /**
-   * Writes the counterexample of a gap as a trace that can be played.
+   * Writes a counterexample to induction as a trace for the trace player.
    *
-   * @param command proves the same again
-   * @return the text, and the file if there is a counterexample
+   * @param command the command that repeats the proof
+   * @return the counterexample as text, followed by the file's path if a trace was written
    */
   public static String write(Manifest.Configured proof, Gap gap, Path directory, String command) throws IOException {
     if (gap.counterexample().isEmpty()) {
@@ -162,7 +162,7 @@ public final class GapReport {
     return text(proof, gap) + "\ncounterexample: " + file;
   }
 
-  /** The whole first state, since no trace leads to it, and then what the step changes. */
+  /** Formats the entire first state, since no trace leads to it, and then the step's changes. */
   private static String states(Gap gap) {
     List<TraceState> states = gap.counterexample();
     TraceState first = states.get(0);
@@ -184,7 +184,7 @@ public final class GapReport {
     return String.join("\n", lines);
   }
 
-  /** Returns the name of the trace that is written for a gap. */
+  /** Returns the file name of a counterexample's trace. */
   public static String fileName(Manifest.Configured proof, Gap gap) {
     String step = gap.action().replaceFirst("\\(.*", "");
     return (proof.name() + "." + step + "." + gap.property() + "." + gap.at().line())

@@ -11,25 +11,25 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Words what a proof takes from the configuration. {@link Theory} defines no constant without an entry here. Not
- * thread-safe.
+ * Describes the assumptions that a proof takes from the configuration, for its verdict. {@link Theory} adds an entry
+ * for every constant that it defines. Not thread-safe.
  */
 final class Hypotheses {
-  /** Of a constant whose type an ASSUME gives. */
+  /** The hypothesis for a constant whose type is stated in an ASSUME. */
   static final Hypothesis NONE = new Hypothesis("", "", "");
-  /** Of a constant whose value an ASSUME gives. */
+  /** The hypothesis for a constant whose value is stated in an ASSUME. */
   static final Hypothesis FIXED = new Hypothesis(null, "", "");
 
   private final Map<Symbol, Hypothesis> all = new HashMap<>();
 
   /**
-   * What is assumed of a constant.
+   * The wording of an assumption about a constant.
    *
-   * @param range follows its name after "for any"; null if it has a single value
-   * @param ofOne follows its name in a clause of its own; empty if there is none
-   * @param ofSeveral the same after several names
+   * @param range the text after the constant's name in the "for any" list; null if the constant has a single value
+   * @param singular the text after the constant's name in the "where" clause; empty if no clause is needed
+   * @param plural the plural form of that text
    */
-  record Hypothesis(String range, String ofOne, String ofSeveral) {
+  record Hypothesis(String range, String singular, String plural) {
     static Hypothesis in(Object set) {
       return new Hypothesis("", "is in " + set, "are in " + set);
     }
@@ -45,7 +45,7 @@ final class Hypotheses {
 
     static Hypothesis of(Type type) {
       String finite = type.contains(Type.SetOf.class::isInstance) ? " with finite sets" : "";
-      // The length of a configured sequence is part of its type, so it is named at once.
+      // A tuple type fixes the length of a configured sequence, so it is shown right next to the constant.
       return type.contains(Type.Tuple.class::isInstance) ? new Hypothesis(" \\in " + type + finite, "", "")
           : in(type + finite);
     }
@@ -55,18 +55,18 @@ final class Hypotheses {
     all.put(constant, hypothesis);
   }
 
-  /** Returns the constants that the proof varies, as they are named after "for any". */
+  /** Returns the constants that the proof generalizes over, for the "for any" list of the verdict. */
   List<String> constants(Spec spec) {
     return spec.constantsInUse().stream().filter(constant -> of(constant).range != null)
         .map(constant -> constant.name() + of(constant).range).toList();
   }
 
-  /** A constant that only an ASSUME mentions counts too, since it may restrict the others. */
+  /** Returns the verdict's "where" clauses. Constants used only in an ASSUME count, since they may restrict others. */
   List<String> clauses(Spec spec) {
     List<Symbol> used = spec.constantsInUse();
     Map<Hypothesis, List<String>> names = new LinkedHashMap<>();
     for (Symbol constant : spec.constants().keySet()) {
-      Search uses = new Search(part -> part instanceof Use use && use.symbol().equals(constant));
+      ExpressionFinder uses = new ExpressionFinder(part -> part instanceof Use use && use.symbol().equals(constant));
       Hypothesis hypothesis = of(constant);
       if (!used.contains(constant)) {
         if (spec.assumptions().stream().noneMatch(assumption -> uses.in(assumption, null))) {
@@ -75,13 +75,13 @@ final class Hypotheses {
           hypothesis = new Hypothesis("", hypothesis.range.strip(), hypothesis.range.strip());
         }
       }
-      if (!hypothesis.ofOne.isEmpty()) {
+      if (!hypothesis.singular.isEmpty()) {
         names.computeIfAbsent(hypothesis, key -> new ArrayList<>()).add(constant.name());
       }
     }
     return Stream.concat(names.entrySet().stream()
         .map(group -> String.join(" and ", group.getValue().stream().sorted().toList()) + " "
-            + (group.getValue().size() == 1 ? group.getKey().ofOne : group.getKey().ofSeveral))
+            + (group.getValue().size() == 1 ? group.getKey().singular : group.getKey().plural))
         .sorted(), spec.overrides().stream()).toList();
   }
 

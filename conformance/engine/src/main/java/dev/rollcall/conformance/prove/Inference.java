@@ -6,10 +6,10 @@ import java.util.List;
 /**
  * The result of a search for the invariants that a proof lacks. Immutable.
  *
- * @param definitions of the lemmas in TLA+, for the end of the root module; empty unless they are found
- * @param entry the line that adds them to the configuration; empty unless they are found
- * @param proof with the lemmas if they are found, and otherwise of the specification as it is
- * @param text the result for a person: what to paste, or what was tried and what to do next
+ * @param definitions the lemmas in TLA+, to be appended to the root module; empty if none were found
+ * @param entry the configuration line that adds the lemmas; empty if none were found
+ * @param proof the proof with the lemmas if any were found, and otherwise of the unchanged specification
+ * @param text the report for the user: the text to paste, or what was tried and what to do next
  */
 public record Inference(Result result, List<String> definitions, String entry, Proof proof, String text) {
   /** How long the search may take by default, in minutes. */

@@ -4,7 +4,7 @@ import dev.rollcall.conformance.model.Manifest;
 import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.prove.Inference.Result;
 import dev.rollcall.conformance.prove.Lemma.Shape;
-import dev.rollcall.conformance.prove.Vocabulary.Range;
+import dev.rollcall.conformance.prove.LemmaVocabulary.Range;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * has been parsed, proved by {@link Prover} and cross-checked like any other invariant.
  */
 public final class Inferrer {
-  /** Of constant sets in the search. It grows up to here while the lemmas hold only for small sets. */
+  /** The maximum size of constant sets in the search. The size grows while the lemmas hold only for small sets. */
   private static final int LAST_SIZE = 5;
   private static final String ADVICE = """
       Run the proof by itself to see the states that an invariant has to exclude. Write one for some of them, or
@@ -38,7 +38,7 @@ public final class Inferrer {
   private final int workers;
   private final Consumer<String> progress;
   private final Manifest.Proof entry;
-  /** What the candidates are made of, once that is known. */
+  /** A description of the candidate lemmas for the failure report; empty until the states have been sampled. */
   private String candidates = "";
 
   private Inferrer(TlcRun run, int workers, Consumer<String> progress) {
@@ -49,7 +49,7 @@ public final class Inferrer {
   }
 
   /**
-   * @param limit for the search; the proofs before and after it are not counted
+   * @param limit the time limit of the search, excluding the proofs before and after it
    * @throws Prover.UnprovableException if the specification cannot be translated
    */
   public static Inference infer(TlcRun run, int workers, Duration limit, Consumer<String> progress) {
@@ -74,10 +74,10 @@ public final class Inferrer {
           + GapReport.text(entry, proof.allGaps().get(0)) + "\nCorrect the initial condition, or add an ASSUME.");
     }
     Map<String, String> sorts = new HashMap<>();
-    Budget budget = new Budget(limit, progress);
+    SearchBudget budget = new SearchBudget(limit, progress);
     try {
-      return Prover.translating(sorts, () -> search(proof, sorts, budget));
-    } catch (Budget.Spent e) {
+      return Prover.mergingSorts(sorts, () -> search(proof, sorts, budget));
+    } catch (SearchBudget.Spent e) {
       return notFound(proof, "the time limit was reached while " + budget.activity() + "; a longer one may help");
     }
   }
@@ -91,27 +91,27 @@ public final class Inferrer {
     return CrossCheck.always(proof, model, CrossCheck.Effort.FULL);
   }
 
-  private Inference search(Proof failed, Map<String, String> sorts, Budget budget) {
+  private Inference search(Proof failed, Map<String, String> sorts, SearchBudget budget) {
     budget.report("collecting atoms");
     Spec spec = Tlc.read(run);
-    // Further invariants cannot harm the goals that are proved already.
-    Predicate<Goal> isOpen = goal -> failed.allGaps().stream()
+    // Only unproved goals are checked, because additional invariants cannot invalidate the proved ones.
+    Predicate<ProofGoal> isOpen = goal -> failed.allGaps().stream()
         .anyMatch(gap -> gap.property().equals(goal.property()) && gap.at().equals(goal.formula().at()));
-    Vocabulary vocabulary;
-    SmallCase small;
+    LemmaVocabulary vocabulary;
+    BoundedSearch small;
     try (Encoding general = new Encoding(spec, sorts, Map.of())) {
-      vocabulary = new Vocabulary(run, spec, general);
-      small = new SmallCase(spec, sorts, new Induction(general, vocabulary, isOpen, 1).words());
+      vocabulary = new LemmaVocabulary(run, spec, general);
+      small = new BoundedSearch(spec, sorts, new InductionCheck(general, vocabulary, isOpen, 1).literals());
     }
     budget.report("sampling reachable states");
-    List<Sample> reachable = Sample.reachable(run, vocabulary, budget);
+    List<StateSample> reachable = StateSample.reachable(run, vocabulary, budget);
     candidates =
         String.format(Locale.ROOT, "Candidates: clauses over %d atoms, %s, that hold in %,d sampled states (seed %d).",
             vocabulary.atoms.size(), vocabulary.ranges.isEmpty() ? "without quantifiers" : vocabulary.ranges.stream()
                 .map(Range::text).collect(Collectors.joining(", ", "quantified over ", "")),
-            reachable.size(), Sample.SEED) + "\n";
+            reachable.size(), StateSample.SEED) + "\n";
     try (LemmaSearch search = new LemmaSearch(
-        size -> new Induction(new Encoding(spec, sorts, small.universe(size)), vocabulary, isOpen, size),
+        size -> new InductionCheck(new Encoding(spec, sorts, small.universe(size)), vocabulary, isOpen, size),
         Shape.all(vocabulary, reachable), reachable, budget)) {
       Set<Lemma> rejected = Set.of();
       for (int size = LemmaSearch.FIRST_SIZE; size <= LAST_SIZE; size++) {
@@ -127,17 +127,17 @@ public final class Inferrer {
         rejected = lemmas.get();
       }
     }
-    return notFound(failed, "what suffices for sets of up to " + LAST_SIZE + " elements cannot be proved in general");
+    return notFound(failed, "the lemmas for sets of up to " + LAST_SIZE + " elements cannot be proved in general");
   }
 
-  /** Proves the text that the user is going to paste. */
-  private Optional<Inference> confirm(Set<Lemma> lemmas, Vocabulary vocabulary, Budget budget) {
+  /** Proves the lemmas from the exact text that the user will paste. */
+  private Optional<Inference> confirm(Set<Lemma> lemmas, LemmaVocabulary vocabulary, SearchBudget budget) {
     List<String> names = vocabulary.numbered("Lemma").limit(lemmas.size()).toList();
     Iterator<String> name = names.iterator();
     List<String> definitions = lemmas.stream().map(lemma -> lemma.definition(name.next(), vocabulary)).toList();
     String module = String.join("\n", definitions);
     String line = "INVARIANTS " + String.join(" ", names);
-    Proof proof = Extension.apply(run, module, line, model -> prove(model, "proving with lemmas"));
+    Proof proof = TemporaryModule.apply(run, module, line, model -> prove(model, "proving with lemmas"));
     if (proof.crossCheck().failed()) {
       return Optional.of(without(Result.CROSS_CHECK_FAILED, proof, proof.crossCheck().problem(entry).orElseThrow()))
           .filter(failure -> proof.gaps().isEmpty());

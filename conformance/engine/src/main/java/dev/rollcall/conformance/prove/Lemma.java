@@ -10,49 +10,49 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A universally quantified clause. Lemmas are totally ordered, the simplest first.
+ * A candidate invariant: a universally quantified clause. Lemmas are totally ordered, the simplest first.
  *
- * @param literals of the prefix of its shape; never changed
+ * @param literals the indices of the clause's literals in its {@link Prefix}; never modified
  */
 record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
-  private static final int MOST_LITERALS = 5;
-  private static final int MOST_VARIABLES = 5;
-  private static final int MOST_ASSIGNMENTS = 300;
-  private static final int LONGEST_LINE = 100;
+  private static final int MAX_LITERALS = 5;
+  private static final int MAX_VARIABLES = 5;
+  private static final int MAX_ASSIGNMENTS = 300;
+  private static final int MAX_LINE_LENGTH = 100;
   private static final Comparator<Lemma> ORDER = Comparator.comparing(Lemma::shape, Shape.ORDER)
       .thenComparingInt(Lemma::weight).thenComparing(lemma -> lemma.literals.stream().toArray(), Arrays::compare);
 
-  /** The lemmas with this prefix and at most this many literals. */
+  /** A class of lemmas: a quantifier prefix and a maximum number of literals. */
   record Shape(int literals, Prefix prefix) {
     static final Comparator<Shape> ORDER = Comparator.comparingInt(Shape::size).thenComparingInt(Shape::literals)
         .thenComparing(shape -> shape.prefix.ranges.stream().mapToInt(set -> set).toArray(), Arrays::compare);
 
-    /** Returns all shapes that are worth trying, in order. */
-    static List<Shape> all(Vocabulary vocabulary, List<Sample> reachable) {
-      List<Integer> sets = Vocabulary.indices(vocabulary.ranges, range -> true);
+    /** Returns all lemma shapes within the search limits, the simplest first. */
+    static List<Shape> all(LemmaVocabulary vocabulary, List<StateSample> reachable) {
+      List<Integer> sets = LemmaVocabulary.indices(vocabulary.ranges, range -> true);
       List<Boolean> isPartial = IntStream.range(0, vocabulary.atoms.size())
           .mapToObj(atom -> !reachable.stream().allMatch(state -> state.defines(atom))).toList();
-      return IntStream.rangeClosed(0, MOST_VARIABLES).boxed()
-          .flatMap(variables -> Vocabulary.product(Collections.nCopies(variables, sets)).stream())
+      return IntStream.rangeClosed(0, MAX_VARIABLES).boxed()
+          .flatMap(variables -> LemmaVocabulary.product(Collections.nCopies(variables, sets)).stream())
           .filter(ranges -> ranges.equals(ranges.stream().sorted().toList()) && ranges.stream()
-              .mapToInt(set -> vocabulary.ranges.get(set).size()).reduce(1, (a, b) -> a * b) <= MOST_ASSIGNMENTS)
+              .mapToInt(set -> vocabulary.ranges.get(set).size()).reduce(1, (a, b) -> a * b) <= MAX_ASSIGNMENTS)
           .map(ranges -> new Prefix(ranges, vocabulary.atoms, isPartial::get))
-          .flatMap(prefix -> IntStream.rangeClosed(Math.max(1, prefix.ranges.size() - 2), MOST_LITERALS)
+          .flatMap(prefix -> IntStream.rangeClosed(Math.max(1, prefix.ranges.size() - 2), MAX_LITERALS)
               .mapToObj(literals -> new Shape(literals, prefix)))
           .sorted(ORDER).toList();
     }
 
-    /** A literal adds more candidates than a variable does. */
+    /** Returns the shape's complexity. A literal counts double, because it adds more candidates than a variable. */
     int size() {
       return 2 * literals + prefix.ranges.size();
     }
   }
 
-  boolean holdsIn(Sample state) {
+  boolean holdsIn(StateSample state) {
     return shape.prefix.rows(state).stream().allMatch(literals::intersects);
   }
 
-  /** TLC evaluates from left to right, so the other literals can guard only one that is partial. */
+  /** Returns whether at most one literal can be undefined. TLC evaluates that one last, guarded by the others. */
   boolean isEvaluable() {
     return literals.stream().filter(this::isPartial).count() <= 1;
   }
@@ -70,11 +70,11 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
     return ORDER.compare(this, other);
   }
 
-  /** Returns its definition in TLA+. Negative literals become the premises of an implication. */
-  String definition(String name, Vocabulary vocabulary) {
+  /** Returns the lemma's definition in TLA+. Negative literals become the premises of an implication. */
+  String definition(String name, LemmaVocabulary vocabulary) {
     List<Integer> ranges = shape.prefix.ranges;
     List<String> variables = vocabulary.variables(ranges);
-    String bounds = ranges.stream().distinct().map(set -> Vocabulary.indices(ranges, set::equals).stream()
+    String bounds = ranges.stream().distinct().map(set -> LemmaVocabulary.indices(ranges, set::equals).stream()
         .map(variables::get).collect(Collectors.joining(", ")) + " \\in " + vocabulary.ranges.get(set).text())
         .collect(Collectors.joining(", "));
     List<Integer> ordered =
@@ -91,6 +91,6 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
     String head = name + " ==" + (bounds.isEmpty() ? "" : " \\A " + bounds + " :");
     String clause =
         (premises.isEmpty() ? "" : String.join(" /\\ ", premises) + " => ") + String.join(" \\/ ", conclusions);
-    return head + (head.length() + clause.length() < LONGEST_LINE ? " " : "\n  ") + clause;
+    return head + (head.length() + clause.length() < MAX_LINE_LENGTH ? " " : "\n  ") + clause;
   }
 }

@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Induction.Counterexample;
+import dev.rollcall.conformance.prove.InductionCheck.Counterexample;
 import dev.rollcall.conformance.prove.Lemma.Shape;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,26 +19,26 @@ import java.util.function.Predicate;
  * minimal, and does not depend on which counterexamples Z3 happens to return.
  */
 final class LemmaSearch implements AutoCloseable {
-  /** Of constant sets. Lemmas that hold for this size usually hold for any. */
+  /** The initial size of constant sets. Lemmas that hold for this size usually hold for any size. */
   static final int FIRST_SIZE = 3;
 
-  private final IntFunction<Induction> inductionOfSize;
+  private final IntFunction<InductionCheck> inductionOfSize;
   private final List<Shape> shapes;
-  private final List<Sample> reachable;
-  private final Budget budget;
-  /** By the size of their sets, from 1 on: small counterexamples are found sooner. */
-  private final List<Induction> inductions = new ArrayList<>();
-  /** Most of them refute later attempts too, which saves a call of Z3. */
+  private final List<StateSample> reachable;
+  private final SearchBudget budget;
+  /** One check for each set size, in ascending order, because small counterexamples are found faster. */
+  private final List<InductionCheck> inductions = new ArrayList<>();
+  /** The counterexamples found so far. Most also refute later attempts, which saves calls to Z3. */
   private final List<Counterexample> counterexamples = new ArrayList<>();
 
-  LemmaSearch(IntFunction<Induction> inductionOfSize, List<Shape> shapes, List<Sample> reachable, Budget budget) {
+  LemmaSearch(IntFunction<InductionCheck> inductionOfSize, List<Shape> shapes, List<StateSample> reachable, SearchBudget budget) {
     this.inductionOfSize = inductionOfSize;
     this.shapes = shapes;
     this.reachable = reachable;
     this.budget = budget;
   }
 
-  /** Returns the simplest lemmas that suffice for sets of up to so many elements; empty if no candidates do. */
+  /** Returns the simplest lemmas that complete the proof for sets up to the given size, or empty if none do. */
   Optional<SortedSet<Lemma>> run(int elements) {
     while (inductions.size() < elements) {
       budget.report("translating for sets of size " + (inductions.size() + 1));
@@ -56,7 +56,7 @@ final class LemmaSearch implements AutoCloseable {
     return Optional.empty();
   }
 
-  /** Replaces the most complex lemma by simpler ones or by none, until each is known to be needed or the time is up. */
+  /** Repeatedly drops the most complex lemma or replaces it by simpler ones, until all are needed or time runs out. */
   private SortedSet<Lemma> simplest(SortedSet<Lemma> first) {
     SortedSet<Lemma> lemmas = first;
     SortedSet<Lemma> needed = new TreeSet<>();
@@ -73,14 +73,14 @@ final class LemmaSearch implements AutoCloseable {
         }
       }
       return lemmas;
-    } catch (Budget.Spent e) {
+    } catch (SearchBudget.Spent e) {
       return lemmas;
     }
   }
 
-  /** Returns the given lemmas with allowed ones such that the induction succeeds, if there are any. */
+  /** Adds allowed lemmas to the given ones until the induction succeeds. Returns empty if that is impossible. */
   private Optional<SortedSet<Lemma>> sufficient(Set<Lemma> given, List<Shape> allowed, Predicate<Lemma> isAllowed) {
-    Candidates candidates = new Candidates(allowed, reachable, budget);
+    LemmaCandidates candidates = new LemmaCandidates(allowed, reachable, budget);
     SortedSet<Lemma> lemmas = new TreeSet<>(given);
     for (Optional<Counterexample> next = counterexample(lemmas); next.isPresent(); next = counterexample(lemmas)) {
       Counterexample step = next.get();
@@ -111,6 +111,6 @@ final class LemmaSearch implements AutoCloseable {
 
   @Override
   public void close() {
-    inductions.forEach(Induction::close);
+    inductions.forEach(InductionCheck::close);
   }
 }

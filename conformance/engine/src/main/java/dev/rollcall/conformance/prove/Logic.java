@@ -9,18 +9,18 @@ import dev.rollcall.conformance.prove.Symbols.Name;
 import dev.rollcall.conformance.prove.Symbols.Role;
 import dev.rollcall.conformance.prove.Term.Atom;
 import dev.rollcall.conformance.prove.Term.Choice;
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.prove.Term.Element;
 import dev.rollcall.conformance.prove.Term.Extent;
 import dev.rollcall.conformance.prove.Term.Field;
-import dev.rollcall.conformance.prove.Term.Fields;
-import dev.rollcall.conformance.prove.Term.Mapping;
+import dev.rollcall.conformance.prove.Term.RecordTerm;
+import dev.rollcall.conformance.prove.Term.FunctionTerm;
 import dev.rollcall.conformance.prove.Term.Sequence;
-import dev.rollcall.conformance.prove.Term.Truth;
+import dev.rollcall.conformance.prove.Term.BoolTerm;
 import dev.rollcall.conformance.prove.Term.Tuple;
 import dev.rollcall.conformance.prove.Term.Union;
-import dev.rollcall.conformance.prove.Term.Whole;
-import dev.rollcall.conformance.prove.Term.Word;
+import dev.rollcall.conformance.prove.Term.IntTerm;
+import dev.rollcall.conformance.prove.Term.NameLiteral;
 import dev.rollcall.conformance.prove.Type.Basic;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import java.util.ArrayList;
@@ -37,43 +37,43 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Formulas about terms, and new terms of any type. Not thread-safe. */
+/** Creates symbolic terms of any type, and formulas over them. Not thread-safe. */
 final class Logic extends Connectives {
   /** The sort of strings that are in no constant set. */
   static final String STRINGS = "STRING";
 
   final Symbols symbols = new Symbols(z3);
-  final Sets sets = new Sets(this);
-  final Sequences sequences = new Sequences(this);
+  final SetOps sets = new SetOps(this);
+  final SequenceOps sequences = new SequenceOps(this);
   final Subsets subsets = new Subsets(this);
-  final Arguments arguments = new Arguments(this);
+  final ArgumentEncoder arguments = new ArgumentEncoder(this);
 
   private final TermPairs pairs = new TermPairs(this);
-  /** Constant sets that have elements in common share a sort. */
+  /** Maps overlapping constant sets to the sort that they share. */
   private final Map<String, String> sorts;
   private final Universe universe;
-  private final Map<String, Set<String>> words = new TreeMap<>();
+  private final Map<String, Set<String>> literals = new TreeMap<>();
   private final Map<String, Integer> names = new HashMap<>();
-  private final List<BoolExpr> known = new ArrayList<>();
-  /** The variables of the quantifiers around the present formula, outermost first. */
+  private final List<BoolExpr> facts = new ArrayList<>();
+  /** The variables of the quantifiers that enclose the current formula, outermost first. */
   private final List<Expr<?>> bound = new ArrayList<>();
-  /** The variable that is being made; null while none is. */
-  private Ranging ranging;
+  /** The quantified variable under construction, or null. */
+  private PendingVariable pending;
   private int mixedUses;
 
-  private record Ranging(List<Expr<?>> parts, List<Field> optional) {}
+  private record PendingVariable(List<Expr<?>> parts, List<Field> optional) {}
 
   /**
-   * The variable of a quantifier.
+   * A quantified variable.
    *
-   * @param parts the variables of Z3 that it is made of
-   * @param isNormal true of one choice of the parts for each value
+   * @param parts the Z3 variables that represent it
+   * @param isNormal holds for exactly one assignment to the parts for each TLA+ value
    */
   record Variable(Term value, List<Expr<?>> parts, BoolExpr isNormal) {}
 
   /**
-   * @param sorts constant sets with a set that has elements in common with them
-   * @param universe of each sort all elements; empty if there may be any number
+   * @param sorts maps overlapping constant sets to the sort that they share
+   * @param universe the elements of each sort for a bounded search; empty if the sorts are unbounded
    */
   Logic(Context z3, Map<String, String> sorts, Map<String, List<String>> universe) {
     super(z3);
@@ -85,14 +85,14 @@ final class Logic extends Connectives {
     return new Type.Atom(sorts.getOrDefault(set, set));
   }
 
-  /** Returns whether the constant sets have few elements. */
-  boolean isSmall() {
-    return universe.isSmall();
+  /** Returns whether the constant sets are bounded by a finite universe. */
+  boolean isBounded() {
+    return universe.isBounded();
   }
 
   /**
-   * Notes a construct that makes a property optional: {@code :>}, {@code @@}, IsFiniteSet, a structured constant
-   * without an ASSUME, or values of different forms together, such as a number and None.
+   * Records the use of a construct that lets a property fall back to TLC: {@code :>}, {@code @@}, IsFiniteSet, a
+   * structured constant without an ASSUME, or a mix of types such as an integer and None.
    */
   void noteMixedUse() {
     mixedUses++;
@@ -102,12 +102,12 @@ final class Logic extends Connectives {
     return mixedUses;
   }
 
-  /** Returns a number that is greater within a quantifier than around it. */
+  /** Returns the number of Z3 variables that the enclosing quantifiers bind. */
   int depth() {
     return bound.size();
   }
 
-  /** Says that a formula is true of every value of a type. */
+  /** Quantifies a formula universally over all values of a type. */
   BoolExpr all(Type type, Function<Term, BoolExpr> formula) {
     return type == Basic.ANY ? yes : binding(type, variable -> all(variable, formula.apply(variable.value)));
   }
@@ -120,7 +120,7 @@ final class Logic extends Connectives {
       if (values(part).isEmpty()) {
         left.add(part);
       } else {
-        // Without quantifiers, Z3 finds a counterexample.
+        // Expands the quantifier, because Z3 finds counterexamples more reliably without quantifiers.
         inner = and(values(part).stream().map(value -> (BoolExpr) general.substitute(part, value).simplify()));
       }
     }
@@ -128,16 +128,16 @@ final class Logic extends Connectives {
         : z3.mkForall(left.toArray(Expr[]::new), inner, 1, null, null, null, null);
   }
 
-  /** Returns all values of a variable of Z3 where the constant sets are small; none if there are many. */
+  /** Returns all values of a Z3 variable in a finite universe, or an empty list if its sort is unbounded. */
   List<Expr<?>> values(Expr<?> part) {
-    return !isSmall() ? List.of() : part.isBool() ? List.of(yes, no)
+    return !isBounded() ? List.of() : part.isBool() ? List.of(yes, no)
         : part.isInt() ? List.of() : universe.elements(part.getSort());
   }
 
   /** Binds a variable of this type while the body runs. */
   <T> T binding(Type type, Function<Variable, T> body) {
-    Ranging mine = new Ranging(new ArrayList<>(), new ArrayList<>());
-    Term value = ranging(mine, () -> named("#" + bound.size(), type, List.of()));
+    PendingVariable mine = new PendingVariable(new ArrayList<>(), new ArrayList<>());
+    Term value = pending(mine, () -> named("#" + bound.size(), type, List.of()));
     bound.addAll(mine.parts);
     try {
       return body.apply(new Variable(value, mine.parts, and(mine.optional.stream().map(arguments::normal))));
@@ -146,116 +146,114 @@ final class Logic extends Connectives {
     }
   }
 
-  /** Makes terms that are not parts of the variable that is being made. */
+  /** Runs the work without adding its symbols to the quantified variable under construction. */
   <T> T outsideQuantifier(Supplier<T> work) {
-    return ranging(null, work);
+    return pending(null, work);
   }
 
-  private <T> T ranging(Ranging variable, Supplier<T> work) {
-    Ranging outer = ranging;
-    ranging = variable;
+  private <T> T pending(PendingVariable variable, Supplier<T> work) {
+    PendingVariable outer = pending;
+    pending = variable;
     try {
       return work.get();
     } finally {
-      ranging = outer;
+      pending = outer;
     }
   }
 
-  /** All values of a type, if there are few. */
+  /** Returns all values of a type, or empty if they cannot be enumerated. */
   Optional<List<Term>> elements(Type type) {
     if (type == Basic.BOOLEAN) {
-      return Optional.of(List.of(new Truth(yes), new Truth(no)));
+      return Optional.of(List.of(new BoolTerm(yes), new BoolTerm(no)));
     } else if (type == Basic.ANY) {
       return Optional.of(List.of());
-    } else if (type == Basic.WORD) {
+    } else if (type == Basic.LITERAL) {
       return elements(atoms(STRINGS));
     }
     return type instanceof Type.Atom atom ? universe.elements(atom.sort())
         .map(few -> few.stream().<Term>map(value -> new Atom(value, atom.sort())).toList()) : Optional.empty();
   }
 
-  /** Remembers a fact about a term that was made here; proofs take it for granted. */
-  void know(BoolExpr fact) {
-    known.add(fact.equals(yes) || bound.isEmpty() ? fact
+  /** Records a fact about an auxiliary term. Proofs assume all such facts. */
+  void addFact(BoolExpr fact) {
+    facts.add(fact.equals(yes) || bound.isEmpty() ? fact
         : z3.mkForall(bound.toArray(Expr[]::new), fact, 1, null, null, null, null));
   }
 
-  List<BoolExpr> known() {
-    return List.copyOf(known);
+  List<BoolExpr> facts() {
+    return List.copyOf(facts);
   }
 
-  /** Does work whose terms are dropped afterwards, and forgets the facts about them. */
-  <T> T trial(Supplier<T> work) {
-    int facts = known.size();
-    T result = subsets.trial(work);
-    known.subList(facts, known.size()).clear();
+  /** Runs work whose terms are temporary, and then discards the facts recorded about them. */
+  <T> T scoped(Supplier<T> work) {
+    int mark = facts.size();
+    T result = subsets.scoped(work);
+    facts.subList(mark, facts.size()).clear();
     return result;
   }
 
-  // Terms that may have any value.
-
   /**
-   * Returns a new term that may have any value of this type, and a different one for each value of the variables that
-   * are bound here. Its name has a sign that no name of a spec has.
+   * Returns a new unconstrained term of the type, as a function of the enclosing quantified variables. Its name
+   * contains {@code #}, so it cannot clash with a name in the specification.
    */
   Term any(String name, Type type) {
     return named(name + "#" + names.merge(name, 1, Integer::sum), type, List.copyOf(bound));
   }
 
   /**
-   * Returns a term to which a function is applied to learn the type of its result. Each is new: {@code p = q} must not
-   * simplify to TRUE for the samples of two nested binders, or a branch and its type would be lost.
+   * Returns a dummy argument for finding a function's result type. Each call returns a new term: if {@code p = q}
+   * simplified to TRUE for two nested binders, a branch and its type would be lost.
    */
   Term sample(Type type) {
     return any("sample", type);
   }
 
-  /** Returns a value of which nothing is known but its type, for what TLA+ leaves unspecified. */
+  /** Returns an unconstrained value of the type, for a result that TLA+ leaves unspecified. */
   Term unspecified(Type type) {
     return named("#unspecified", type, List.of());
   }
 
-  /** Returns the value for an operator that takes no names. Where it is a name, nothing is known of the result. */
+  /** Unwraps a union for an operator that takes no strings or model values. For those, the result is unspecified. */
   Term withoutName(Term term) {
-    return term instanceof Union union ? either(union.hasName(), unspecified(typeOf(union.other())), union.other())
+    return term instanceof Union union ? ite(union.hasName(), unspecified(typeOf(union.other())), union.other())
         : term;
   }
 
-  /** Returns a constant or a variable of the spec. */
+  /** Returns the term for a constant or variable of the specification. */
   Term named(Symbol declared, Type type) {
     return named(Name.of(declared), type, List.of());
   }
 
-  /** Returns the term of this name, which is the same for the same arguments. */
+  /** Returns the application of the named uninterpreted function to the arguments. */
   Term named(String name, Type type, List<Expr<?>> args) {
     return named(Name.of(name), type, args);
   }
 
   private Term named(Name name, Type type, List<Expr<?>> args) {
     if (type == Basic.BOOLEAN) {
-      return new Truth((BoolExpr) symbol(name, z3.mkBoolSort(), args));
+      return new BoolTerm((BoolExpr) symbol(name, z3.mkBoolSort(), args));
     } else if (type == Basic.INTEGER) {
-      return new Whole(symbol(name, z3.mkIntSort(), args));
-    } else if (type == Basic.WORD) {
+      return new IntTerm(symbol(name, z3.mkIntSort(), args));
+    } else if (type == Basic.LITERAL) {
       return named(name, atoms(STRINGS), args);
     } else if (type instanceof Type.Atom atom) {
-      words.computeIfAbsent(atom.sort(), key -> new TreeSet<>());
+      literals.computeIfAbsent(atom.sort(), key -> new TreeSet<>());
       return new Atom(symbol(name, universe.sort(atom.sort()), args), atom.sort());
     } else if (type instanceof Type.Mixed mixed) {
-      throw new Untranslatable.SortsMeet(mixed.first().sort(), mixed.second().sort());
+      throw new Untranslatable.SortsOverlap(mixed.first().sort(), mixed.second().sort());
     } else if (type instanceof Type.Tuple tuple) {
       List<Term> parts = new ArrayList<>();
       for (Type part : tuple.parts()) {
         parts.add(named(name.part(parts.size() + 1), part, args));
       }
       return new Tuple(parts);
-    } else if (type instanceof Type.Fields record) {
+    } else if (type instanceof Type.RecordOf record) {
       SortedMap<String, Field> fields = new TreeMap<>();
       record.types().forEach((field, of) -> fields.put(field, new Field(named(name.part(field), of, args),
           record.optional().contains(field)
               ? (BoolExpr) symbol(name.part(field).with(Role.IS_PRESENT), z3.mkBoolSort(), args) : yes)));
       record.optional().forEach(field -> optional(fields.get(field)));
-      return new Fields(fields);
+      return new RecordTerm(fields);
     } else if (type instanceof Type.Union types) {
       Union union = new Union((BoolExpr) symbol(name.with(Role.HAS_NAME), z3.mkBoolSort(), args),
           named(name.with(Role.NAME), types.name(), args), named(name.with(Role.OTHER), types.other(), args));
@@ -264,17 +262,17 @@ final class Logic extends Connectives {
       return union;
     } else if (type instanceof Type.SetOf set && set.element() == Basic.ANY) {
       return sets.of(List.of());
-    } else if (ranging != null && type instanceof Type.SetOf set && set.areFinite()) {
+    } else if (pending != null && type instanceof Type.SetOf set && set.areFinite()) {
       return subsets.variable(name, set.element());
-    } else if (ranging != null || type == Basic.ANY) {
+    } else if (pending != null || type == Basic.ANY) {
       throw new Untranslatable(type == Basic.ANY ? "takes an element of {}" : "quantifies over " + type);
     }
     return collection(name, type, args);
   }
 
   private void optional(Field part) {
-    if (ranging != null) {
-      ranging.optional.add(part);
+    if (pending != null) {
+      pending.optional.add(part);
     }
   }
 
@@ -293,34 +291,34 @@ final class Logic extends Connectives {
       });
     }
     Type.Function function = (Type.Function) type;
-    Container domain = function.domain() != null ? function.domain()
-        : (Container) named(name.with(Role.DOMAIN), new Type.SetOf(function.from(), false), args);
-    return new Mapping(domain, arg -> named(at, function.to(), arguments.with(args, arg, function.from())));
+    SetTerm domain = function.domain() != null ? function.domain()
+        : (SetTerm) named(name.with(Role.DOMAIN), new Type.SetOf(function.from(), false), args);
+    return new FunctionTerm(domain, arg -> named(at, function.to(), arguments.with(args, arg, function.from())));
   }
 
   <R extends Sort> Expr<R> symbol(Name name, R sort, List<Expr<?>> args) {
     Expr<R> symbol = z3.mkApp(symbols.function(name, args, sort), args.toArray(Expr[]::new));
-    if (ranging != null) {
-      ranging.parts.add(symbol);
+    if (pending != null) {
+      pending.parts.add(symbol);
     }
     return symbol;
   }
 
-  /** Returns a set of these elements. A quantifier over it ranges over its whole type. */
-  Container set(Type element, boolean isFinite, Function<Term, BoolExpr> contains) {
+  /** Returns the set with the given membership test. A quantifier over the set ranges over the whole element type. */
+  SetTerm set(Type element, boolean isFinite, Function<Term, BoolExpr> contains) {
     return set(element, Extent.of(isFinite), contains,
         formula -> all(element, value -> implies(contains.apply(value), formula.apply(value))));
   }
 
-  /** @param contains is asked only about names if the elements are names, and about none if none is */
-  Container set(Type element, Extent extent, Function<Term, BoolExpr> contains,
+  /** Creates a set. Strings and model values never match elements of another type, so {@code contains} skips those. */
+  SetTerm set(Type element, Extent extent, Function<Term, BoolExpr> contains,
       Function<Function<Term, BoolExpr>, BoolExpr> each) {
     if (element.contains(Type.Union.class::isInstance)) {
       noteMixedUse();
     }
     Function<Term, BoolExpr> ofKind =
         value -> element instanceof Type.Union || value.isName() == element.isName() ? contains.apply(value) : no;
-    return new Container(element, extent, value -> value instanceof Union union
+    return new SetTerm(element, extent, value -> value instanceof Union union
         ? choose(union.hasName(), ofKind.apply(union.name()), ofKind.apply(union.other())) : ofKind.apply(value), each,
         name -> {
           Term value = any(name, element);
@@ -328,10 +326,10 @@ final class Logic extends Connectives {
         });
   }
 
-  /** Returns a name as an element of the sort of a type of names. */
+  /** Converts a string or model value to an expression of the type's Z3 sort. */
   Expr<?> atom(Term name, Type type) {
     if (type instanceof Type.Mixed mixed) {
-      throw new Untranslatable.SortsMeet(mixed.first().sort(), mixed.second().sort());
+      throw new Untranslatable.SortsOverlap(mixed.first().sort(), mixed.second().sort());
     }
     return atom(name, (type instanceof Type.Atom atom ? atom : atoms(STRINGS)).sort());
   }
@@ -339,69 +337,66 @@ final class Logic extends Connectives {
   Expr<?> atom(Term term, String sort) {
     if (term instanceof Atom atom) {
       if (!atom.sort().equals(sort)) {
-        throw new Untranslatable.SortsMeet(atom.sort(), sort);
+        throw new Untranslatable.SortsOverlap(atom.sort(), sort);
       }
       return atom.value();
-    } else if (term instanceof Word word) {
-      words.computeIfAbsent(sort, key -> new TreeSet<>()).add(word.name());
-      return universe.element(word.name(), sort);
+    } else if (term instanceof NameLiteral literal) {
+      literals.computeIfAbsent(sort, key -> new TreeSet<>()).add(literal.name());
+      return universe.element(literal.name(), sort);
     }
     Choice choice = (Choice) term;
-    return either(choice.condition(), atom(choice.yes(), sort), atom(choice.no(), sort));
+    return ite(choice.condition(), atom(choice.yes(), sort), atom(choice.no(), sort));
   }
 
-  /** Returns that the words met so far are different, in each sort. */
-  BoolExpr wordsDiffer() {
-    return and(words.entrySet().stream().filter(entry -> entry.getValue().size() > 1).map(entry -> z3.mkDistinct(
-        entry.getValue().stream().map(word -> atom(new Word(word), entry.getKey())).toArray(Expr[]::new))));
+  /** Returns the formula that the literal strings and model values of each sort are distinct. */
+  BoolExpr distinctLiterals() {
+    return and(literals.entrySet().stream().filter(entry -> entry.getValue().size() > 1).map(entry -> z3.mkDistinct(
+        entry.getValue().stream().map(literal -> atom(new NameLiteral(literal), entry.getKey())).toArray(Expr[]::new))));
   }
 
-  /** The words met so far, by sort. */
-  Map<String, List<String>> words() {
+  /** Returns the literal strings and model values translated so far, by sort. */
+  Map<String, List<String>> literals() {
     Map<String, List<String>> all = new TreeMap<>();
-    words.forEach((sort, names) -> all.put(sort, List.copyOf(names)));
+    literals.forEach((sort, names) -> all.put(sort, List.copyOf(names)));
     return all;
   }
 
-  /** The words met so far in the sort of this set. */
-  Stream<Atom> words(String sort) {
-    return List.copyOf(words.getOrDefault(sort, Set.of())).stream()
-        .map(word -> new Atom(atom(new Word(word), sort), sort));
+  Stream<Atom> literals(String sort) {
+    return List.copyOf(literals.getOrDefault(sort, Set.of())).stream()
+        .map(literal -> new Atom(atom(new NameLiteral(literal), sort), sort));
   }
 
-  // Terms of all kinds.
-
   Type typeOf(Term term) {
-    if (term instanceof Truth) {
+    if (term instanceof BoolTerm) {
       return Basic.BOOLEAN;
-    } else if (term instanceof Whole) {
+    } else if (term instanceof IntTerm) {
       return Basic.INTEGER;
     } else if (term instanceof Atom atom) {
       return new Type.Atom(atom.sort());
     } else if (term instanceof Tuple tuple) {
       return new Type.Tuple(tuple.parts().stream().map(this::typeOf).toList());
-    } else if (term instanceof Fields record) {
+    } else if (term instanceof RecordTerm record) {
       SortedMap<String, Type> types = new TreeMap<>();
       record.fields().forEach((name, field) -> types.put(name, typeOf(field.value())));
-      return new Type.Fields(types, record.fields().entrySet().stream()
+      return new Type.RecordOf(types, record.fields().entrySet().stream()
           .filter(entry -> !entry.getValue().present().equals(yes)).map(Map.Entry::getKey).toList());
     } else if (term instanceof Sequence sequence) {
       return new Type.Sequence(sequence.element());
-    } else if (term instanceof Container set) {
+    } else if (term instanceof SetTerm set) {
       return new Type.SetOf(set.element(), set.isFinite());
     } else if (term instanceof Union union) {
       return new Type.Union(typeOf(union.name()), typeOf(union.other()));
-    } else if (term instanceof Mapping function) {
+    } else if (term instanceof FunctionTerm function) {
       Type from = function.domain().element();
       return new Type.Function(from, from == Basic.ANY ? Basic.ANY
           : typeOf(function.at().apply(sample(from))), function.domain());
     }
-    return Basic.WORD;
+    return Basic.LITERAL;
   }
 
-  /** Returns that a value is of this type. */
+  /** Returns the formula that the term has the given type. */
   BoolExpr hasType(Term term, Type type) {
-    if (term instanceof Mapping function && type instanceof Type.Function of) {
+    if (term instanceof FunctionTerm function && type instanceof Type.Function of) {
       return and(of.domain() == null ? yes : equal(function.domain(), of.domain()),
           of.from().includes(function.domain().element()) ? yes : no,
           function.domain().each().apply(arg -> hasType(function.at().apply(arg), of.to())));
@@ -410,7 +405,7 @@ final class Logic extends Connectives {
   }
 
   Expr<IntSort> number(Term term) {
-    if (withoutName(term) instanceof Whole number) {
+    if (withoutName(term) instanceof IntTerm number) {
       return number.value();
     }
     throw unexpected(term, "a number");
@@ -420,19 +415,19 @@ final class Logic extends Connectives {
     return new Untranslatable("uses a value of " + typeOf(term) + " as " + expected);
   }
 
-  /** Returns of how many of the values the condition is true. One that occurs twice counts once. */
+  /** Returns the number of distinct values that satisfy the condition. */
   Expr<IntSort> count(List<Term> values, Function<Term, BoolExpr> condition) {
     return count(IntStream.range(0, values.size()).mapToObj(i -> and(condition.apply(values.get(i)),
         and(values.stream().limit(i).map(earlier -> not(equal(earlier, values.get(i))))))));
   }
 
-  /** Returns any value as a union, with null for the kind that it never has. */
+  /** Wraps a term as a union. The alternative that the term cannot have is null. */
   Union union(Term term) {
     return term instanceof Union union ? union : term.isName() ? new Union(yes, term, null) : new Union(no, null, term);
   }
 
-  Term either(BoolExpr condition, Term then, Term otherwise) {
-    return pairs.either(condition, then, otherwise);
+  Term ite(BoolExpr condition, Term then, Term otherwise) {
+    return pairs.ite(condition, then, otherwise);
   }
 
   BoolExpr equal(Term a, Term b) {

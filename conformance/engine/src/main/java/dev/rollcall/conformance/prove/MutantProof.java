@@ -1,9 +1,9 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Encoding.Question;
+import dev.rollcall.conformance.prove.Encoding.Obligation;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Prover.UnprovableException;
-import dev.rollcall.conformance.prove.Steps.Step;
+import dev.rollcall.conformance.prove.StepTranslator.Step;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;
@@ -24,23 +24,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Looks for gaps in proofs of mutants: specs that differ in one definition from one that is proved. Asks only about steps and
- * properties that use the definition, as nothing else has changed. Immutable.
+ * Attempts the proof of a mutant: a specification that differs from a proved one in a single definition. Only the steps
+ * and properties that use that definition are checked again. Immutable.
  */
 public final class MutantProof {
-  /** The places of those parts of properties that the proof of the original leaves to a model checker. */
+  /** The locations of the goals that the proof of the original specification leaves to TLC. */
   private final Set<Place> left = new HashSet<>();
-  /** The names of the properties that count. */
+  /** The names of the properties that use Cardinality or quantify over sets. */
   private final Set<String> counting = new HashSet<>();
-  /** The parts that may fall back to TLC, and those of them that do so in the original. */
-  private final Set<Part> optional = new HashSet<>();
-  private final Set<Part> fallenBack = new HashSet<>();
+  /** The goals that may fall back to TLC, and the goals that do so in the original specification. */
+  private final Set<GoalId> optional = new HashSet<>();
+  private final Set<GoalId> fallenBack = new HashSet<>();
 
-  /** Identifies a goal in the original and in a mutant. Several may stand on one line. */
-  private record Part(String property, Place at, long index) {
-    static Part of(Goal goal, List<Goal> all) {
+  /** Identifies a goal across the original and a mutant. The index distinguishes goals on the same line. */
+  private record GoalId(String property, Place at, long index) {
+    static GoalId of(ProofGoal goal, List<ProofGoal> all) {
       Place at = goal.formula().at();
-      return new Part(goal.property(), at, all.subList(0, all.indexOf(goal)).stream()
+      return new GoalId(goal.property(), at, all.subList(0, all.indexOf(goal)).stream()
           .filter(earlier -> earlier.property().equals(goal.property()) && earlier.formula().at().equals(at)).count());
     }
   }
@@ -48,74 +48,74 @@ public final class MutantProof {
   /**
    * Requires a proof of every property that can be translated.
    *
-   * @throws UnprovableException if the original cannot be said to Z3
+   * @throws UnprovableException if the original cannot be translated for Z3
    */
   public MutantProof(Spec original) {
     this(original, property -> false);
   }
 
   /**
-   * @param mayBeLeft says of the name of a property whether it may fall back to TLC
-   * @throws UnprovableException if the original cannot be said to Z3
+   * @param mayBeLeft tests whether the property with a given name may fall back to TLC
+   * @throws UnprovableException if the original cannot be translated for Z3
    */
   public MutantProof(Spec original, Predicate<String> mayBeLeft) {
     Set<String> candidates = new HashSet<>();
     encoding(original, Set.of(), encoding -> {
-      encoding.initialAndSteps().forEach(step -> encoding.questions(step).forEach(question -> {
-        if (isLeft(encoding, step, question)) {
-          left.add(question.goal().formula().at());
-        } else if (question.counts()) {
-          counting.add(question.goal().property());
+      encoding.initialAndSteps().forEach(step -> encoding.obligations(step).forEach(obligation -> {
+        if (isLeft(encoding, step, obligation)) {
+          left.add(obligation.goal().formula().at());
+        } else if (obligation.counts()) {
+          counting.add(obligation.goal().property());
         }
-        if (question.isOptional() || isLeft(encoding, step, question)) {
-          candidates.add(question.goal().property());
+        if (obligation.isOptional() || isLeft(encoding, step, obligation)) {
+          candidates.add(obligation.goal().property());
         }
       }));
       return left;
     });
     if (candidates.stream().anyMatch(mayBeLeft)) {
       Prover.Fallback fallback = Prover.fallback(original);
-      List<Goal> all = Goal.of(original);
-      Predicate<Goal> isAllowed = goal -> mayBeLeft.test(goal.property());
-      fallback.optional().stream().filter(isAllowed).forEach(goal -> optional.add(Part.of(goal, all)));
-      fallback.left().stream().filter(isAllowed).forEach(goal -> fallenBack.add(Part.of(goal, all)));
+      List<ProofGoal> all = ProofGoal.of(original);
+      Predicate<ProofGoal> isAllowed = goal -> mayBeLeft.test(goal.property());
+      fallback.optional().stream().filter(isAllowed).forEach(goal -> optional.add(GoalId.of(goal, all)));
+      fallback.left().stream().filter(isAllowed).forEach(goal -> fallenBack.add(GoalId.of(goal, all)));
     }
   }
 
-  private static <T> T encoding(Spec spec, Set<Goal> unproved, Function<Encoding, T> work) {
+  private static <T> T encoding(Spec spec, Set<ProofGoal> unproved, Function<Encoding, T> work) {
     Map<String, String> sorts = new HashMap<>();
-    return Prover.translating(sorts, () -> {
+    return Prover.mergingSorts(sorts, () -> {
       try (Encoding encoding = new Encoding(spec, sorts, Map.of(), unproved)) {
         return work.apply(encoding);
       }
     });
   }
 
-  private static boolean isLeft(Encoding encoding, Step step, Question question) {
-    return !question.unknown().isEmpty() && !encoding.isPlain(step, question);
+  private static boolean isLeft(Encoding encoding, Step step, Obligation obligation) {
+    return !obligation.unknown().isEmpty() && !encoding.isTrivial(step, obligation);
   }
 
   /**
-   * Returns the first gap, without a counterexample; empty if the mutant is proved like the original. It is a gap, too, if less
-   * can be said to Z3 than of the original.
+   * Returns the mutant's first unproved goal, without a counterexample, or empty if the mutant is proved like the
+   * original. A goal that is translatable only in the original counts as unproved.
    *
-   * @param definition the name of the one that is changed
-   * @param likely the property that is asked about first
-   * @throws UnprovableException if the mutant cannot be said to Z3
+   * @param definition the name of the mutated definition
+   * @param likely the property to check first
+   * @throws UnprovableException if the mutant cannot be translated for Z3
    */
   public Optional<Gap> firstGap(Spec mutant, String definition, String likely) {
     return firstGap(mutant, definition, likely, fallenBack);
   }
 
-  /** The same, but empty also if the proof holds with all optional properties left to TLC. */
+  /** Returns the mutant's first unproved goal, or empty if the proof holds with all optional properties left to TLC. */
   public Optional<Gap> firstRequiredGap(Spec mutant, String definition, String likely) {
     return firstGap(mutant, definition, likely)
         .flatMap(gap -> optional.isEmpty() ? Optional.of(gap) : firstGap(mutant, definition, likely, optional));
   }
 
-  private Optional<Gap> firstGap(Spec mutant, String definition, String likely, Set<Part> skipped) {
-    List<Goal> all = Goal.of(mutant);
-    Set<Goal> unproved = all.stream().filter(goal -> skipped.contains(Part.of(goal, all))).collect(Collectors.toSet());
+  private Optional<Gap> firstGap(Spec mutant, String definition, String likely, Set<GoalId> skipped) {
+    List<ProofGoal> all = ProofGoal.of(mutant);
+    Set<ProofGoal> unproved = all.stream().filter(goal -> skipped.contains(GoalId.of(goal, all))).collect(Collectors.toSet());
     return encoding(mutant, unproved, encoding -> {
       Uses uses = new Uses(definition, Set.of());
       Uses aroundActions = new Uses(definition,
@@ -126,15 +126,15 @@ public final class MutantProof {
           mutant.properties().stream().filter(uses::in).map(Symbol::name).collect(Collectors.toSet());
       List<Step> steps =
           encoding.initialAndSteps().stream().sorted(Comparator.comparing(step -> !uses.in(step.action()))).toList();
-      // A property that counts takes longest to prove, so it comes last unless it is the likely one.
-      Predicate<Goal> isLate = goal -> counting.contains(goal.property()) && !goal.property().equals(likely);
-      for (Predicate<Goal> turn : List.of(isLate.negate(), isLate)) {
+      // Cardinality properties are the slowest to prove, so they come last unless they are expected to fail.
+      Predicate<ProofGoal> isLate = goal -> counting.contains(goal.property()) && !goal.property().equals(likely);
+      for (Predicate<ProofGoal> turn : List.of(isLate.negate(), isLate)) {
         for (Step step : steps) {
-          Predicate<Goal> wanted =
+          Predicate<ProofGoal> wanted =
               turn.and(goal -> isEverywhere || uses.in(step.action()) || properties.contains(goal.property()));
           Optional<Gap> gap =
-              encoding.logic.trial(() -> gap(mutant, encoding, step, encoding.questions(step, wanted).stream()
-                  .filter(question -> question.unknown().isEmpty() || !unproved.contains(question.goal())).toList(),
+              encoding.logic.scoped(() -> gap(mutant, encoding, step, encoding.obligations(step, wanted).stream()
+                  .filter(obligation -> obligation.unknown().isEmpty() || !unproved.contains(obligation.goal())).toList(),
                   likely));
           if (gap.isPresent()) {
             return gap;
@@ -147,28 +147,28 @@ public final class MutantProof {
     });
   }
 
-  private Optional<Gap> gap(Spec mutant, Encoding encoding, Step step, List<Question> questions, String likely) {
-    List<Question> open = questions.stream().filter(question -> !encoding.isPlain(step, question)
-        && !(isLeft(encoding, step, question) && left.contains(question.goal().formula().at())))
-        .sorted(Comparator.comparing(question -> !question.goal().property().equals(likely))).toList();
+  private Optional<Gap> gap(Spec mutant, Encoding encoding, Step step, List<Obligation> obligations, String likely) {
+    List<Obligation> open = obligations.stream().filter(obligation -> !encoding.isTrivial(step, obligation)
+        && !(isLeft(encoding, step, obligation) && left.contains(obligation.goal().formula().at())))
+        .sorted(Comparator.comparing(obligation -> !obligation.goal().property().equals(likely))).toList();
     if (open.isEmpty()) {
       return Optional.empty();
     }
-    try (StepSolver solver = new StepSolver(encoding, encoding.known(step))) {
+    try (StepSolver solver = new StepSolver(encoding, encoding.premises(step))) {
       return open.stream()
-          .filter(question -> isLeft(encoding, step, question) || !solver.proves(question))
+          .filter(obligation -> isLeft(encoding, step, obligation) || !solver.proves(obligation))
           .findFirst()
-          .map(question -> new Gap(Gaps.action(mutant, encoding, step), question.goal().property(),
-              question.goal().formula().at(), List.of()));
+          .map(obligation -> new Gap(CounterexampleSearch.action(mutant, encoding, step), obligation.goal().property(),
+              obligation.goal().formula().at(), List.of()));
     }
   }
 
-  /** Finds out where the changed definition is used. Not thread-safe. */
+  /** Finds direct and indirect uses of the mutated definition. Not thread-safe. */
   private static final class Uses {
     private final String definition;
     private final Map<Symbol, Boolean> known = new HashMap<>();
 
-    /** @param others definitions in which it does not count */
+    /** @param others the definitions whose bodies are not searched */
     Uses(String definition, Set<Symbol> others) {
       this.definition = definition;
       others.forEach(other -> known.put(other, false));

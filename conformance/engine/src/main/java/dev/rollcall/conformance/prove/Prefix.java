@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Vocabulary.Atom;
+import dev.rollcall.conformance.prove.LemmaVocabulary.Atom;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -17,21 +17,21 @@ import java.util.stream.IntStream;
  * variables. A <i>row</i> is the set of literals that are true for one assignment to the variables. Not thread-safe.
  */
 final class Prefix {
-  /** For each variable, the index of its set. */
+  /** For each quantified variable, the index of the set that it ranges over. */
   final List<Integer> ranges;
   /** Literal {@code 2 * i} is application i, and literal {@code 2 * i + 1} its negation. */
   final List<Application> applications = new ArrayList<>();
-  private final IdentityHashMap<Sample, List<BitSet>> rows = new IdentityHashMap<>();
+  private final IdentityHashMap<StateSample, List<BitSet>> rows = new IdentityHashMap<>();
   private final Map<BitSet, BitSet> interned = new HashMap<>();
 
   /**
-   * An atom that is applied to variables of the prefix.
+   * An atom applied to variables of the quantifier prefix.
    *
-   * @param index of the atom in the vocabulary
-   * @param isPartial whether TLC cannot evaluate it in some reachable state
+   * @param index the atom's index in the vocabulary
+   * @param isPartial whether TLC fails to evaluate the atom in some reachable state
    */
   record Application(Atom atom, int index, List<Integer> variables, boolean isPartial) {
-    /** Returns its entry in the tables of a state, for an assignment to the variables of the prefix. */
+    /** Looks up this atom in a state's truth tables, for an assignment to the quantified variables. */
     <T> T in(List<List<T>> tables, List<Integer> sizes, List<Integer> assignment) {
       return tables.get(index).get(position(atom.ranges(), sizes, i -> assignment.get(variables.get(i))));
     }
@@ -40,8 +40,8 @@ final class Prefix {
   Prefix(List<Integer> ranges, List<Atom> atoms, IntPredicate isPartial) {
     this.ranges = ranges;
     for (int i = 0; i < atoms.size(); i++) {
-      for (List<Integer> variables : Vocabulary
-          .product(atoms.get(i).ranges().stream().map(set -> Vocabulary.indices(ranges, set::equals)).toList())) {
+      for (List<Integer> variables : LemmaVocabulary
+          .product(atoms.get(i).ranges().stream().map(set -> LemmaVocabulary.indices(ranges, set::equals)).toList())) {
         applications.add(new Application(atoms.get(i), i, variables, isPartial.test(i)));
       }
     }
@@ -57,10 +57,10 @@ final class Prefix {
 
   /** Returns all ways to choose one element from each of some ranges, in lexicographic order. */
   static List<List<Integer>> assignments(List<Integer> ranges, List<Integer> sizes) {
-    return Vocabulary.product(ranges.stream().map(set -> IntStream.range(0, sizes.get(set)).boxed().toList()).toList());
+    return LemmaVocabulary.product(ranges.stream().map(set -> IntStream.range(0, sizes.get(set)).boxed().toList()).toList());
   }
 
-  /** Returns where an assignment stands among all {@link #assignments}. */
+  /** Returns the index of an assignment in {@link #assignments}. */
   static int position(List<Integer> ranges, List<Integer> sizes, IntUnaryOperator assignment) {
     int position = 0;
     for (int i = 0; i < ranges.size(); i++) {
@@ -69,8 +69,8 @@ final class Prefix {
     return position;
   }
 
-  /** Returns the distinct rows of a state. */
-  List<BitSet> rows(Sample state) {
+  /** Returns the distinct sets of literals that are true in a state, over all assignments to the variables. */
+  List<BitSet> rows(StateSample state) {
     return rows.computeIfAbsent(state, key -> assignments(ranges, state.sizes()).stream().map(assignment -> {
       BitSet row = new BitSet();
       for (int i = 0; i < applications.size(); i++) {

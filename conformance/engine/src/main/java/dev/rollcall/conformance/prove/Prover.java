@@ -1,12 +1,12 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Encoding.Question;
-import dev.rollcall.conformance.prove.Moment.NoValueYet;
+import dev.rollcall.conformance.prove.Encoding.Obligation;
+import dev.rollcall.conformance.prove.Valuation.Unassigned;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Property;
-import dev.rollcall.conformance.prove.Steps.Assertion;
-import dev.rollcall.conformance.prove.Steps.Step;
-import dev.rollcall.conformance.prove.Untranslatable.SortsMeet;
+import dev.rollcall.conformance.prove.StepTranslator.Assertion;
+import dev.rollcall.conformance.prove.StepTranslator.Step;
+import dev.rollcall.conformance.prove.Untranslatable.SortsOverlap;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Expression.Instance;
 import dev.rollcall.conformance.tlc.Expression.Spec;
@@ -35,28 +35,28 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Proves by induction that a spec keeps its invariants: they hold initially, and each step from any state in which all of them
- * hold leads to such a state. From them follow the action properties, step by step. The constants may have any values that the
- * modules ASSUME, so this holds for any number of processes.
+ * Proves by induction that the invariants of a specification hold initially and are preserved by every step, and that
+ * they imply the action properties. The constants may have any values that satisfy the ASSUME statements, so the proof
+ * holds for any number of processes.
  */
 public final class Prover {
-  /** Keywords of a configuration that are translated. */
+  /** Configuration keywords that the prover translates. */
   private static final Set<String> TRANSLATED = Set.of("CONSTANT", "CONSTANTS", "SPECIFICATION", "INIT", "NEXT");
-  /** Keywords that only shrink TLC's search or change its output: what is proved without them holds with them. */
+  /** Keywords that only shrink TLC's search or change its output, so a proof can safely ignore them. */
   private static final Set<String> IGNORED = Set.of(
       "CONSTRAINT", "CONSTRAINTS", "ACTION_CONSTRAINT", "ACTION_CONSTRAINTS", "SYMMETRY", "VIEW", "ALIAS");
-  /** Keywords that ask for a check which only TLC does. */
+  /** Keywords that request a check that only TLC performs. */
   private static final Set<String> LEFT_TO_TLC =
       Set.of("CHECK_DEADLOCK", "POSTCONDITION", "POSTCONDITIONS", "_POSSIBLE");
 
   private final Spec spec;
   private final int workers;
   private final BiConsumer<Integer, Integer> progress;
-  /** Constant sets that turned out to have elements in common, each with one that stands for all of them. */
+  /** Maps each constant set that was found to overlap another to the Z3 sort that they share. */
   private final Map<String, String> sorts = new HashMap<>();
-  /** Goals that are left to TLC, so that nothing may rest on them. */
-  private final Set<Goal> unproved = new HashSet<>();
-  /** Why they are left, by property. */
+  /** Goals that are left to TLC, and so must not be assumed. */
+  private final Set<ProofGoal> unproved = new HashSet<>();
+  /** The reason why each property is left to TLC, by property name. */
   private final Map<String, String> reasons = new HashMap<>();
   private volatile Hypotheses hypotheses = new Hypotheses();
 
@@ -66,7 +66,7 @@ public final class Prover {
     this.progress = progress;
   }
 
-  /** The spec is written with what cannot be proved by this prover. */
+  /** Thrown if the specification uses a construct that the prover does not support. */
   public static final class UnprovableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -76,21 +76,19 @@ public final class Prover {
   }
 
   /**
-   * Proves what the run's configuration names under INVARIANTS and PROPERTIES. Its CONSTANTS only say what kind of values these
-   * are, its overrides of definitions apply, and its constraints are ignored.
+   * Proves the INVARIANTS and PROPERTIES of the run's configuration. The configured CONSTANTS determine only the types
+   * of the constants. Overrides of definitions apply, and constraints are ignored.
    *
-   * @param workers how many threads take part
-   * @param progress gets the number of steps that are done, and of all
-   * @throws UnprovableException if the spec cannot be said to Z3
-   * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if it cannot be loaded
+   * @param workers the number of threads
+   * @param progress receives the number of finished steps and the total
+   * @throws UnprovableException if the specification cannot be translated for Z3
+   * @throws dev.rollcall.conformance.tlc.Evaluator.SpecErrorException if the specification cannot be loaded
    */
   public static Proof prove(TlcRun run, int workers, BiConsumer<Integer, Integer> progress) {
     return new Prover(Tlc.read(run), workers, progress).prove(run, otherChecks(run));
   }
 
-  /**
-   * Returns what the configuration checks besides its properties. Refuses a keyword of which the effect is not known.
-   */
+  /** Returns the configured checks other than properties, such as CHECK_DEADLOCK. Rejects unknown keywords. */
   private static List<Property> otherChecks(TlcRun run) {
     List<Property> checks = new ArrayList<>();
     try {
@@ -110,24 +108,24 @@ public final class Prover {
 
   private Proof prove(TlcRun run, List<Property> otherChecks) {
     long start = System.nanoTime();
-    return translating(sorts, () -> {
+    return mergingSorts(sorts, () -> {
       List<Result> first = firstResults();
-      Set<Goal> optional = optional(first);
+      Set<ProofGoal> optional = optional(first);
       List<Result> last = withoutOpen(optional, first);
-      // If the proof fails even so, the counterexamples of the first round show the cause.
+      // If the proof fails even without the optional goals, the results of the first round show the root cause.
       return proof(last.stream().anyMatch(Result::isOpen) ? first : last, gaps(run, first), optional, otherChecks,
           start);
     });
   }
 
-  /** The goals that TLC may check if they are not proved, and those that it does check. */
-  record Fallback(Set<Goal> optional, Set<Goal> left) {}
+  /** The goals that may fall back to TLC if they are not proved, and the goals that actually do. */
+  record Fallback(Set<ProofGoal> optional, Set<ProofGoal> left) {}
 
   static Fallback fallback(Spec spec) {
     Prover prover = new Prover(spec, 1, (done, all) -> {});
-    return translating(prover.sorts, () -> {
+    return mergingSorts(prover.sorts, () -> {
       List<Result> first = prover.firstResults();
-      Set<Goal> optional = optional(first);
+      Set<ProofGoal> optional = optional(first);
       boolean fails = prover.withoutOpen(optional, first).stream().anyMatch(Result::isOpen);
       return new Fallback(optional, fails ? Set.of() : Set.copyOf(prover.unproved));
     });
@@ -136,77 +134,80 @@ public final class Prover {
   private List<Result> firstResults() {
     unproved.clear();
     reasons.clear();
-    return settledResults();
+    return stableResults();
   }
 
-  /** An action property, or an invariant of an instance, is optional as a whole if a part is optional or left. */
-  private static Set<Goal> optional(List<Result> results) {
+  /**
+   * Returns the goals that may fall back to TLC. All goals of an action property, or of an instantiated invariant, are
+   * optional if one of them is optional or left to TLC.
+   */
+  private static Set<ProofGoal> optional(List<Result> results) {
     Set<String> partly = results.stream().filter(result -> result.isOptional || result.status == Proof.Status.LEFT)
         .map(result -> result.goal.property()).collect(Collectors.toSet());
     return results.stream().filter(result -> result.isOptional || (partly.contains(result.goal.property())
-        && (result.goal.kind() == Goal.Kind.STEP || result.goal.formula() instanceof Instance)))
+        && (result.goal.kind() == ProofGoal.Kind.STEP || result.goal.formula() instanceof Instance)))
         .map(Result::goal).collect(Collectors.toSet());
   }
 
-  /** A goal that one step leaves to TLC was assumed before the others, so those are proved again without it. */
-  private List<Result> settledResults() {
+  /** Repeats the proof until no goal that was left to TLC in one step is still assumed in the others. */
+  private List<Result> stableResults() {
     List<Result> results = results();
-    while (results.stream().noneMatch(Result::isOpenInvariant) && giveUp(
+    while (results.stream().noneMatch(Result::isOpenInvariant) && leaveToTlc(
         results.stream().filter(result -> result.status == Proof.Status.LEFT && result.isAssumed), Result::reason)) {
       results = results();
     }
     return results;
   }
 
-  /** Leaves the open goals to TLC and proves the rest again, for as long as all open goals are optional. */
-  private List<Result> withoutOpen(Set<Goal> optional, List<Result> first) {
+  /** Leaves the unproved goals to TLC and proves the rest again, as long as all unproved goals are optional. */
+  private List<Result> withoutOpen(Set<ProofGoal> optional, List<Result> first) {
     List<Result> results = first;
     Function<Result, String> reason = Result::whyOpen;
     while (results.stream().filter(Result::isOpen).allMatch(open -> optional.contains(open.goal))
-        && giveUp(results.stream().filter(Result::isOpen), reason)) {
+        && leaveToTlc(results.stream().filter(Result::isOpen), reason)) {
       Optional<Result> cause = results.stream().filter(Result::isOpenInvariant).findFirst();
       if (cause.isPresent()) {
         reason = open -> "depends on " + cause.get().goal.property();
       }
-      results = settledResults();
+      results = stableResults();
     }
     return results;
   }
 
-  /** Returns whether any of these goals was not left to TLC before. */
-  private boolean giveUp(Stream<Result> results, Function<Result, String> reason) {
+  /** Leaves the goals of the results to TLC, and returns whether any of them is newly left. */
+  private boolean leaveToTlc(Stream<Result> results, Function<Result, String> reason) {
     List<Result> left = results.toList();
     left.forEach(result -> reasons.putIfAbsent(result.goal.property(), reason.apply(result)));
     return unproved.addAll(left.stream().map(Result::goal).toList());
   }
 
   /**
-   * Repeats the work until it is known which constant sets have elements in common.
+   * Runs a translation, and repeats it with merged sorts whenever two constant sets turn out to overlap.
    *
-   * @throws UnprovableException if the spec cannot be said to Z3
+   * @throws UnprovableException if the specification cannot be translated for Z3
    */
-  static <T> T translating(Map<String, String> sorts, Supplier<T> work) {
+  static <T> T mergingSorts(Map<String, String> sorts, Supplier<T> work) {
     while (true) {
       try {
         return work.get();
-      } catch (SortsMeet e) {
+      } catch (SortsOverlap e) {
         sorts.replaceAll((set, sort) -> sort.equals(e.first) ? e.second : sort);
         sorts.put(e.first, e.second);
-      } catch (Untranslatable | NoValueYet e) {
+      } catch (Untranslatable | Unassigned e) {
         throw new UnprovableException(e.getMessage());
       }
     }
   }
 
-  /** The result for a goal after a step. */
-  private record Result(int step, String action, Goal goal, boolean counts, boolean isOptional, boolean isAssumed,
+  /** The result of proving one goal for one step. */
+  private record Result(int step, String action, ProofGoal goal, boolean counts, boolean isOptional, boolean isAssumed,
       Proof.Status status, String reason) {
     boolean isOpen() {
       return status == Proof.Status.OPEN;
     }
 
     boolean isOpenInvariant() {
-      return isOpen() && goal.kind() == Goal.Kind.INVARIANT;
+      return isOpen() && goal.kind() == ProofGoal.Kind.INVARIANT;
     }
 
     String whyOpen() {
@@ -219,22 +220,22 @@ public final class Prover {
 
   private List<Result> results() {
     AtomicInteger done = new AtomicInteger();
-    // Other workers may still run when one has found that two sorts meet.
+    // Copied, because other workers may still be running when an overlap is found and the map changes.
     Map<String, String> known = Map.copyOf(sorts);
     return IntStream.range(0, workers).parallel().boxed().flatMap(worker -> {
       try (Encoding encoding = new Encoding(spec, known, Map.of(), unproved)) {
         if (worker == 0) {
           hypotheses = encoding.theory.hypotheses;
-          Vacuity.refuse(spec, known, encoding);
+          VacuityCheck.require(spec, known, encoding);
           encoding.assertions.forEach(assertion -> requireProved(encoding, assertion));
         }
         List<Step> steps = encoding.initialAndSteps();
         List<Result> results = new ArrayList<>();
-        // Z3's work on a step depends on the earlier ones of its context, so each worker has a fixed share.
+        // Z3's effort depends on the earlier steps in its context, so steps are assigned to workers statically.
         for (int i = worker; i < steps.size(); i += workers) {
           int index = i;
-          // What is known of one step must not depend on which others this worker has had.
-          results.addAll(encoding.logic.trial(() -> prove(encoding, steps.get(index), index)));
+          // The facts available for a step must not depend on which steps this worker proved before.
+          results.addAll(encoding.logic.scoped(() -> prove(encoding, steps.get(index), index)));
           progress.accept(done.incrementAndGet(), steps.size());
         }
         return results.stream();
@@ -249,27 +250,27 @@ public final class Prover {
   }
 
   private List<Result> prove(Encoding encoding, Step step, int index) {
-    String action = Gaps.action(spec, encoding, step);
-    List<Question> questions = encoding.questions(step);
+    String action = CounterexampleSearch.action(spec, encoding, step);
+    List<Obligation> obligations = encoding.obligations(step);
     List<Result> results = new ArrayList<>();
-    try (StepSolver solver = new StepSolver(encoding, encoding.known(step))) {
-      for (Question question : questions) {
-        Goal goal = question.goal();
-        Proof.Status status = encoding.isPlain(step, question) ? Proof.Status.PROVED
-            : !question.unknown().isEmpty() ? Proof.Status.LEFT
-                : solver.proves(question) ? Proof.Status.PROVED : Proof.Status.OPEN;
+    try (StepSolver solver = new StepSolver(encoding, encoding.premises(step))) {
+      for (Obligation obligation : obligations) {
+        ProofGoal goal = obligation.goal();
+        Proof.Status status = encoding.isTrivial(step, obligation) ? Proof.Status.PROVED
+            : !obligation.unknown().isEmpty() ? Proof.Status.LEFT
+                : solver.proves(obligation) ? Proof.Status.PROVED : Proof.Status.OPEN;
         String reason = status != Proof.Status.LEFT ? ""
-            : reasons.getOrDefault(goal.property(), question.unknown().entrySet().stream().findFirst()
+            : reasons.getOrDefault(goal.property(), obligation.unknown().entrySet().stream().findFirst()
                 .map(part -> part.getValue() + " (" + part.getKey() + ")").orElseThrow());
-        results.add(new Result(index, action, goal, question.counts(), question.isOptional(),
-            encoding.isGranted(goal), status, reason));
+        results.add(new Result(index, action, goal, obligation.counts(), obligation.isOptional(),
+            encoding.isAssumed(goal), status, reason));
       }
     }
     return results;
   }
 
   private Proof proof(
-      List<Result> results, List<Gap> gaps, Set<Goal> optional, List<Property> otherChecks, long start) {
+      List<Result> results, List<Gap> gaps, Set<ProofGoal> optional, List<Property> otherChecks, long start) {
     Map<String, Property> properties = new TreeMap<>();
     for (Result result : results) {
       String name = result.goal.property();
@@ -281,7 +282,7 @@ public final class Prover {
     }
     results.stream().filter(Result::isOpenInvariant).findFirst()
         .ifPresent(open -> leave(properties.keySet(), "depends on " + open.goal.property(), properties));
-    leave(spec.properties().stream().filter(Prover::speaksOfTheEnd).map(Symbol::name).toList(),
+    leave(spec.properties().stream().filter(Prover::hasLivenessPart).map(Symbol::name).toList(),
         "has a liveness part", properties);
     List<Property> inOrder = Stream.concat(spec.invariants().stream(), spec.properties().stream()).map(Symbol::name)
         .map(name -> properties.getOrDefault(name, new Property(name, Proof.Status.PROVED, ""))).toList();
@@ -289,24 +290,24 @@ public final class Prover {
     boolean fails = results.stream().anyMatch(Result::isOpen);
     return new Proof(hypotheses.constants(spec), Stream.concat(inOrder.stream(), otherChecks.stream()).toList(),
         fails ? gaps : List.of(), proved, (System.nanoTime() - start) / 1e9, CrossCheck.NOT_RUN,
-        optional.stream().map(Goal::property).collect(Collectors.toSet()), fails ? List.of() : gaps,
+        optional.stream().map(ProofGoal::property).collect(Collectors.toSet()), fails ? List.of() : gaps,
         hypotheses.clauses(spec));
   }
 
   private List<Gap> gaps(TlcRun run, List<Result> results) {
     Map<String, String> left = new TreeMap<>();
-    results.stream().filter(result -> result.status == Proof.Status.LEFT && result.goal.kind() == Goal.Kind.INVARIANT)
+    results.stream().filter(result -> result.status == Proof.Status.LEFT && result.goal.kind() == ProofGoal.Kind.INVARIANT)
         .forEach(result -> left.putIfAbsent(result.goal.property(), result.reason));
-    return new Gaps(run, spec, sorts, left).of(results.stream().filter(Result::isOpen)
-        .map(open -> new Gaps.Failure(open.action, open.goal.property(), open.goal.formula().at())).toList());
+    return new CounterexampleSearch(run, spec, sorts, left).of(results.stream().filter(Result::isOpen)
+        .map(open -> new CounterexampleSearch.Failure(open.action, open.goal.property(), open.goal.formula().at())).toList());
   }
 
-  /** Returns whether any part of a property is one of liveness: then the proof of the other parts is not enough. */
-  private static boolean speaksOfTheEnd(Symbol property) {
-    return Goal.ofBehavior(property).stream().anyMatch(goal -> goal.kind() == Goal.Kind.LIVENESS);
+  /** Returns whether the property has a liveness part, in which case proving its other parts is not enough. */
+  private static boolean hasLivenessPart(Symbol property) {
+    return ProofGoal.ofBehavior(property).stream().anyMatch(goal -> goal.kind() == ProofGoal.Kind.LIVENESS);
   }
 
-  /** Leaves to a model checker those of the named properties that are not open. */
+  /** Marks the named properties as left to TLC, unless they already failed or have another reason. */
   private static void leave(Collection<String> names, String reason, Map<String, Property> properties) {
     for (String name : List.copyOf(names)) {
       Property known = properties.get(name);

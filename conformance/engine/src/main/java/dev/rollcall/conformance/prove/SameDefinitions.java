@@ -25,7 +25,7 @@ final class SameDefinitions {
   private static final Set<String> FAIRNESS = Set.of("$WF", "$SF");
 
   private final Set<Symbol> empty;
-  /** For each bound name of the proof, that of the model. */
+  /** Maps each bound name of the proof to the corresponding name of the model. */
   private final Map<Symbol, Symbol> bound = new HashMap<>();
   private final Map<List<Symbol>, Boolean> compared = new HashMap<>();
   /** The innermost definition that differs; empty if none is known. */
@@ -36,13 +36,13 @@ final class SameDefinitions {
     this.empty = empty;
   }
 
-  /** Returns how the initial predicates or the next-state relations differ. Fairness has no part in what is proved. */
+  /** Describes how the initial predicates or next-state relations differ. Ignores fairness, as proofs do. */
   Optional<String> behavior(Spec proof, Spec model) {
     return unless(all(initial(proof), initial(model), this::same), "the initial predicate")
         .or(() -> unless(all(next(proof), next(model), this::same), "the next-state relation"));
   }
 
-  /** Returns how two definitions differ. */
+  /** Describes how two definitions differ, or returns empty if they are the same. */
   Optional<String> definition(Symbol proof, Symbol model) {
     return unless(same(proof, model), proof.name());
   }
@@ -139,7 +139,7 @@ final class SameDefinitions {
 
   private boolean sameBodies(Symbol proof, Symbol model) {
     List<Symbol> pair = List.of(proof, model);
-    // A function may be defined by itself.
+    // The pair is assumed equal while it is compared, because a function may be recursive.
     Boolean known = compared.putIfAbsent(pair, true);
     if (known != null) {
       return known;

@@ -5,24 +5,24 @@ import dev.rollcall.conformance.tlc.Expression.Symbol;
 import java.util.List;
 import java.util.Map;
 
-/** The meanings of names where an expression is evaluated, innermost first. Immutable; null is the outermost. */
+/** The name bindings in scope for an expression, innermost first. Immutable; null is the empty scope. */
 record Scope(Symbol symbol, Meaning meaning, Scope outer) {
   sealed interface Meaning {}
 
-  record Known(Term value) implements Meaning {}
+  record BoundTerm(Term value) implements Meaning {}
 
-  /** An expression for which the name is put: what it is depends on the state in which the name is used. */
-  record Put(Expression expression, Scope scope) implements Meaning {}
+  /** An expression that is substituted for a name, and evaluated in the state in which the name is used. */
+  record Substitution(Expression expression, Scope scope) implements Meaning {}
 
   static Scope with(Scope outer, Symbol symbol, Term value) {
-    return new Scope(symbol, new Known(value), outer);
+    return new Scope(symbol, new BoundTerm(value), outer);
   }
 
-  /** @param callers where the arguments stand */
+  /** Binds parameters to arguments, which are evaluated in the caller's scope. */
   static Scope with(Scope outer, List<Symbol> params, List<Expression> args, Scope callers) {
     Scope inner = outer;
     for (int i = 0; i < params.size(); i++) {
-      inner = new Scope(params.get(i), new Put(args.get(i), callers), inner);
+      inner = new Scope(params.get(i), new Substitution(args.get(i), callers), inner);
     }
     return inner;
   }
@@ -30,7 +30,7 @@ record Scope(Symbol symbol, Meaning meaning, Scope outer) {
   static Scope with(Scope outer, Map<Symbol, Expression> substitutes) {
     Scope inner = outer;
     for (Map.Entry<Symbol, Expression> substitute : substitutes.entrySet()) {
-      inner = new Scope(substitute.getKey(), new Put(substitute.getValue(), outer), inner);
+      inner = new Scope(substitute.getKey(), new Substitution(substitute.getValue(), outer), inner);
     }
     return inner;
   }

@@ -13,25 +13,24 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The sort of the finite sets of one element type, and their laws. Each law is true of all finite sets, so it can only
- * help to prove what is true; together they are not complete. Not thread-safe.
+ * The Z3 sort of the finite sets of one element type, and the laws (axioms) of their cardinality. The laws are sound
+ * but incomplete. Not thread-safe.
  */
 final class SetSort {
   /**
-   * Z3 applies a fact at once if its weight and the number of steps that led to its terms add up to at most 10, and
-   * otherwise as a last resort. So a law of this weight is not applied eagerly to the elements that it brings up.
+   * A quantifier weight that keeps Z3 from eagerly instantiating a law with terms that the law itself created. Z3
+   * instantiates eagerly only if the weight plus the generation of the terms is at most 10.
    */
   private static final int ONCE = 9;
 
-  /** Groups of laws, each with the first. All slow Z3 down, and few formulas need all. */
+  /** Groups of cardinality laws, each including SIZES. Every law slows Z3 down, and few formulas need all of them. */
   enum Laws {
-    /** Whether a set has no element, one or several. */
+    /** The laws that distinguish sets with zero, one and several elements. */
     SIZES,
     /** Size is monotone and adds up over disjoint sets, so two majorities of a set intersect. */
     SUMS,
     /** Size is monotone, and an element that is added or removed changes it by one. */
     STEPS,
-    /** Both. */
     ALL
   }
 
@@ -66,14 +65,14 @@ final class SetSort {
             logic.arguments.with(List.of(set), value, element)));
   }
 
-  /** Returns the set of which the condition says no more than that it contains the value. */
+  /** Returns the set S if the condition is exactly {@code value \in S}. */
   Optional<Expr<?>> setIn(BoolExpr condition, Term value) {
     return Optional.of(condition).filter(formula -> formula.isApp() && formula.getNumArgs() > 0)
         .<Expr<?>>map(formula -> formula.getArgs()[0])
         .filter(set -> set.isConst() && set.getSort().equals(sort) && contains(set, value).equals(condition));
   }
 
-  /** @param isCompared whether the laws are to relate it to other sets; the work grows with the cube of their number */
+  /** Returns a set's size. The laws relate the sets marked {@code isCompared}, at a cost cubic in their number. */
   Expr<IntSort> size(Expr<?> set, boolean isCompared) {
     isCounted = true;
     return isCompared ? compared(set) : size(set);
@@ -91,13 +90,13 @@ final class SetSort {
     return isCounted;
   }
 
-  /** Returns the same set, marked as one of which Z3 has to find out whether it equals another. */
+  /** Marks a set as a function argument, so that Z3 applies extensionality to it. */
   Expr<?> asArgument(Expr<?> set) {
     isArgument = true;
     return symbol("argument", sort, List.of(set));
   }
 
-  /** Returns those of the laws that the uses of this sort need. */
+  /** Returns the laws of the group that are relevant to how this sort has been used. */
   List<BoolExpr> laws(Laws wanted) {
     Expr<?> a = variable("a");
     Expr<?> b = variable("b");
@@ -125,7 +124,7 @@ final class SetSort {
     return laws;
   }
 
-  /** Returns that sets with the same elements are the same argument. */
+  /** Returns the axiom that set arguments with the same elements are equal. */
   BoolExpr extensionality() {
     if (!isArgument) {
       return logic.yes;
@@ -134,13 +133,13 @@ final class SetSort {
     Expr<?> b = variable("b");
     Term x = witness("differs", List.of(a, b));
     return logic.forAll(List.of(a, b), List.of(asArgument(a), asArgument(b)), ONCE,
-        logic.implies(logic.same(contains(a, x), contains(b, x)), logic.equal(a, b)));
+        logic.implies(logic.iff(contains(a, x), contains(b, x)), logic.equal(a, b)));
   }
 
-  /** Returns that all sets consist of the same few elements, and have their true sizes. It is no law. */
-  BoolExpr fewElements(int most) {
+  /** Restricts all sets to a few shared elements, with exact sizes. Valid only for finding counterexamples. */
+  BoolExpr boundedTo(int max) {
     Expr<?> a = variable("a");
-    List<Term> few = IntStream.range(0, most).mapToObj(i -> witness("few" + i, List.of())).toList();
+    List<Term> few = IntStream.range(0, max).mapToObj(i -> witness("few" + i, List.of())).toList();
     Expr<IntSort> size = logic.count(few, x -> contains(a, x));
     return !isCounted ? logic.yes : z3.mkForall(new Expr<?>[] {a}, logic.and(logic.equal(size(a), size),
         logic.equal(compared(a), size),
@@ -177,37 +176,35 @@ final class SetSort {
 
   private BoolExpr common(Expr<?> a, Expr<?> b) {
     Term x = witness("common", List.of(a, b));
-    return logic.implies(meets(a, b), logic.and(contains(a, x), contains(b, x)));
+    return logic.implies(intersects(a, b), logic.and(contains(a, x), contains(b, x)));
   }
 
-  /**
-   * Of two subsets of c, the sizes add up to at most |c| if they are disjoint, and to at least |c| if they cover it.
-   */
+  /** The sizes of two subsets of c add up to at most |c| if they are disjoint, and to at least |c| if they cover c. */
   private BoolExpr sums(Expr<?> a, Expr<?> b, Expr<?> c) {
     Expr<IntSort> sum = z3.mkAdd(size(a), size(b));
     Term x = witness("uncovered", List.of(a, b, c));
-    return logic.or(exceeds(a, c), exceeds(b, c), logic.and(logic.or(meets(a, b), z3.mkLe(sum, size(c))),
+    return logic.or(exceeds(a, c), exceeds(b, c), logic.and(logic.or(intersects(a, b), z3.mkLe(sum, size(c))),
         logic.or(z3.mkLe(size(c), sum),
             logic.and(contains(c, x), logic.not(contains(a, x)), logic.not(contains(b, x))))));
   }
 
-  /** a has an element outside b. Z3 first tries FALSE for this, and so brings up such an element only if it has to. */
+  /** The predicate that a has an element outside b. Z3 tries FALSE first, so it creates that element only if needed. */
   private BoolExpr exceeds(Expr<?> a, Expr<?> b) {
     return (BoolExpr) symbol("exceeds", z3.mkBoolSort(), List.of(a, b));
   }
 
-  private BoolExpr meets(Expr<?> a, Expr<?> b) {
+  private BoolExpr intersects(Expr<?> a, Expr<?> b) {
     return (BoolExpr) symbol("meets", z3.mkBoolSort(), List.of(a, b));
   }
 
-  /** Unless a has two elements outside b, it is at most one larger, and less so if b has an element outside a. */
+  /** If a has at most one element outside b, then |a| is at most |b| + |a \ b|, and less if b \ a is not empty. */
   private BoolExpr step(Expr<?> a, Expr<?> b) {
     Term second = witness("another", List.of(a, b));
-    Expr<IntSort> most = z3.mkAdd(size(b), logic.count(Stream.of(exceeds(a, b))));
+    Expr<IntSort> max = z3.mkAdd(size(b), logic.count(Stream.of(exceeds(a, b))));
     return logic.choose((BoolExpr) symbol("exceedsTwice", z3.mkBoolSort(), List.of(a, b)),
         logic.and(exceeds(a, b), isOutside(second, a, b),
             logic.not(logic.equal(second, witness("outside", List.of(a, b))))),
-        logic.and(z3.mkLe(size(a), most),
-            logic.or(z3.mkLt(size(a), most), logic.all(element, x -> logic.not(isOutside(x, b, a))))));
+        logic.and(z3.mkLe(size(a), max),
+            logic.or(z3.mkLt(size(a), max), logic.all(element, x -> logic.not(isOutside(x, b, a))))));
   }
 }

@@ -13,7 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Sets up Z3's contexts and solvers, so that their work is limited and repeatable. Stateless. */
+/** Creates all Z3 contexts and solvers, so that their resource use is limited and reproducible. */
 final class Solvers {
   private Solvers() {}
 
@@ -24,7 +24,7 @@ final class Solvers {
   static Context context() {
     Context z3 = new Context();
     try {
-      // The binding has no option for this.
+      // Z3's Java binding has no option to keep objects alive, so its reference queue is replaced.
       Object references = field(Context.class, "m_RefQueue").get(z3);
       Class<?> reference = Class.forName(references.getClass().getName() + "$Reference");
       field(references.getClass(), "referenceQueue").set(references, new Retaining(field(reference, "nativePtr")));
@@ -41,7 +41,7 @@ final class Solvers {
     return field;
   }
 
-  /** Withholds one reference to each native object. The others are released, so repeated reads take no memory. */
+  /** Keeps one reference to each native object and releases the others, so repeated reads use no extra memory. */
   private static final class Retaining extends ReferenceQueue<Object> {
     private final Field address;
     private final Set<Long> retained = new HashSet<>();
@@ -64,19 +64,19 @@ final class Solvers {
     }
   }
 
-  /** Returns a solver with Z3's preprocessing. It gives up after so much work, in Z3's own unit. */
-  static Solver general(Context z3, int work) {
-    return limited(z3.mkSolver(), z3.mkParams(), work);
+  /** Returns a solver with Z3's preprocessing and the given resource limit (rlimit). */
+  static Solver general(Context z3, int rlimit) {
+    return limited(z3.mkSolver(), z3.mkParams(), rlimit);
   }
 
-  /** The same without preprocessing, and with these further parameters. */
-  static Solver simple(Context z3, int work, Params params) {
-    return limited(z3.mkSimpleSolver(), params, work);
+  /** Returns a solver without preprocessing, with the given resource limit (rlimit) and additional parameters. */
+  static Solver simple(Context z3, int rlimit, Params params) {
+    return limited(z3.mkSimpleSolver(), params, rlimit);
   }
 
-  private static Solver limited(Solver solver, Params params, int work) {
-    params.add("rlimit", work);
-    // Otherwise Z3 handles Ctrl-C itself, and gives up only one formula.
+  private static Solver limited(Solver solver, Params params, int rlimit) {
+    params.add("rlimit", rlimit);
+    // By default Z3 intercepts Ctrl-C and cancels only the current check.
     params.add("ctrl_c", false);
     solver.setParameters(params);
     return solver;

@@ -5,63 +5,63 @@ import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import com.microsoft.z3.Z3Exception;
-import dev.rollcall.conformance.prove.Encoding.Question;
+import dev.rollcall.conformance.prove.Encoding.Obligation;
 import dev.rollcall.conformance.prove.SetSort.Laws;
-import dev.rollcall.conformance.prove.Steps.Assertion;
+import dev.rollcall.conformance.prove.StepTranslator.Assertion;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * Proves formulas from what is known of one step. Most need no law of finite sets, so the laws come last. With them Z3
- * finds proofs but no counterexamples, and so works up to its limit on a formula that is false: one with a small
- * counterexample is not tried further. To be made after all questions about the step. Not thread-safe.
+ * Proves the obligations of one step from its premises. The laws of finite sets are tried last: most formulas do not
+ * need them, and with them Z3 exhausts its limit on a false formula. For that reason, a formula with a small
+ * counterexample is abandoned early. Create the step's obligations before this solver. Not thread-safe.
  */
 final class StepSolver implements AutoCloseable {
-  /** The work that Z3 may do for one formula, in its own unit: some seconds, however busy the machine is. */
-  private static final int MOST_WORK = 20_000_000;
-  /** The same for one of several attempts: about a second. */
-  private static final int SOME_WORK = 1_500_000;
-  private static final int LITTLE_WORK = 200_000;
-  /** With so many elements in all sets together, a counterexample is looked for. */
-  private static final List<Integer> FEW = List.of(3, 4);
-  /** Z3's name for deciding first what the formula to refute depends on. With the laws, its default is erratic. */
+  /** Z3's resource limit (rlimit) for one formula: a few CPU seconds, independent of machine load. */
+  private static final int MAX_WORK = 20_000_000;
+  /** Z3's resource limit for one of several attempts at a formula: about one CPU second. */
+  private static final int ATTEMPT_WORK = 1_500_000;
+  private static final int QUICK_WORK = 200_000;
+  /** The bounds on the total number of set elements in the search for a small counterexample. */
+  private static final List<Integer> SMALL_SIZES = List.of(3, 4);
+  /** The value of Z3's case_split option that follows the goal. The default is erratic with the finite-set laws. */
   private static final int GOAL_DIRECTED = 3;
 
   private final Encoding encoding;
   private final Subsets subsets;
-  private final List<BoolExpr> known;
-  /** Takes in what is known once for all formulas. */
+  private final List<BoolExpr> premises;
+  /** An incremental solver that loads the premises once for all formulas. */
   private final Solver shared;
   private boolean isSharedStuck;
 
-  /** How Z3 finds the values for a quantifier. */
-  private enum Instances {
-    /** From candidates for a counterexample. That ends where terms would lead to ever more terms. */
+  /** Z3's strategy for instantiating quantifiers. */
+  private enum Instantiation {
+    /** Model-based instantiation (MBQI), which terminates where E-matching would loop. */
     MODELS,
-    /** From the terms that it has. It finds no counterexamples then. */
+    /** E-matching on existing terms, which finds proofs but no counterexamples. */
     TERMS,
-    /** The same for nested quantifiers at once: by itself, one over an interval may have no term that fits. */
+    /** E-matching with nested quantifiers merged, since a quantifier over an interval may have no trigger alone. */
     NESTED_TERMS,
-    /** From models and from terms. */
+    /** Both model-based instantiation and E-matching. */
     BOTH
   }
 
-  StepSolver(Encoding encoding, List<BoolExpr> known) {
+  StepSolver(Encoding encoding, List<BoolExpr> premises) {
     this.encoding = encoding;
     this.subsets = encoding.logic.subsets;
-    this.known = known;
-    this.shared = encoding.solver(SOME_WORK);
-    shared.add(known.toArray(BoolExpr[]::new));
+    this.premises = premises;
+    this.shared = encoding.solver(ATTEMPT_WORK);
+    shared.add(premises.toArray(BoolExpr[]::new));
   }
 
-  boolean proves(Question question) {
-    return provesAny(Stream.of(question.stronger(), question.formula()).filter(Objects::nonNull).toList(),
-        question.counts());
+  boolean proves(Obligation obligation) {
+    return provesAny(Stream.of(obligation.stronger(), obligation.formula()).filter(Objects::nonNull).toList(),
+        obligation.counts());
   }
 
   static boolean proves(Encoding encoding, Assertion assertion) {
-    try (StepSolver solver = new StepSolver(encoding, encoding.known(assertion.isInitial(), assertion.reached()))) {
+    try (StepSolver solver = new StepSolver(encoding, encoding.premises(assertion.isInitial(), assertion.path()))) {
       return solver.provesAny(List.of(assertion.condition()), false);
     }
   }
@@ -78,10 +78,10 @@ final class StepSolver implements AutoCloseable {
     Status status = isSharedStuck ? Status.UNKNOWN : canBeFalse(formula);
     if (status == Status.UNKNOWN) {
       isSharedStuck = true;
-      status = canBeFalse(formula, List.of(), Instances.MODELS, SOME_WORK);
+      status = canBeFalse(formula, List.of(), Instantiation.MODELS, ATTEMPT_WORK);
     }
     if (status == Status.UNKNOWN) {
-      status = canBeFalse(formula, List.of(), Instances.BOTH, MOST_WORK);
+      status = canBeFalse(formula, List.of(), Instantiation.BOTH, MAX_WORK);
     }
     return status == Status.UNSATISFIABLE;
   }
@@ -90,15 +90,15 @@ final class StepSolver implements AutoCloseable {
     List<Laws> useful = subsets.usefulLaws();
     if (useful.isEmpty()) {
       return false;
-    } else if (proves(formulas.get(0), counts ? Laws.SUMS : Laws.SIZES, Instances.TERMS,
-        counts ? SOME_WORK / 3 : LITTLE_WORK)) {
+    } else if (proves(formulas.get(0), counts ? Laws.SUMS : Laws.SIZES, Instantiation.TERMS,
+        counts ? ATTEMPT_WORK / 3 : QUICK_WORK)) {
       return true;
     }
-    List<BoolExpr> open = formulas.stream().filter(formula -> FEW.stream().noneMatch(most -> canBeFalse(formula,
-        subsets.fewElements(withKnown(formula), most), Instances.BOTH, SOME_WORK) == Status.SATISFIABLE)).toList();
+    List<BoolExpr> open = formulas.stream().filter(formula -> SMALL_SIZES.stream().noneMatch(max -> canBeFalse(formula,
+        subsets.boundedFacts(withPremises(formula), max), Instantiation.BOTH, ATTEMPT_WORK) == Status.SATISFIABLE)).toList();
     for (Laws laws : useful) {
-      for (Instances instances : List.of(Instances.TERMS, Instances.NESTED_TERMS)) {
-        if (open.stream().anyMatch(formula -> proves(formula, laws, instances, SOME_WORK))) {
+      for (Instantiation strategy : List.of(Instantiation.TERMS, Instantiation.NESTED_TERMS)) {
+        if (open.stream().anyMatch(formula -> proves(formula, laws, strategy, ATTEMPT_WORK))) {
           return true;
         }
       }
@@ -106,15 +106,15 @@ final class StepSolver implements AutoCloseable {
     return false;
   }
 
-  private boolean proves(BoolExpr formula, Laws laws, Instances instances, int work) {
-    return canBeFalse(formula, subsets.facts(withKnown(formula), laws), instances, work) == Status.UNSATISFIABLE;
+  private boolean proves(BoolExpr formula, Laws laws, Instantiation strategy, int work) {
+    return canBeFalse(formula, subsets.facts(withPremises(formula), laws), strategy, work) == Status.UNSATISFIABLE;
   }
 
-  private List<BoolExpr> withKnown(BoolExpr formula) {
-    return Stream.concat(known.stream(), Stream.of(formula)).toList();
+  private List<BoolExpr> withPremises(BoolExpr formula) {
+    return Stream.concat(premises.stream(), Stream.of(formula)).toList();
   }
 
-  /** Unlike push, an assumption leaves all work to the check, where it is limited. */
+  /** Uses an assumption literal instead of push, because the resource limit does not cover the work done in push. */
   private Status canBeFalse(BoolExpr formula) {
     Logic logic = encoding.logic;
     BoolExpr isAsked = (BoolExpr) logic.symbols.fresh("asked", encoding.z3.mkBoolSort());
@@ -124,18 +124,18 @@ final class StepSolver implements AutoCloseable {
     return status;
   }
 
-  private Status canBeFalse(BoolExpr formula, List<BoolExpr> facts, Instances instances, int work) {
+  private Status canBeFalse(BoolExpr formula, List<BoolExpr> facts, Instantiation strategy, int work) {
     Params params = encoding.z3.mkParams();
     params.add("auto_config", false);
-    boolean findsCounterexamples = instances == Instances.MODELS || instances == Instances.BOTH;
+    boolean findsCounterexamples = strategy == Instantiation.MODELS || strategy == Instantiation.BOTH;
     params.add("mbqi", findsCounterexamples);
-    params.add("ematching", instances != Instances.MODELS);
+    params.add("ematching", strategy != Instantiation.MODELS);
     if (!findsCounterexamples) {
       params.add("case_split", GOAL_DIRECTED);
-      params.add("pull_nested_quantifiers", instances == Instances.NESTED_TERMS);
+      params.add("pull_nested_quantifiers", strategy == Instantiation.NESTED_TERMS);
     }
     return Solvers.checkOnce(Solvers.simple(encoding.z3, work, params),
-        Stream.of(known, facts, List.of(encoding.logic.not(formula))).flatMap(List::stream).toList());
+        Stream.of(premises, facts, List.of(encoding.logic.not(formula))).flatMap(List::stream).toList());
   }
 
   @Override

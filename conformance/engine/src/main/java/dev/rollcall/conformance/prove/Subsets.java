@@ -7,7 +7,7 @@ import com.microsoft.z3.IntSort;
 import dev.rollcall.conformance.prove.Logic.Variable;
 import dev.rollcall.conformance.prove.SetSort.Laws;
 import dev.rollcall.conformance.prove.Symbols.Name;
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.prove.Term.Extent;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,30 +27,29 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finite sets as values of Z3, for counting them, for quantifying over them, and as elements of other sets. Not
- * thread-safe.
+ * Represents finite sets as Z3 values, so that they can be counted, quantified over and nested. Not thread-safe.
  *
- * <p>In general a set is a term of a sort that stands for all finite sets of its element type, and {@link #facts} say
- * which elements it has. Where the type has few values, a set is one truth value for each, and no facts are needed.
+ * <p>In general a set is a term of a {@link SetSort}, and {@link #facts} define its elements. If the element type has
+ * few values, a set is one Boolean for each value, and no facts are needed.
  */
 final class Subsets {
-  /** Of more values there are too many subsets to list. */
-  private static final int MOST_LISTED = 8;
-  /** Bound variables, and what {@link Logic#any} returns. */
+  /** The maximum number of values of an element type whose subsets are enumerated. */
+  private static final int MAX_LISTED = 8;
+  /** Matches the names of bound variables and of the terms that {@link Logic#any} creates. */
   private static final Pattern ARBITRARY = Pattern.compile("#\\d");
 
   private final Logic logic;
   private final Map<Type, SetSort> sorts = new LinkedHashMap<>();
   private final Map<Shape, Definition> definitions = new LinkedHashMap<>();
-  /** A majority of {@code 1 .. N} is compared with N, so the size of such a set matters even if nothing counts it. */
-  private final Map<Extent, Container> intervals = new LinkedHashMap<>();
+  /** The constant intervals. A majority of {@code 1 .. N} is compared with N, so their sizes are always needed. */
+  private final Map<Extent, SetTerm> intervals = new LinkedHashMap<>();
   private final Map<BoolExpr, Set<FuncDecl<?>>> symbolsIn = new HashMap<>();
   private int symbols;
   private int uses;
-  /** How many sets are being defined. A size within the condition of a set is not compared with others. */
+  /** The nesting depth of set definitions. A cardinality inside a definition is not compared with other sets. */
   private int defining;
 
-  /** The condition for the elements of a set, with placeholders for the element and for all that is arbitrary. */
+  /** A set's membership condition, with placeholders for the element and for all free variables. */
   private record Shape(SetSort sort, Expr<?> condition) {}
 
   private record Definition(FuncDecl<?> symbol, BoolExpr fact) {}
@@ -59,25 +58,25 @@ final class Subsets {
     this.logic = logic;
   }
 
-  /** Returns a number that grows whenever a set is counted or used as a value. */
+  /** Returns a counter that increases whenever a set is counted or used as a value. */
   int uses() {
     return uses;
   }
 
   private SetSort sort(Type element) {
-    // A word has the type of the sort in which it ends up.
+    // A dummy term resolves the type of a literal to the type of its Z3 sort.
     return sorts.computeIfAbsent(logic.typeOf(logic.sample(element)).general(),
         type -> new SetSort(logic, type, "set" + sorts.size()));
   }
 
-  private Optional<List<Term>> few(Type element) {
+  private Optional<List<Term>> enumerated(Type element) {
     uses++;
-    return logic.elements(element).filter(all -> all.size() <= MOST_LISTED);
+    return logic.elements(element).filter(all -> all.size() <= MAX_LISTED);
   }
 
-  /** Returns the set for which the variable of a quantifier stands. */
-  Container variable(Name name, Type element) {
-    return few(element).map(all -> logic.sets.among(element, all, IntStream.range(0, all.size())
+  /** Returns a set-valued quantified variable. */
+  SetTerm variable(Name name, Type element) {
+    return enumerated(element).map(all -> logic.sets.among(element, all, IntStream.range(0, all.size())
         .mapToObj(i -> (BoolExpr) logic.symbol(name.part(i), logic.z3.mkBoolSort(), List.of())).toList()))
         .orElseGet(() -> {
           SetSort sort = logic.outsideQuantifier(() -> sort(element));
@@ -86,21 +85,21 @@ final class Subsets {
         });
   }
 
-  /** Returns what stands for a set among the arguments of a function. */
-  List<Expr<?>> arguments(Container set, Type element) {
-    return few(element).map(all -> all.stream().<Expr<?>>map(set.contains()).toList())
+  /** Returns the Z3 expressions that represent a set as a function argument. */
+  List<Expr<?>> arguments(SetTerm set, Type element) {
+    return enumerated(element).map(all -> all.stream().<Expr<?>>map(set.contains()).toList())
         .orElseGet(() -> List.of(sort(element).asArgument(term(set, sort(element), "set"))));
   }
 
-  void remember(Container interval) {
+  void remember(SetTerm interval) {
     if (logic.depth() == 0 && interval.extent() instanceof Extent.Interval ends
         && arbitrary(List.of(ends.first(), ends.last())).isEmpty()) {
       intervals.putIfAbsent(interval.extent(), interval);
     }
   }
 
-  /** @param name for a symbol, unless the size is known exactly */
-  Expr<IntSort> size(Container set, String name) {
+  /** Returns the cardinality of a set. The name is used for a new symbol if the exact size is unknown. */
+  Expr<IntSort> size(SetTerm set, String name) {
     uses++;
     if (set.extent() instanceof Extent.Interval interval) {
       return logic.atLeastZero(logic.z3.mkAdd(logic.z3.mkSub(interval.last(), interval.first()), logic.z3.mkInt(1)));
@@ -111,8 +110,8 @@ final class Subsets {
     });
   }
 
-  /** Returns values among which all elements are, if the set goes through them without a quantifier. */
-  private Optional<List<Term>> listed(Container set) {
+  /** Returns a superset of the set's elements, or empty if enumerating them needs a quantifier. */
+  private Optional<List<Term>> listed(SetTerm set) {
     int outside = logic.depth();
     List<Term> candidates = new ArrayList<>();
     BoolExpr areAll = set.each().apply(element -> {
@@ -125,18 +124,18 @@ final class Subsets {
     return areAll.equals(logic.yes) ? Optional.of(candidates) : Optional.empty();
   }
 
-  static void requireFinite(Container set) {
+  static void requireFinite(SetTerm set) {
     if (!set.isFinite()) {
       throw new Untranslatable(mayBeInfinite(set));
     }
   }
 
-  static String mayBeInfinite(Container set) {
+  static String mayBeInfinite(SetTerm set) {
     return "needs a finite set, but a subset of " + set.element() + " may be infinite";
   }
 
-  /** Sets that differ only in arbitrary values share a function symbol, so Z3 sees when they are equal. */
-  private Expr<?> term(Container set, SetSort sort, String name) {
+  /** Returns a set as a Z3 value. Sets that differ only in free variables share a symbol, so Z3 can equate them. */
+  private Expr<?> term(SetTerm set, SetSort sort, String name) {
     requireFinite(set);
     return logic.binding(sort.element, element -> {
       defining++;
@@ -165,12 +164,12 @@ final class Subsets {
       FuncDecl<?> symbol = logic.symbols.function(Name.of(name + "!" + ++symbols), List.of(params), sort.sort);
       Expr<?> set = symbol.apply(params);
       return new Definition(symbol, logic.forAll(List.of(params), List.of(set), 1,
-          logic.all(element, logic.same(sort.contains(set, element.value()), condition))));
+          logic.all(element, logic.iff(sort.contains(set, element.value()), condition))));
     }).symbol.apply(params);
   }
 
-  /** Does work whose terms are dropped afterwards, and forgets the sets that it defines. */
-  <T> T trial(Supplier<T> work) {
+  /** Runs work whose terms are temporary, and then discards the sets that it defined. */
+  <T> T scoped(Supplier<T> work) {
     Set<Shape> defined = Set.copyOf(definitions.keySet());
     Set<Extent> remembered = Set.copyOf(intervals.keySet());
     T result = work.get();
@@ -179,20 +178,20 @@ final class Subsets {
     return result;
   }
 
-  /** Returns the laws that are worth trying, in order. */
+  /** Returns the groups of finite-set laws to try, in order. */
   List<Laws> usefulLaws() {
     return sorts.values().stream().anyMatch(SetSort::isCounted) ? List.of(Laws.SUMS, Laws.STEPS, Laws.ALL)
         : sorts.isEmpty() ? List.of() : List.of(Laws.SUMS);
   }
 
-  /** Returns which elements the sets in the formulas have, and these laws of finite sets. */
+  /** Returns the definitions of the sets in the formulas, and the given laws of finite sets. */
   List<BoolExpr> facts(List<BoolExpr> formulas, Laws laws) {
     return facts(formulas, sort -> sort.laws(laws));
   }
 
-  /** The same if all sets together have at most so many elements. A counterexample with these has true sizes. */
-  List<BoolExpr> fewElements(List<BoolExpr> formulas, int most) {
-    return facts(formulas, sort -> List.of(sort.fewElements(most), sort.extensionality()));
+  /** Returns the set definitions and a bound on the total number of elements, under which cardinalities are exact. */
+  List<BoolExpr> boundedFacts(List<BoolExpr> formulas, int max) {
+    return facts(formulas, sort -> List.of(sort.boundedTo(max), sort.extensionality()));
   }
 
   private List<BoolExpr> facts(List<BoolExpr> formulas, Function<SetSort, List<BoolExpr>> ofSort) {
@@ -203,13 +202,13 @@ final class Subsets {
           .forEach(interval -> facts
               .add(logic.equal(numbers.size(term(interval, numbers, "set"), true), size(interval, ""))));
     }
-    // The laws of sets of sets bring up further sorts and sets.
+    // The laws for sets of sets add further sorts during this loop.
     for (int i = 0; i < sorts.size(); i++) {
       facts.addAll(ofSort.apply(List.copyOf(sorts.values()).get(i)));
     }
     Set<FuncDecl<?>> used = new HashSet<>();
     Stream.concat(formulas.stream(), facts.stream()).forEach(formula -> used.addAll(symbolsIn(formula)));
-    // A set is defined after those that occur in its condition.
+    // A definition refers only to earlier sets, so one pass in reverse order finds all that are needed.
     List<Definition> all = new ArrayList<>(definitions.values());
     Collections.reverse(all);
     for (Definition definition : all) {

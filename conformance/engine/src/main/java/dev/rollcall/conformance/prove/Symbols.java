@@ -12,19 +12,19 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Declares all constants, functions and sorts of a context. Z3 identifies them by their text, and would take two with
- * the same text to be equal. So this table rejects a second meaning for a text. Not thread-safe.
+ * The symbol table of a Z3 context. Z3 treats constants, functions or sorts with the same name as equal, so this table
+ * rejects a name that is already used for something else. Not thread-safe.
  */
 final class Symbols {
   private final Context z3;
   private final Map<String, Name> functions = new HashMap<>();
   private final Map<String, Name> sorts = new HashMap<>();
 
-  /** What a symbol says about a value. */
+  /** The component of a composite value that a Z3 symbol represents. */
   enum Role {
-    /** Whether a record has the field. */
+    /** Whether an optional record field is present. */
     IS_PRESENT("?"),
-    /** Whether a union is a string or a model value. */
+    /** Whether a union currently holds a string or model value. */
     HAS_NAME("!hasName"),
     /** The two alternatives of a union. */
     NAME("!name"), OTHER("!other"), LENGTH("!length"), DOMAIN("!domain"),
@@ -39,13 +39,13 @@ final class Symbols {
   }
 
   /**
-   * The text of a symbol, with its meaning.
+   * The name of a Z3 symbol, and the thing that it denotes.
    *
-   * @param whole the value of which it is a part; null if there is none
-   * @param meaning which part it is, or what it stands for
+   * @param parent the enclosing composite value, or null for a top-level symbol
+   * @param meaning the component of the enclosing value, or the declaration that the symbol represents
    */
-  record Name(String text, Name whole, Object meaning) {
-    /** A symbol that the translation introduces. */
+  record Name(String text, Name parent, Object meaning) {
+    /** Returns the name of an auxiliary symbol that the translation introduces. */
     static Name of(String text) {
       return new Name(text, null, text);
     }
@@ -58,14 +58,14 @@ final class Symbols {
       return new Name(text + role.suffix, this, role);
     }
 
-    /** @param key the name of a field, or a position */
+    /** Returns the name of the record field or tuple element with the given key. */
     Name part(Object key) {
       return new Name(text + "." + key, this, key);
     }
 
     @Override
     public String toString() {
-      return whole == null ? text : meaning + " of " + whole;
+      return parent == null ? text : meaning + " of " + parent;
     }
   }
 
@@ -81,7 +81,7 @@ final class Symbols {
     return z3.mkConst(claim(functions, name), sort);
   }
 
-  /** Returns a constant that differs from all others, whatever their texts are. */
+  /** Returns a new constant that cannot clash with any other symbol. */
   <R extends Sort> Expr<R> fresh(String prefix, R sort) {
     return z3.mkFreshConst(prefix, sort);
   }

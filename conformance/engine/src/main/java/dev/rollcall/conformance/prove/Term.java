@@ -11,65 +11,65 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * The value of an expression, made of Z3's. Sets and functions of any size are what they say of an element: so an update of
- * one is no formula about all elements, and Z3 sees only the elements that matter.
+ * A symbolic TLA+ value, built from Z3 expressions. Sets and functions are Java closures over an element, so an update
+ * needs no quantifier and Z3 sees only the elements that are accessed.
  */
 sealed interface Term {
-  record Truth(BoolExpr value) implements Term {}
+  record BoolTerm(BoolExpr value) implements Term {}
 
-  record Whole(Expr<IntSort> value) implements Term {}
+  record IntTerm(Expr<IntSort> value) implements Term {}
 
-  /** An element of a constant set, or a string among such. */
+  /** A string or model value as an expression of a Z3 sort, such as an element of a constant set. */
   record Atom(Expr<?> value, String sort) implements Term {}
 
-  /** A string, or a model value that is in no set by itself. */
-  record Word(String name) implements Term {}
+  /** A literal string or model value that is not tied to a Z3 sort yet. */
+  record NameLiteral(String name) implements Term {}
 
-  /** One of two words, or choices of words. */
+  /** An if-then-else between literal strings or model values, possibly nested. */
   record Choice(BoolExpr condition, Term yes, Term no) implements Term {}
 
-  /** A name or a value of another kind, as in {@code Nat \cup {None}}. */
+  /** Either a string or model value, or a value of another type, as in {@code Nat \cup {None}}. */
   record Union(BoolExpr hasName, Term name, Term other) implements Term {}
 
   record Tuple(List<Term> parts) implements Term {}
 
-  /** @param at the element at a position, from 1 on */
+  /** A sequence; {@code at} returns the element at a 1-based index. */
   record Sequence(Expr<IntSort> length, Type element, UnaryOperator<Term> at) implements Term {}
 
-  record Fields(SortedMap<String, Field> fields) implements Term {}
+  record RecordTerm(SortedMap<String, Field> fields) implements Term {}
 
-  /** @param present false where the record has no such field */
+  /** A record field; {@code present} is the condition under which the record has it. */
   record Field(Term value, BoolExpr present) {}
 
-  record Mapping(Container domain, UnaryOperator<Term> at) implements Term {}
+  record FunctionTerm(SetTerm domain, UnaryOperator<Term> at) implements Term {}
 
   /**
-   * A set.
+   * A symbolic set.
    *
-   * @param each says of a formula about an element that it is true of all
-   * @param some returns an element, of this name, of which nothing else is known
+   * @param each builds the formula that a predicate holds for all elements
+   * @param some returns an arbitrary element, as a new symbol with the given name
    */
-  record Container(Type element, Extent extent, Function<Term, BoolExpr> contains,
+  record SetTerm(Type element, Extent extent, Function<Term, BoolExpr> contains,
       Function<Function<Term, BoolExpr>, BoolExpr> each, Function<String, Element> some) implements Term {
-    /** Returns whether it is known to be finite, if the constant sets are. */
+    /** Returns whether this set is known to be finite, assuming that the constant sets are. */
     boolean isFinite() {
       return extent != Extent.Size.ANY || element.isFinite();
     }
 
-    /** Returns whether it is known to be {@code 1 .. n}. */
+    /** Returns whether this set is known to have the form {@code 1 .. n}. */
     boolean isIndices() {
       return element == Type.Basic.ANY || extent instanceof Extent.Interval interval
           && interval.first() instanceof IntNum first && first.getBigInteger().equals(BigInteger.ONE);
     }
 
-    /** Returns whether the two are known to be equal. */
-    @SuppressWarnings("ReferenceEquality") // Functions have no other equality.
-    boolean isSame(Container other) {
+    /** Returns whether the two sets are equal by construction. */
+    @SuppressWarnings("ReferenceEquality") // Closures can be compared only by identity.
+    boolean isSame(SetTerm other) {
       return this == other || extent instanceof Extent.Interval && extent.equals(other.extent);
     }
   }
 
-  /** What is known of the size of a set from the way it is written. */
+  /** The size information that follows from a set's syntax: finite, an interval, or unknown. */
   sealed interface Extent {
     enum Size implements Extent {
       FINITE, ANY
@@ -82,11 +82,11 @@ sealed interface Term {
     }
   }
 
-  /** A value that is an element under this condition. */
+  /** A value, and the condition under which it is an element of a set. */
   record Element(Term value, BoolExpr condition) {}
 
-  /** Returns whether it is a string or a model value. */
+  /** Returns whether this term is a string or a model value. */
   default boolean isName() {
-    return this instanceof Atom || this instanceof Word || this instanceof Choice;
+    return this instanceof Atom || this instanceof NameLiteral || this instanceof Choice;
   }
 }

@@ -2,10 +2,10 @@ package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
 import dev.rollcall.conformance.prove.Hypotheses.Hypothesis;
-import dev.rollcall.conformance.prove.Term.Container;
-import dev.rollcall.conformance.prove.Term.Mapping;
-import dev.rollcall.conformance.prove.Term.Whole;
-import dev.rollcall.conformance.prove.Term.Word;
+import dev.rollcall.conformance.prove.Term.SetTerm;
+import dev.rollcall.conformance.prove.Term.FunctionTerm;
+import dev.rollcall.conformance.prove.Term.IntTerm;
+import dev.rollcall.conformance.prove.Term.NameLiteral;
 import dev.rollcall.conformance.prove.Type.Basic;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The facts that a proof takes for granted: the constants may have any values that the modules ASSUME, of the kind that
- * the configuration gives them; a variable is an element of the set that an invariant names. Not thread-safe.
+ * The constants of a specification as Z3 terms, and the facts assumed about them. A constant may have any value that
+ * satisfies the ASSUME statements and has the type of its configured value. Not thread-safe.
  */
 final class Theory {
   final Translator translator;
@@ -33,14 +33,14 @@ final class Theory {
   private final Spec spec;
   private final Logic logic;
   private final List<BoolExpr> facts = new ArrayList<>();
-  private final Map<Symbol, Container> sets = new LinkedHashMap<>();
+  private final Map<Symbol, SetTerm> sets = new LinkedHashMap<>();
 
   Theory(Logic logic, Spec spec) {
     this.spec = spec;
     this.logic = logic;
     this.translator = new Translator(logic);
     List<Expression> assumptions =
-        spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null)).toList();
+        spec.assumptions().stream().flatMap(assumption -> ProofGoal.conjuncts(assumption, null)).toList();
     assumptions.forEach(this::defineFixed);
     spec.constants().forEach((constant, value) -> defineAtoms(constant, value));
     spec.constants().forEach((constant, value) -> {
@@ -53,15 +53,15 @@ final class Theory {
     spec.constants().forEach((constant, value) -> defineSimple(constant, value));
     assumptions.forEach(this::defineTyped);
     spec.constants().keySet().stream().filter(constant -> translator.constant(constant) == null)
-        .forEach(constant -> shape(constant, spec).ifPresent(type -> {
+        .forEach(constant -> configuredType(constant, spec).ifPresent(type -> {
           define(constant, logic.named(constant, type), Hypothesis.of(type));
           translator.structured.add(constant);
         }));
-    assumptions.forEach(assumption -> facts.add(translator.truth(assumption, null, null)));
+    assumptions.forEach(assumption -> facts.add(translator.bool(assumption, null, null)));
     translator.takeUnknown();
   }
 
-  /** A number that an ASSUME gives is used as such: Z3 multiplies by numbers only. */
+  /** Replaces a constant by its value if an ASSUME fixes it, because Z3 handles only multiplication by literals. */
   private void defineFixed(Expression assumption) {
     Symbol constant = fixed(assumption);
     if (constant != null) {
@@ -69,7 +69,7 @@ final class Theory {
     }
   }
 
-  /** Returns the constant whose number an assumption says; null if it says none. */
+  /** Returns the constant of an assumption such as {@code N = 3}, or null for any other assumption. */
   private static Symbol fixed(Expression assumption) {
     return assumption instanceof Apply equation && equation.operator().equals("=")
         && equation.args().get(0) instanceof Use use && use.symbol().kind() == Kind.CONSTANT
@@ -93,29 +93,29 @@ final class Theory {
 
   private void defineAtoms(Symbol constant, Value value) {
     if (isOfAtoms(value)) {
-      Container any =
-          (Container) logic.named(constant, new Type.SetOf(logic.atoms(constant.name()), true));
+      SetTerm any =
+          (SetTerm) logic.named(constant, new Type.SetOf(logic.atoms(constant.name()), true));
       sets.put(constant, any);
       define(constant, any, Hypothesis.setOf(isOfModelValues(constant) ? "model values" : "strings"));
     }
   }
 
-  /** Returns whether it is a model value of its own name, or the configuration puts it into a set. */
+  /** Returns whether the value is a model value named after the constant, or an element of a constant set. */
   private boolean isNamedElement(Symbol constant, Value value) {
-    return value instanceof Value.Str word && (word.value().equals(constant.name()) || setOf(word).isPresent());
+    return value instanceof Value.Str literal && (literal.value().equals(constant.name()) || setOf(literal).isPresent());
   }
 
-  private Optional<Symbol> setOf(Value.Str word) {
-    return sets.keySet().stream().filter(set -> ((Value.Set) spec.constants().get(set)).contains(word)).findFirst();
+  private Optional<Symbol> setOf(Value.Str literal) {
+    return sets.keySet().stream().filter(set -> ((Value.Set) spec.constants().get(set)).contains(literal)).findFirst();
   }
 
   private void defineSimple(Symbol constant, Value value) {
     if (translator.constant(constant) != null) {
       return;
-    } else if (value instanceof Value.Str word) {
-      defineName(constant, word);
+    } else if (value instanceof Value.Str literal) {
+      defineName(constant, literal);
     } else if (value instanceof Value.Int number) {
-      Whole any = (Whole) logic.named(constant, Basic.INTEGER);
+      IntTerm any = (IntTerm) logic.named(constant, Basic.INTEGER);
       boolean isNatural = number.value().signum() >= 0;
       define(constant, any, Hypothesis.in(isNatural ? "Nat" : Basic.INTEGER));
       if (isNatural) {
@@ -132,7 +132,7 @@ final class Theory {
     }
   }
 
-  /** Sets of elements of one constant set, such as quorums: each of these sets has an index in a sort of its own. */
+  /** Defines a family of subsets of a constant set, such as quorums. Each subset has an index in a separate sort. */
   private void defineFamily(Symbol constant, Value.Set family) {
     sets.keySet().stream().filter(set -> family.elements().stream().allMatch(
         member -> ((Value.Set) spec.constants().get(set)).elements().containsAll(((Value.Set) member).elements())))
@@ -140,21 +140,21 @@ final class Theory {
         .ifPresent(set -> {
           Type.Atom index = logic.atoms(constant.name());
           Type members = new Type.Function(index, new Type.SetOf(sets.get(set).element(), true), null);
-          Mapping member = (Mapping) logic.named(constant.name() + ".member", members, List.of());
-          Container indices = (Container) logic.named(constant, new Type.SetOf(index, true));
-          define(constant, translator.sets.all(indices, member.at()),
+          FunctionTerm member = (FunctionTerm) logic.named(constant.name() + ".member", members, List.of());
+          SetTerm indices = (SetTerm) logic.named(constant, new Type.SetOf(index, true));
+          define(constant, translator.sets.image(indices, member.at()),
               Hypothesis.setOf("finite sets of strings or model values"));
         });
   }
 
-  private void defineName(Symbol constant, Value.Str word) {
-    Optional<Symbol> set = setOf(word);
+  private void defineName(Symbol constant, Value.Str literal) {
+    Optional<Symbol> set = setOf(literal);
     if (set.isPresent()) {
       Term any = logic.named(constant, sets.get(set.get()).element());
       facts.add(sets.get(set.get()).contains().apply(any));
       define(constant, any, new Hypothesis(" \\in " + set.get(), "", ""));
-    } else if (spec.modelValues().contains(word.value())) {
-      Word name = new Word(word.value());
+    } else if (spec.modelValues().contains(literal.value())) {
+      NameLiteral name = new NameLiteral(literal.value());
       define(constant, name,
           spec.constants().keySet().stream().filter(other -> name.equals(translator.constant(other))).findFirst()
               .map(same -> new Hypothesis(null, "equals " + same, "equal " + same))
@@ -162,13 +162,11 @@ final class Theory {
                   .modelValue(
                       sets.keySet().stream().filter(this::isOfModelValues).map(Symbol::name).sorted().toList())));
     } else {
-      define(constant, logic.named(constant, Basic.WORD), new Hypothesis("", "is a string", "are strings"));
+      define(constant, logic.named(constant, Basic.LITERAL), new Hypothesis("", "is a string", "are strings"));
     }
   }
 
-  /**
-   * Takes from {@code c \in S}, {@code c \subseteq S} and {@code \A x \in R : c(x) \in S} what kind of constant c is.
-   */
+  /** Infers the type of constant c from {@code c \in S}, {@code c \subseteq S} or {@code \A x \in R : c(x) \in S}. */
   private void defineTyped(Expression assumption) {
     if (!(assumption instanceof Apply formula)) {
       return;
@@ -184,28 +182,28 @@ final class Theory {
       Type type = typeIn(typing);
       if (isForAll) {
         List<Type> args = formula.bounds().stream().flatMap(bound -> bound.names().stream()
-            .map(name -> logic.sets.container(translator.value(bound.set(), null, null)).element())).toList();
+            .map(name -> logic.sets.asSet(translator.value(bound.set(), null, null)).element())).toList();
         type = new Type.Function(args.size() == 1 ? args.get(0) : new Type.Tuple(args), type, null);
       }
       define(use.symbol(), logic.named(use.symbol(), type), Hypotheses.NONE);
     } catch (Untranslatable e) {
-      // The constant stays unknown, and each use of it says so.
+      // The constant stays undefined, and each use of it is reported as untranslatable.
     }
   }
 
   /** Returns the type of a constant's value in the configuration, unless an ASSUME names a set for the constant. */
-  static Optional<Type> shape(Symbol constant, Spec spec) {
+  static Optional<Type> configuredType(Symbol constant, Spec spec) {
     return hasAssumedType(constant, spec) ? Optional.empty()
-        : shape(spec.constants().get(constant), spec).filter(type -> !type.contains(part -> part == Basic.ANY));
+        : configuredType(spec.constants().get(constant), spec).filter(type -> !type.contains(part -> part == Basic.ANY));
   }
 
   private static boolean hasAssumedType(Symbol constant, Spec spec) {
-    return spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
+    return spec.assumptions().stream().flatMap(assumption -> ProofGoal.conjuncts(assumption, null))
         .anyMatch(assumption -> constant.equals(typed(assumption)));
   }
 
-  /** Empty if there is no value, or it has no type. */
-  static Optional<Type> shape(Value value, Spec spec) {
+  /** Returns the type of a configured value, or empty if the value is null or has no supported type. */
+  static Optional<Type> configuredType(Value value, Spec spec) {
     List<Value.Set> sets =
         spec.constants().values().stream().filter(Value.Set.class::isInstance).map(Value.Set.class::cast).toList();
     try {
@@ -215,13 +213,13 @@ final class Theory {
     }
   }
 
-  /** Returns the type of what stands on the left of {@code \in} or {@code \subseteq}. */
+  /** Returns the type of the left operand of {@code \in} or {@code \subseteq}. */
   private Type typeIn(Apply typing) {
-    Container set = logic.sets.container(translator.value(typing.args().get(1), null, null));
+    SetTerm set = logic.sets.asSet(translator.value(typing.args().get(1), null, null));
     return typing.operator().equals("\\in") ? set.element() : new Type.SetOf(set.element(), set.isFinite());
   }
 
-  /** Returns the variable of which a formula says of which set it is; null if it is no such formula. */
+  /** Returns the variable v of a formula {@code v \in S} or {@code v \subseteq S}, or null for any other formula. */
   static Symbol typedVariable(Expression formula) {
     Symbol symbol = typed(formula);
     return symbol != null && symbol.kind() == Kind.VARIABLE ? symbol : null;
@@ -233,32 +231,32 @@ final class Theory {
         && typing.args().get(0) instanceof Use use ? use.symbol() : null;
   }
 
-  /** Returns the types that conjuncts of invariants give to variables, as far as they depend on constants alone. */
+  /** Returns the variable types that the invariants declare, ignoring declarations that depend on other variables. */
   Map<Symbol, Type> declaredTypes(Stream<Expression> invariant) {
     Map<Symbol, Type> types = new HashMap<>();
-    Search variables = Search.forVariables();
+    ExpressionFinder variables = ExpressionFinder.forVariables();
     for (Expression conjunct : invariant.toList()) {
       Symbol variable = typedVariable(conjunct);
       if (variable != null && !types.containsKey(variable) && !variables.in(((Apply) conjunct).args().get(1), null)) {
         try {
           types.put(variable, typeIn((Apply) conjunct));
         } catch (Untranslatable e) {
-          // The type is inferred, and the conjunct is left to TLC with this reason.
+          // The variable's type is inferred instead, and the untranslatable conjunct is left to TLC.
         }
       }
     }
     return types;
   }
 
-  /** Returns all that is known of the constants, and of the words that were met until now. */
+  /** Returns all facts about the constants, and about the strings and model values translated so far. */
   List<BoolExpr> facts() {
     List<BoolExpr> all = new ArrayList<>(facts);
-    all.addAll(logic.known());
-    all.add(logic.wordsDiffer());
+    all.addAll(logic.facts());
+    all.add(logic.distinctLiterals());
     sets.forEach((constant, set) -> {
       if (isOfModelValues(constant)) {
-        logic.words(((Type.Atom) set.element()).sort())
-            .forEach(word -> all.add(logic.not(set.contains().apply(word))));
+        logic.literals(((Type.Atom) set.element()).sort())
+            .forEach(literal -> all.add(logic.not(set.contains().apply(literal))));
       }
     });
     return all;

@@ -4,7 +4,7 @@ import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.CrossCheck.Translation;
-import dev.rollcall.conformance.prove.Steps.Step;
+import dev.rollcall.conformance.prove.StepTranslator.Step;
 import dev.rollcall.conformance.replay.Difference;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Literal;
@@ -29,21 +29,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks that the encoding allows what TLC has done with the configured constants. An encoding that drops a behaviour
- * proves too much, even if no property is violated at this size. Not thread-safe.
+ * Checks that the encoding allows the states and steps that TLC found with the configured constants. An encoding that
+ * drops a behavior is unsound, even if no property is violated at this size. Not thread-safe.
  */
 final class TranslationCheck {
-  /** The work that Z3 may do for one check, in its own unit: about a second, however busy the machine is. */
+  /** Z3's resource limit (rlimit) for one check: about one CPU second, independent of machine load. */
   private static final int MAX_WORK = 3_000_000;
-  /** A larger value is not compared, because the formula for a set grows with the square of its size. */
+  /** The maximum size of a compared value, because the formula for a set grows quadratically. */
   private static final int MAX_PARTS = 300;
 
   final Encoding encoding;
-  final Comparison comparison;
-  /** Has the facts about the constants, and their values. */
+  final ValueEncoder encoder;
+  /** A solver that holds the facts about the constants and their configured values. */
   final Solver solver;
   private final Spec spec;
-  /** The strings and model values that the constants and the behaviour name. */
+  /** The strings and model values that occur in the constants and the behavior. */
   private final Set<String> names;
   private final Map<List<Object>, BoolExpr> formulas = new HashMap<>();
 
@@ -51,18 +51,18 @@ final class TranslationCheck {
     this.spec = spec;
     this.encoding = encoding;
     this.names = names(Stream.concat(spec.constants().values().stream().filter(Objects::nonNull), literals(spec)));
-    this.comparison = new Comparison(encoding.logic, spec.constants());
+    this.encoder = new ValueEncoder(encoding.logic, spec.constants());
     this.solver = encoding.solver(MAX_WORK);
-    solver.add(encoding.known(true, List.of()).toArray(BoolExpr[]::new));
+    solver.add(encoding.premises(true, List.of()).toArray(BoolExpr[]::new));
     spec.constants().forEach((constant, value) -> {
-      // Without a finite value, as for an operator, a constant may have any that the facts allow.
+      // A constant without a finite value, such as an operator, is constrained only by the facts.
       if (value != null && encoding.translator.constant(constant) != null && isComparable(value)) {
-        Comparison.add(solver, comparison.is(encoding.translator.constant(constant), value));
+        ValueEncoder.add(solver, encoder.hasValue(encoding.translator.constant(constant), value));
       }
     });
   }
 
-  /** @param samples each is an initial state, or the states before and after a step */
+  /** Checks each sample, which is either an initial state or the states before and after a step. */
   static Translation of(Spec spec, List<List<TraceState>> samples) {
     try {
       return using(spec, samples.stream().flatMap(List::stream).map(TraceState::vars).toList(),
@@ -72,17 +72,17 @@ final class TranslationCheck {
     }
   }
 
-  /** Does work on an encoding whose sorts are finite, and have the names that occur in these states. */
+  /** Runs the work on an encoding whose finite sorts include the strings and model values of the given states. */
   static <T> T using(Spec spec, List<Map<String, Value>> states, Function<TranslationCheck, T> work) {
     Set<String> names = names(Stream.of(spec.constants().values().stream().filter(Objects::nonNull), literals(spec),
         states.stream().flatMap(state -> state.values().stream())).flatMap(values -> values));
     Map<String, String> sorts = new HashMap<>();
-    return Prover.translating(sorts, () -> {
+    return Prover.mergingSorts(sorts, () -> {
       Map<String, Set<String>> universe = universe(spec, sorts, names);
       try {
         return using(spec, sorts, universe, work);
       } catch (NoSuchElementException e) {
-        // A variable holds a name that no formula compares with it. Larger sorts are slower, so they come second.
+        // A sort lacks a value that no formula compares. Retries with all values in every sort, which is slower.
         Set<String> all = universe.values().stream().flatMap(Set::stream).collect(Collectors.toSet());
         universe.values().forEach(sort -> sort.addAll(all));
         return using(spec, sorts, universe, work);
@@ -100,13 +100,13 @@ final class TranslationCheck {
     }
   }
 
-  /** Returns for each sort the elements of its constant sets, and the strings and model values that it meets. */
+  /** Returns the elements of each sort: those of its constant sets, and the literals that they are compared with. */
   private static Map<String, Set<String>> universe(Spec spec, Map<String, String> sorts, Set<String> names) {
     Map<String, Set<String>> universe = new TreeMap<>();
     Function<String, Set<String>> sortOf =
         set -> universe.computeIfAbsent(sorts.getOrDefault(set, set), sort -> new TreeSet<>());
     try (Encoding general = new Encoding(spec, sorts, Map.of())) {
-      general.logic.words().forEach((sort, words) -> sortOf.apply(sort).addAll(words));
+      general.logic.literals().forEach((sort, literals) -> sortOf.apply(sort).addAll(literals));
     }
     sortOf.apply(Logic.STRINGS).addAll(names);
     spec.constants().forEach((constant, value) -> {
@@ -143,7 +143,7 @@ final class TranslationCheck {
         .flatMap(TranslationCheck::parts));
   }
 
-  /** TLC's values show neither an infinite set, nor whether None is the model value or a string of that name. */
+  /** Rejects values that are too large, infinite, or ambiguous between a model value and a string of the same name. */
   private boolean isComparable(Value value) {
     return parts(value).skip(MAX_PARTS).findAny().isEmpty()
         && parts(value).noneMatch(part -> part instanceof Value.Unserializable
@@ -173,7 +173,7 @@ final class TranslationCheck {
     String state =
         from.entrySet().stream().map(variable -> "\n        " + variable.getKey() + " = " + variable.getValue())
             .collect(Collectors.joining());
-    if (check(() -> are(encoding.before, from)) == Status.UNSATISFIABLE) {
+    if (check(() -> haveValues(encoding.before, from)) == Status.UNSATISFIABLE) {
       return "a reachable state, by its types or invariants:" + state;
     }
     return sample.size() == 1 ? "an initial state:" + state
@@ -183,11 +183,11 @@ final class TranslationCheck {
   }
 
   void assumeInvariants() {
-    List<BoolExpr> known = encoding.known(false, List.of());
-    solver.add(known.subList(encoding.known(true, List.of()).size(), known.size()).toArray(BoolExpr[]::new));
+    List<BoolExpr> known = encoding.premises(false, List.of());
+    solver.add(known.subList(encoding.premises(true, List.of()).size(), known.size()).toArray(BoolExpr[]::new));
   }
 
-  /** Any step of the encoding will do, since TLC may name an action differently. Its namesakes are tried first. */
+  /** Tries every step of the encoding, since TLC may name the action differently. Matching names are tried first. */
   private Status check(List<TraceState> sample) {
     TraceState last = sample.get(sample.size() - 1);
     Status result = Status.UNSATISFIABLE;
@@ -202,20 +202,20 @@ final class TranslationCheck {
     return result;
   }
 
-  /** Returns whether a step of the encoding can lead from one state to the other. An initial state is both. */
+  /** Returns whether an encoded step can lead from one state to the other. Pass an initial state as both. */
   Status allows(Step step, Map<String, Value> from, Map<String, Value> to) {
     // Most steps are ruled out without Z3, by a variable that they leave unchanged.
     boolean changesOthers = encoding.before.entrySet().stream()
         .filter(variable -> variable.getValue().equals(step.values().get(variable.getKey())))
         .map(variable -> variable.getKey().name()).anyMatch(name -> !from.get(name).equals(to.get(name)));
     return changesOthers ? Status.UNSATISFIABLE : check(() -> encoding.logic.and(
-        Stream.concat(Stream.of(are(encoding.before, from), are(step.values(), to)), step.conditions().stream())));
+        Stream.concat(Stream.of(haveValues(encoding.before, from), haveValues(step.values(), to)), step.conditions().stream())));
   }
 
   private Status check(Supplier<BoolExpr> formula) {
     solver.push();
     try {
-      Comparison.add(solver, formula.get());
+      ValueEncoder.add(solver, formula.get());
       return solver.check();
     } catch (Untranslatable e) {
       return Status.UNKNOWN;
@@ -224,15 +224,15 @@ final class TranslationCheck {
     }
   }
 
-  /** Returns that the variables have these values. */
-  BoolExpr are(Map<Symbol, Term> state, Map<String, Value> values) {
+  /** Returns the formula that the variables have the given values. */
+  BoolExpr haveValues(Map<Symbol, Term> state, Map<String, Value> values) {
     return encoding.logic.and(spec.variables().stream().map(variable -> {
       Value value = values.get(variable.name());
       if (!isComparable(value)) {
         throw new Untranslatable("cannot compare the value of " + variable);
       }
       return formulas.computeIfAbsent(List.of(state.get(variable), value),
-          key -> comparison.is(state.get(variable), value));
+          key -> encoder.hasValue(state.get(variable), value));
     }));
   }
 }

@@ -3,16 +3,16 @@ package dev.rollcall.conformance.prove;
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.IntSort;
-import dev.rollcall.conformance.prove.Scope.Known;
+import dev.rollcall.conformance.prove.Scope.BoundTerm;
 import dev.rollcall.conformance.prove.Scope.Meaning;
-import dev.rollcall.conformance.prove.Scope.Put;
-import dev.rollcall.conformance.prove.Term.Container;
-import dev.rollcall.conformance.prove.Term.Mapping;
+import dev.rollcall.conformance.prove.Scope.Substitution;
+import dev.rollcall.conformance.prove.Term.SetTerm;
+import dev.rollcall.conformance.prove.Term.FunctionTerm;
 import dev.rollcall.conformance.prove.Term.Sequence;
-import dev.rollcall.conformance.prove.Term.Truth;
+import dev.rollcall.conformance.prove.Term.BoolTerm;
 import dev.rollcall.conformance.prove.Term.Tuple;
-import dev.rollcall.conformance.prove.Term.Whole;
-import dev.rollcall.conformance.prove.Term.Word;
+import dev.rollcall.conformance.prove.Term.IntTerm;
+import dev.rollcall.conformance.prove.Term.NameLiteral;
 import dev.rollcall.conformance.prove.Type.Basic;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
@@ -37,25 +37,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Evaluates expressions to terms. A formula that cannot be said to Z3 may be true or false: a proof then holds whatever
- * it is, so nothing that is false is proved. Not thread-safe.
+ * Translates TLA+ expressions to terms. An untranslatable formula becomes an uninterpreted predicate, which is sound
+ * because a proof must then hold for both of its values. Not thread-safe.
  */
 final class Translator {
-  /** The reason of a size that is known only by the laws of finite sets. */
+  /** The reason reported for a cardinality that is constrained only by the laws of finite sets. */
   static final String COUNTS = "counts a set that is too large to list";
   private static final Set<String> MIXED = Set.of(":>", "@@", "IsFiniteSet");
   private static final Pattern ABSTRACTION = Pattern.compile("@(\\d+)");
 
   final Logic logic;
-  final Sets sets;
-  /** The functions, records and tuples that have their types from the configuration. */
+  final SetOps sets;
+  /** The function, record and tuple constants whose types come from the configuration. */
   final Set<Symbol> structured = new HashSet<>();
-  private final Search variables = Search.forVariables();
+  private final ExpressionFinder variables = ExpressionFinder.forVariables();
   private final Map<Symbol, Term> constants = new HashMap<>();
   private final Map<Place, String> unknown = new LinkedHashMap<>();
-  /** What symbols stand for that may have other values than in TLA+; {@link #abstraction} names them by position. */
+  /** The location and reason of each over-approximated expression. Its Z3 symbol contains its index in this list. */
   private final List<Map.Entry<Place, String>> abstractions = new ArrayList<>();
-  /** Definitions without parameters that are true of the step that is looked at. */
+  /** The definitions without parameters that are known to be true for the current step. */
   private Set<Symbol> assumed = Set.of();
 
   Translator(Logic logic) {
@@ -71,7 +71,7 @@ final class Translator {
     return constants.get(constant);
   }
 
-  /** Returns where formulas that may be true or false stand, with why; from now on there are none. */
+  /** Returns the location and reason of each untranslatable formula since the last call. */
   Map<Place, String> takeUnknown() {
     Map<Place, String> taken = new LinkedHashMap<>(unknown);
     unknown.clear();
@@ -83,7 +83,7 @@ final class Translator {
     return "@" + (abstractions.size() - 1) + name;
   }
 
-  /** Returns where the formulas may have other values than in TLA+, with why. */
+  /** Returns the location and reason of each over-approximated expression in the formulas. */
   Map<Place, String> abstractionsIn(List<BoolExpr> formulas) {
     Map<Place, String> found = new LinkedHashMap<>();
     Connectives.applications(formulas).stream()
@@ -97,100 +97,97 @@ final class Translator {
     assumed = definitions;
   }
 
-  BoolExpr truth(Expression formula, Scope scope, Moment moment) {
+  BoolExpr bool(Expression formula, Scope scope, Valuation state) {
     try {
-      Term value = value(formula, scope, moment);
-      if (logic.withoutName(value) instanceof Truth truth) {
-        return truth.value();
+      Term value = value(formula, scope, state);
+      if (logic.withoutName(value) instanceof BoolTerm bool) {
+        return bool.value();
       }
       throw logic.unexpected(value, "a formula");
     } catch (Untranslatable e) {
       unknown.putIfAbsent(formula.at(), e.getMessage());
-      return ((Truth) logic.any(abstraction("unknown", formula.at(), e.getMessage()), Basic.BOOLEAN)).value();
+      return ((BoolTerm) logic.any(abstraction("unknown", formula.at(), e.getMessage()), Basic.BOOLEAN)).value();
     }
   }
 
-  Term value(Expression expression, Scope scope, Moment moment) {
+  Term value(Expression expression, Scope scope, Valuation state) {
     if (expression instanceof Literal literal) {
       return literal(literal.value());
     } else if (expression instanceof Use use) {
-      return applied(use.symbol(), use.args(), scope, scope, moment);
+      return applied(use.symbol(), use.args(), scope, scope, state);
     } else if (expression instanceof Instance instance) {
-      return value(instance.body(), Scope.with(scope, instance.substitutes()), moment);
+      return value(instance.body(), Scope.with(scope, instance.substitutes()), state);
     }
-    return new Evaluation((Apply) expression, scope, moment).value();
+    return new Evaluation((Apply) expression, scope, state).value();
   }
 
   private Term literal(Value value) {
     if (value instanceof Value.Int number) {
-      return new Whole(logic.z3.mkInt(number.value().toString()));
-    } else if (value instanceof Value.Bool truth) {
-      return new Truth(truth.value() ? logic.yes : logic.no);
-    } else if (value instanceof Value.Str word) {
-      return new Word(word.value());
+      return new IntTerm(logic.z3.mkInt(number.value().toString()));
+    } else if (value instanceof Value.Bool bool) {
+      return new BoolTerm(bool.value() ? logic.yes : logic.no);
+    } else if (value instanceof Value.Str literal) {
+      return new NameLiteral(literal.value());
     }
     throw new Untranslatable("uses the value " + value + " of the configuration");
   }
 
-  /**
-   * @param scope where the name stands
-   * @param callers where the arguments stand
-   */
-  private Term applied(Symbol symbol, List<Expression> args, Scope scope, Scope callers, Moment moment) {
+  /** Translates a use of a symbol. The symbol is resolved in {@code scope}, and its arguments in the caller's scope. */
+  private Term applied(Symbol symbol, List<Expression> args, Scope scope, Scope callers, Valuation state) {
     Meaning meaning = Scope.find(scope, symbol);
-    if (meaning instanceof Known known) {
+    if (meaning instanceof BoundTerm known) {
       return known.value();
-    } else if (meaning instanceof Put put) {
-      // An operator that was given as an argument is applied to arguments of here.
-      return args.isEmpty() ? value(put.expression(), put.scope(), moment)
-          : applied(((Use) put.expression()).symbol(), args, put.scope(), callers, moment);
-    } else if (symbol.kind() == Symbol.Kind.VARIABLE && moment != null) {
-      return moment.of(symbol);
+    } else if (meaning instanceof Substitution put) {
+      // An operator argument is resolved in the scope that passed it, and applied to the caller's arguments.
+      return args.isEmpty() ? value(put.expression(), put.scope(), state)
+          : applied(((Use) put.expression()).symbol(), args, put.scope(), callers, state);
+    } else if (symbol.kind() == Symbol.Kind.VARIABLE && state != null) {
+      return state.of(symbol);
     } else if (symbol.kind() == Symbol.Kind.CONSTANT) {
-      return constant(symbol, args.stream().map(arg -> value(arg, callers, moment)).toList());
-    } else if (scope == null && moment != null && moment.next() != null && assumed.contains(symbol)) {
-      return new Truth(logic.yes);
+      return constant(symbol, args.stream().map(arg -> value(arg, callers, state)).toList());
+    } else if (scope == null && state != null && state.next() != null && assumed.contains(symbol)) {
+      return new BoolTerm(logic.yes);
     } else if (symbol.kind() != Symbol.Kind.DEFINITION) {
       throw new Untranslatable("depends on " + symbol);
     } else if (args.size() != symbol.params().size()) {
       throw new Untranslatable("uses the operator " + symbol + " as a value");
     }
-    return value(symbol.body(), Scope.with(scope, symbol.params(), args, callers), moment);
+    return value(symbol.body(), Scope.with(scope, symbol.params(), args, callers), state);
   }
 
   private Term constant(Symbol symbol, List<Term> args) {
     Term constant = constants.get(symbol);
-    if (constant == null || !args.isEmpty() && !(constant instanceof Mapping)) {
+    if (constant == null || !args.isEmpty() && !(constant instanceof FunctionTerm)) {
       throw new Untranslatable("uses the constant " + symbol + ", whose type is unknown; state it in an ASSUME");
     } else if (structured.contains(symbol)) {
       logic.noteMixedUse();
     }
     return args.isEmpty() ? constant
-        : ((Mapping) constant).at().apply(args.size() == 1 ? args.get(0) : new Tuple(args));
+        : ((FunctionTerm) constant).at().apply(args.size() == 1 ? args.get(0) : new Tuple(args));
   }
 
-  /** One use of an operator of TLA+. */
+  /** Translates one application of a built-in TLA+ operator. */
   private final class Evaluation {
     private final Apply apply;
     private final Scope scope;
-    private final Moment moment;
+    private final Valuation state;
 
-    Evaluation(Apply apply, Scope scope, Moment moment) {
+    Evaluation(Apply apply, Scope scope, Valuation state) {
       this.apply = apply;
       this.scope = scope;
-      this.moment = moment;
+      this.state = state;
     }
 
     private Term arg(int i) {
-      return Translator.this.value(apply.args().get(i), scope, moment);
+      return Translator.this.value(apply.args().get(i), scope, state);
     }
 
-    private BoolExpr truth(int i) {
-      return Translator.this.truth(apply.args().get(i), scope, moment);
+    private BoolExpr bool(int i) {
+      return Translator.this.bool(apply.args().get(i), scope, state);
     }
 
-    private Container set(int i) {
-      return sets.container(arg(i));
+    private SetTerm set(int i) {
+      return sets.asSet(arg(i));
     }
 
     private Expr<IntSort> number(int i) {
@@ -202,7 +199,7 @@ final class Translator {
     }
 
     private List<Term> args() {
-      return apply.args().stream().map(arg -> Translator.this.value(arg, scope, moment)).toList();
+      return apply.args().stream().map(arg -> Translator.this.value(arg, scope, state)).toList();
     }
 
     Term value() {
@@ -210,56 +207,56 @@ final class Translator {
         logic.noteMixedUse();
       }
       return switch (apply.operator()) {
-        case "TRUE" -> new Truth(logic.yes);
-        case "FALSE" -> new Truth(logic.no);
-        case "\\land" -> new Truth(logic.and(truthsUpTo(logic.no)));
-        case "\\lor" -> new Truth(logic.or(truthsUpTo(logic.yes)));
-        case "\\lnot" -> new Truth(logic.not(truth(0)));
+        case "TRUE" -> new BoolTerm(logic.yes);
+        case "FALSE" -> new BoolTerm(logic.no);
+        case "\\land" -> new BoolTerm(logic.and(shortCircuit(logic.no)));
+        case "\\lor" -> new BoolTerm(logic.or(shortCircuit(logic.yes)));
+        case "\\lnot" -> new BoolTerm(logic.not(bool(0)));
         case "=>" -> {
-          BoolExpr condition = truth(0);
-          yield new Truth(condition.equals(logic.no) ? logic.yes : logic.implies(condition, truth(1)));
+          BoolExpr condition = bool(0);
+          yield new BoolTerm(condition.equals(logic.no) ? logic.yes : logic.implies(condition, bool(1)));
         }
-        case "\\equiv" -> new Truth(logic.same(truth(0), truth(1)));
-        case "=" -> new Truth(logic.equal(arg(0), arg(1)));
-        case "/=" -> new Truth(logic.not(logic.equal(arg(0), arg(1))));
-        case "\\in" -> new Truth(set(1).contains().apply(arg(0)));
-        case "\\notin" -> new Truth(logic.not(set(1).contains().apply(arg(0))));
-        case "\\subseteq" -> new Truth(set(0).each().apply(set(1).contains()));
+        case "\\equiv" -> new BoolTerm(logic.iff(bool(0), bool(1)));
+        case "=" -> new BoolTerm(logic.equal(arg(0), arg(1)));
+        case "/=" -> new BoolTerm(logic.not(logic.equal(arg(0), arg(1))));
+        case "\\in" -> new BoolTerm(set(1).contains().apply(arg(0)));
+        case "\\notin" -> new BoolTerm(logic.not(set(1).contains().apply(arg(0))));
+        case "\\subseteq" -> new BoolTerm(set(0).each().apply(set(1).contains()));
         case "$BoundedForall" ->
-            new Truth(all(0, scope, inner -> Translator.this.truth(apply.args().get(0), inner, moment)));
-        case "$BoundedExists" -> new Truth(
-            logic.not(all(0, scope, inner -> logic.not(Translator.this.truth(apply.args().get(0), inner, moment)))));
-        case "$IfThenElse" -> either(truth(0), () -> arg(1), () -> arg(2));
-        case "$Case" -> choice(0);
+            new BoolTerm(all(0, scope, inner -> Translator.this.bool(apply.args().get(0), inner, state)));
+        case "$BoundedExists" -> new BoolTerm(
+            logic.not(all(0, scope, inner -> logic.not(Translator.this.bool(apply.args().get(0), inner, state)))));
+        case "$IfThenElse" -> ite(bool(0), () -> arg(1), () -> arg(2));
+        case "$Case" -> caseFrom(0);
         case "'" -> primed();
-        case "UNCHANGED" -> new Truth(logic.equal(arg(0), primed()));
+        case "UNCHANGED" -> new BoolTerm(logic.equal(arg(0), primed()));
         case "$SetEnumerate" -> sets.of(args());
         case "\\union" -> sets.union(set(0), set(1));
         case "\\intersect" -> sets.intersection(set(0), set(1));
         case "\\" -> {
-          Container others = set(1);
-          yield sets.where(set(0), element -> logic.not(others.contains().apply(element)));
+          SetTerm others = set(1);
+          yield sets.filter(set(0), element -> logic.not(others.contains().apply(element)));
         }
-        case "$SubsetOf" -> sets.where(boundSet(0),
-            element -> Translator.this.truth(apply.args().get(0), bind(apply.bounds().get(0), element), moment));
+        case "$SubsetOf" -> sets.filter(boundSet(0),
+            element -> Translator.this.bool(apply.args().get(0), bind(apply.bounds().get(0), element), state));
         case "$SetOfAll" ->
-            sets.all(domain(), element -> Translator.this.value(apply.args().get(0), bind(element), moment));
+            sets.image(domain(), element -> Translator.this.value(apply.args().get(0), bind(element), state));
         case "$BoundedChoose" -> sets.chosen(abstraction("chosen", apply.at(), "uses CHOOSE"), boundSet(0),
-            element -> Translator.this.truth(apply.args().get(0), bind(apply.bounds().get(0), element), moment));
+            element -> Translator.this.bool(apply.args().get(0), bind(apply.bounds().get(0), element), state));
         case "SUBSET" -> sets.powerSet(set(0));
-        case "UNION" -> sets.flat(set(0));
-        case "$CartesianProd" -> sets.product(args().stream().map(sets::container).toList());
+        case "UNION" -> sets.unionAll(set(0));
+        case "$CartesianProd" -> sets.product(args().stream().map(sets::asSet).toList());
         case "$SetOfFcns" -> sets.functions(set(0), set(1));
         case "$SetOfRcds" -> {
-          Map<String, Container> fields = new LinkedHashMap<>();
-          pairs().forEach((name, value) -> fields.put(name, sets.container(value)));
+          Map<String, SetTerm> fields = new LinkedHashMap<>();
+          pairs().forEach((name, value) -> fields.put(name, sets.asSet(value)));
           yield sets.records(fields);
         }
-        case "BOOLEAN" -> logic.set(Basic.BOOLEAN, true, element -> element instanceof Truth ? logic.yes : logic.no);
-        case "Int" -> logic.set(Basic.INTEGER, false, element -> element instanceof Whole ? logic.yes : logic.no);
+        case "BOOLEAN" -> logic.set(Basic.BOOLEAN, true, element -> element instanceof BoolTerm ? logic.yes : logic.no);
+        case "Int" -> logic.set(Basic.INTEGER, false, element -> element instanceof IntTerm ? logic.yes : logic.no);
         case "Nat" -> sets.naturals();
         case ".." -> {
-          Container interval = sets.interval(number(0), number(1));
+          SetTerm interval = sets.interval(number(0), number(1));
           if (!variables.in(apply, scope)) {
             logic.subsets.remember(interval);
           }
@@ -268,92 +265,92 @@ final class Translator {
         case "Cardinality" -> size(set(0));
         case "IsFiniteSet" -> {
           Subsets.requireFinite(set(0));
-          yield new Truth(arg(0) instanceof Term.Union ? set(0).each().apply(element -> logic.yes) : logic.yes);
+          yield new BoolTerm(arg(0) instanceof Term.Union ? set(0).each().apply(element -> logic.yes) : logic.yes);
         }
         case ":>" -> {
           Term value = arg(1);
-          yield new Mapping(sets.of(List.of(arg(0))), key -> value);
+          yield new FunctionTerm(sets.of(List.of(arg(0))), key -> value);
         }
         case "@@" -> sets.merged(sets.function(arg(0)), sets.function(arg(1)));
         case "DOMAIN" -> sets.domain(arg(0));
         case "$FcnApply", "$RcdSelect" -> sets.apply(arg(0), arg(1));
         case "$FcnConstructor", "$NonRecursiveFcnSpec" ->
-            new Mapping(domain(), element -> Translator.this.value(apply.args().get(0), bind(element), moment));
+            new FunctionTerm(domain(), element -> Translator.this.value(apply.args().get(0), bind(element), state));
         case "$Except" -> updated();
         case "$Tuple" -> new Tuple(args());
         case "$RcdConstructor" -> sets.record(pairs());
         case "Seq" -> logic.sequences.all(set(0));
-        case "Len" -> new Whole(sequence(0).length());
+        case "Len" -> new IntTerm(sequence(0).length());
         case "Append" -> logic.sequences.append(sequence(0), arg(1));
-        case "Head" -> sequence(0).at().apply(new Whole(logic.z3.mkInt(1)));
+        case "Head" -> sequence(0).at().apply(new IntTerm(logic.z3.mkInt(1)));
         case "Tail" -> {
           Sequence sequence = sequence(0);
-          yield logic.sequences.part(sequence, logic.z3.mkInt(2), sequence.length());
+          yield logic.sequences.subSeq(sequence, logic.z3.mkInt(2), sequence.length());
         }
-        case "SubSeq" -> logic.sequences.part(sequence(0), number(1), number(2));
-        case "\\o" -> logic.sequences.joined(sequence(0), sequence(1));
-        case "+" -> sum(logic.z3.mkAdd(number(0), number(1)));
-        case "-" -> sum(logic.z3.mkSub(number(0), number(1)));
-        case "*" -> sum(logic.z3.mkMul(number(0), number(1)));
-        case "-." -> sum(logic.z3.mkUnaryMinus(number(0)));
+        case "SubSeq" -> logic.sequences.subSeq(sequence(0), number(1), number(2));
+        case "\\o" -> logic.sequences.concat(sequence(0), sequence(1));
+        case "+" -> integer(logic.z3.mkAdd(number(0), number(1)));
+        case "-" -> integer(logic.z3.mkSub(number(0), number(1)));
+        case "*" -> integer(logic.z3.mkMul(number(0), number(1)));
+        case "-." -> integer(logic.z3.mkUnaryMinus(number(0)));
         case "\\div" -> quotient(number(0), number(1));
-        case "%" -> sum(logic.z3.mkMod(number(0), number(1)));
-        case "<" -> new Truth(logic.z3.mkLt(number(0), number(1)));
-        case "\\leq" -> new Truth(logic.z3.mkLe(number(0), number(1)));
-        case ">" -> new Truth(logic.z3.mkGt(number(0), number(1)));
-        case "\\geq" -> new Truth(logic.z3.mkGe(number(0), number(1)));
+        case "%" -> integer(logic.z3.mkMod(number(0), number(1)));
+        case "<" -> new BoolTerm(logic.z3.mkLt(number(0), number(1)));
+        case "\\leq" -> new BoolTerm(logic.z3.mkLe(number(0), number(1)));
+        case ">" -> new BoolTerm(logic.z3.mkGt(number(0), number(1)));
+        case "\\geq" -> new BoolTerm(logic.z3.mkGe(number(0), number(1)));
         default -> throw new Untranslatable("uses " + apply.operator().replace("$", ""));
       };
     }
 
     private Term primed() {
-      if (moment == null) {
+      if (state == null) {
         throw new Untranslatable("depends on the next state");
       }
-      return Translator.this.value(apply.args().get(0), scope, moment.primed());
+      return Translator.this.value(apply.args().get(0), scope, state.primed());
     }
 
-    /** As in TLC, what follows a formula that decides the result need not make sense: {@code x # None /\ x > 0}. */
-    private Stream<BoolExpr> truthsUpTo(BoolExpr deciding) {
-      List<BoolExpr> truths = new ArrayList<>();
-      while (truths.size() < apply.args().size() && !truths.contains(deciding)) {
-        truths.add(truth(truths.size()));
+    /** Short-circuits like TLC, because later operands may be ill-typed, as in {@code x # None /\ x > 0}. */
+    private Stream<BoolExpr> shortCircuit(BoolExpr deciding) {
+      List<BoolExpr> operands = new ArrayList<>();
+      while (operands.size() < apply.args().size() && !operands.contains(deciding)) {
+        operands.add(bool(operands.size()));
       }
-      return truths.stream();
+      return operands.stream();
     }
 
-    private Term either(BoolExpr condition, Supplier<Term> then, Supplier<Term> otherwise) {
+    private Term ite(BoolExpr condition, Supplier<Term> then, Supplier<Term> otherwise) {
       return condition.equals(logic.yes) ? then.get() : condition.equals(logic.no) ? otherwise.get()
-          : logic.either(condition, then.get(), otherwise.get());
+          : logic.ite(condition, then.get(), otherwise.get());
     }
 
-    /** Of a set that may be infinite it is only known whether it is empty. */
-    private Whole size(Container set) {
+    /** Translates Cardinality. For a possibly infinite set, the result tells only whether the set is empty. */
+    private IntTerm size(SetTerm set) {
       if (set.isFinite()) {
-        return new Whole(logic.subsets.size(set, abstraction("counted", apply.at(), COUNTS)));
+        return new IntTerm(logic.subsets.size(set, abstraction("counted", apply.at(), COUNTS)));
       }
       unknown.putIfAbsent(apply.at(), Subsets.mayBeInfinite(set));
       Term others = logic.any(abstraction("size", apply.at(), Subsets.mayBeInfinite(set)), Basic.INTEGER);
-      return (Whole) logic.either(set.each().apply(element -> logic.no), new Whole(logic.z3.mkInt(0)),
-          sum(logic.z3.mkAdd(logic.atLeastZero(logic.number(others)), logic.z3.mkInt(1))));
+      return (IntTerm) logic.ite(set.each().apply(element -> logic.no), new IntTerm(logic.z3.mkInt(0)),
+          integer(logic.z3.mkAdd(logic.atLeastZero(logic.number(others)), logic.z3.mkInt(1))));
     }
 
-    private Whole sum(Expr<?> value) {
-      return new Whole(Logic.number(value));
+    private IntTerm integer(Expr<?> value) {
+      return new IntTerm(Logic.number(value));
     }
 
-    /** Rounds down. Z3 does so only if the divisor is positive. */
+    /** Translates floor division. Z3's division rounds down only if the divisor is positive. */
     private Term quotient(Expr<IntSort> number, Expr<IntSort> divisor) {
-      return logic.either(logic.z3.mkGt(divisor, logic.z3.mkInt(0)), sum(logic.z3.mkDiv(number, divisor)),
-          sum(logic.z3.mkDiv(logic.z3.mkUnaryMinus(number), logic.z3.mkUnaryMinus(divisor))));
+      return logic.ite(logic.z3.mkGt(divisor, logic.z3.mkInt(0)), integer(logic.z3.mkDiv(number, divisor)),
+          integer(logic.z3.mkDiv(logic.z3.mkUnaryMinus(number), logic.z3.mkUnaryMinus(divisor))));
     }
 
-    private Term choice(int i) {
+    private Term caseFrom(int i) {
       List<Expression> pair = ((Apply) apply.args().get(i)).args();
-      Supplier<Term> value = () -> Translator.this.value(pair.get(pair.size() - 1), scope, moment);
-      // Where no case is true, it may be any value.
-      return pair.size() == 1 ? value.get() : either(Translator.this.truth(pair.get(0), scope, moment), value,
-          () -> i < apply.args().size() - 1 ? choice(i + 1)
+      Supplier<Term> value = () -> Translator.this.value(pair.get(pair.size() - 1), scope, state);
+      // If no arm is true, the value of the CASE is unspecified.
+      return pair.size() == 1 ? value.get() : ite(Translator.this.bool(pair.get(0), scope, state), value,
+          () -> i < apply.args().size() - 1 ? caseFrom(i + 1)
               : logic.any(abstraction("none", apply.at(), "has a CASE without OTHER"), logic.typeOf(value.get())));
     }
 
@@ -362,28 +359,28 @@ final class Translator {
       for (Expression arg : apply.args()) {
         List<Expression> pair = ((Apply) arg).args();
         pairs.put(((Value.Str) ((Literal) pair.get(0)).value()).value(),
-            Translator.this.value(pair.get(1), scope, moment));
+            Translator.this.value(pair.get(1), scope, state));
       }
       return pairs;
     }
 
-    private Container boundSet(int i) {
+    private SetTerm boundSet(int i) {
       Expression set = apply.bounds().get(i).set();
       if (set == null) {
         throw new Untranslatable("has an unbounded quantifier");
       }
-      return sets.container(Translator.this.value(set, scope, moment));
+      return sets.asSet(Translator.this.value(set, scope, state));
     }
 
     private Scope bind(Bound bound, Term element) {
       return Translator.this.bind(scope, bound, element);
     }
 
-    /** The set of all that the bounds bind: of tuples, if they bind several names. */
-    private Container domain() {
-      List<Container> all = new ArrayList<>();
+    /** Returns the set that the bound variables range over: a Cartesian product if there are several. */
+    private SetTerm domain() {
+      List<SetTerm> all = new ArrayList<>();
       for (int i = 0; i < apply.bounds().size(); i++) {
-        Container set = boundSet(i);
+        SetTerm set = boundSet(i);
         (apply.bounds().get(i).isTuple() ? List.of(set) : apply.bounds().get(i).names()).forEach(name -> all.add(set));
       }
       return all.size() == 1 ? all.get(0) : sets.product(all);
@@ -410,13 +407,13 @@ final class Translator {
         return formula.apply(inner);
       }
       Bound bound = apply.bounds().get(from);
-      Container set = boundSet(from);
+      SetTerm set = boundSet(from);
       return bound.isTuple()
           ? set.each().apply(element -> all(from + 1, Translator.this.bind(inner, bound, element), formula))
           : all(from, 0, set, inner, formula);
     }
 
-    private BoolExpr all(int from, int name, Container set, Scope inner, Function<Scope, BoolExpr> formula) {
+    private BoolExpr all(int from, int name, SetTerm set, Scope inner, Function<Scope, BoolExpr> formula) {
       List<Symbol> names = apply.bounds().get(from).names();
       return name == names.size() ? all(from + 1, inner, formula)
           : set.each().apply(element -> all(from, name + 1, set, Scope.with(inner, names.get(name), element), formula));
@@ -431,13 +428,13 @@ final class Translator {
       return updated;
     }
 
-    private Term updated(Term former, List<Expression> path, Apply clause) {
+    private Term updated(Term old, List<Expression> path, Apply clause) {
       if (path.isEmpty()) {
         return Translator.this.value(clause.args().get(1),
-            clause.bounds().isEmpty() ? scope : bind(clause.bounds().get(0), former), moment);
+            clause.bounds().isEmpty() ? scope : bind(clause.bounds().get(0), old), state);
       }
-      Term key = Translator.this.value(path.get(0), scope, moment);
-      return sets.updated(former, key, updated(sets.apply(former, key), path.subList(1, path.size()), clause));
+      Term key = Translator.this.value(path.get(0), scope, state);
+      return sets.updated(old, key, updated(sets.apply(old, key), path.subList(1, path.size()), clause));
     }
   }
 

@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.trace.Value;
 import java.util.Collection;
 import java.util.List;
@@ -12,15 +12,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The kind of value that an expression has. TLA+ has no types: these follow from the sets that values are taken from.
- * Each prints as the TLA+ set of its values.
+ * The type of an expression. TLA+ is untyped, so types are derived from the sets that values are taken from. A type
+ * prints as the TLA+ set of its values.
  */
 sealed interface Type {
   enum Basic implements Type {
     BOOLEAN("BOOLEAN"), INTEGER("Int"),
-    /** A string or a model value that has not met a set yet: it may be in any. */
-    WORD(Logic.STRINGS),
-    /** Of the elements of {}. */
+    /** A literal string or model value, which is compatible with the sort of any constant set. */
+    LITERAL(Logic.STRINGS),
+    /** The element type of the empty set. */
     ANY("{}");
 
     private final String set;
@@ -52,7 +52,7 @@ sealed interface Type {
   }
 
   /** A record. Fields that only some records of this type have are optional. */
-  record Fields(SortedMap<String, Type> types, List<String> optional) implements Type {
+  record RecordOf(SortedMap<String, Type> types, List<String> optional) implements Type {
     @Override
     public String toString() {
       return types.entrySet().stream().map(field -> field.getKey() + " : " + field.getValue())
@@ -67,7 +67,7 @@ sealed interface Type {
     }
   }
 
-  /** @param areFinite whether all sets of this type are known to be finite */
+  /** A set type; {@code areFinite} is true if all sets of this type are known to be finite. */
   record SetOf(Type element, boolean areFinite) implements Type {
     public SetOf {
       areFinite |= element.isFinite();
@@ -79,15 +79,15 @@ sealed interface Type {
     }
   }
 
-  /** @param domain null if functions of this type have different ones */
-  record Function(Type from, Type to, Container domain) implements Type {
+  /** A function type; {@code domain} is null unless all functions of this type have the same domain. */
+  record Function(Type from, Type to, SetTerm domain) implements Type {
     @Override
     public String toString() {
       return "[" + from + " -> " + to + "]";
     }
   }
 
-  /** Elements of several constant sets: of one sort, as soon as they are compared. */
+  /** An element of either of two constant sets. Their sorts are merged as soon as such elements are compared. */
   record Mixed(Atom first, Atom second) implements Type {
     @Override
     public String toString() {
@@ -95,7 +95,7 @@ sealed interface Type {
     }
   }
 
-  /** A name or a value of another kind, as in {@code Nat \cup {None}}. TLC compares no other pair of kinds. */
+  /** A string or model value, or another type, as in {@code Nat \cup {None}}. TLC compares no other mixed types. */
   record Union(Type name, Type other) implements Type {
     @Override
     public String toString() {
@@ -104,9 +104,9 @@ sealed interface Type {
   }
 
   /**
-   * @param sets the values of the constant sets. TLC writes a function over one of them as a record or a tuple, whose
-   *     type would fix that set
-   * @throws Untranslatable if the value has no type
+   * @param sets the values of the constant sets. TLC represents a function over such a set as a record or tuple, but a
+   *     record or tuple type would fix the set's elements
+   * @throws Untranslatable if the value has no supported type
    */
   static Type of(Value value, List<Value.Set> sets) {
     if (value instanceof Value.Int) {
@@ -114,7 +114,7 @@ sealed interface Type {
     } else if (value instanceof Value.Bool) {
       return Basic.BOOLEAN;
     } else if (value instanceof Value.Str) {
-      return Basic.WORD;
+      return Basic.LITERAL;
     } else if (value instanceof Value.Set set) {
       return new SetOf(ofAll(set.elements(), sets), true);
     } else if (value instanceof Value.Seq sequence) {
@@ -125,7 +125,7 @@ sealed interface Type {
         && sets.stream().noneMatch(set -> value.asFunction().keySet().stream().allMatch(set::contains))) {
       SortedMap<String, Type> types = new TreeMap<>();
       value.asFunction().forEach((name, field) -> types.put(name.toString(), of(field, sets)));
-      return new Fields(types, List.of());
+      return new RecordOf(types, List.of());
     } else if (value instanceof Value.Fun || value instanceof Value.Rec) {
       return new Function(ofAll(value.asFunction().keySet(), sets), ofAll(value.parts(), sets), null);
     }
@@ -136,7 +136,7 @@ sealed interface Type {
     return values.stream().map(value -> of(value, sets)).reduce(Basic.ANY, Type::or);
   }
 
-  /** Returns whether all values of the other type are of this one, whether or not their sets are finite. */
+  /** Returns whether this type includes all values of the other type, ignoring the finiteness of sets. */
   default boolean includes(Type other) {
     try {
       return withFiniteSets(false).or(other).equals(withFiniteSets(false));
@@ -145,20 +145,20 @@ sealed interface Type {
     }
   }
 
-  /** Returns whether its values are strings or model values. */
+  /** Returns whether the values of this type are strings or model values. */
   default boolean isName() {
-    return this == Basic.WORD || this instanceof Atom || this instanceof Mixed;
+    return this == Basic.LITERAL || this instanceof Atom || this instanceof Mixed;
   }
 
-  /** Returns whether it has finitely many values, if the constant sets are finite. */
+  /** Returns whether this type has finitely many values, assuming that the constant sets are finite. */
   default boolean isFinite() {
     return !contains(part -> part == Basic.INTEGER || part instanceof Sequence);
   }
 
-  /** Returns whether the test is true of this type, or of one that it is made of. */
+  /** Returns whether the predicate holds for this type or any of its component types. */
   default boolean contains(Predicate<Type> test) {
     List<Type> parts = this instanceof Tuple tuple ? tuple.parts
-        : this instanceof Fields record ? List.copyOf(record.types.values())
+        : this instanceof RecordOf record ? List.copyOf(record.types.values())
             : this instanceof Sequence sequence ? List.of(sequence.element)
                 : this instanceof SetOf set ? List.of(set.element)
                     : this instanceof Function function ? List.of(function.from, function.to)
@@ -166,15 +166,15 @@ sealed interface Type {
     return test.test(this) || parts.stream().anyMatch(part -> part.contains(test));
   }
 
-  /** Returns the type after a change to each type that it is made of, innermost first, and to itself. */
+  /** Applies a transformation to each component type, innermost first, and then to this type. */
   default Type map(UnaryOperator<Type> change) {
     Type changed = this;
     if (this instanceof Tuple tuple) {
       changed = new Tuple(tuple.parts.stream().map(part -> part.map(change)).toList());
-    } else if (this instanceof Fields record) {
+    } else if (this instanceof RecordOf record) {
       SortedMap<String, Type> types = new TreeMap<>(record.types);
       types.replaceAll((name, of) -> of.map(change));
-      changed = new Fields(types, record.optional);
+      changed = new RecordOf(types, record.optional);
     } else if (this instanceof Sequence sequence) {
       changed = new Sequence(sequence.element.map(change));
     } else if (this instanceof SetOf set) {
@@ -187,12 +187,12 @@ sealed interface Type {
     return change.apply(changed);
   }
 
-  /** Returns the type without the domains of functions: they are those of one value of several. */
+  /** Returns this type without function domains, which may differ from one value to the next. */
   default Type general() {
     return keepingDomains(domain -> false);
   }
 
-  default Type keepingDomains(Predicate<Container> kept) {
+  default Type keepingDomains(Predicate<SetTerm> kept) {
     return map(part -> part instanceof Function function && function.domain != null && !kept.test(function.domain)
         ? isSequence(function) ? new Sequence(function.to) : new Function(function.from, function.to, null)
         : part);
@@ -202,7 +202,7 @@ sealed interface Type {
     return map(part -> part instanceof SetOf set ? new SetOf(set.element, areFinite) : part);
   }
 
-  /** Returns the type of values of which some have this type, some that one. */
+  /** Returns the least type that includes both this type and the other. */
   default Type or(Type other) {
     if (equals(other) || other == Basic.ANY) {
       return this;
@@ -216,7 +216,7 @@ sealed interface Type {
       return new Union(mine.name.or(theirs.name), mine.other.or(theirs.other));
     } else if (this instanceof SetOf mine && other instanceof SetOf theirs) {
       return new SetOf(mine.element.or(theirs.element), mine.areFinite && theirs.areFinite);
-    } else if (this instanceof Fields mine && other instanceof Fields theirs) {
+    } else if (this instanceof RecordOf mine && other instanceof RecordOf theirs) {
       return records(mine, theirs);
     }
     return functions(this, other);
@@ -226,7 +226,7 @@ sealed interface Type {
     if (a instanceof Atom first && b instanceof Atom second) {
       return new Mixed(first, second);
     }
-    return a instanceof Mixed || b == Basic.WORD ? a : b;
+    return a instanceof Mixed || b == Basic.LITERAL ? a : b;
   }
 
   private static Union asUnion(Type type) {
@@ -234,15 +234,15 @@ sealed interface Type {
         : type.isName() ? new Union(type, Basic.ANY) : new Union(Basic.ANY, type);
   }
 
-  private static Fields records(Fields a, Fields b) {
+  private static RecordOf records(RecordOf a, RecordOf b) {
     SortedMap<String, Type> types = new TreeMap<>(a.types);
     b.types.forEach((name, type) -> types.merge(name, type, Type::or));
-    return new Fields(types,
+    return new RecordOf(types,
         types.keySet().stream().filter(name -> !a.types.containsKey(name) || !b.types.containsKey(name)
             || a.optional.contains(name) || b.optional.contains(name)).toList());
   }
 
-  /** Tuples and sequences are functions, too. */
+  /** Joins two function types. Tuples and sequences count as functions. */
   private static Type functions(Type a, Type b) {
     if (a instanceof Tuple x && b instanceof Tuple y && x.parts.size() == y.parts.size()) {
       return new Tuple(IntStream.range(0, x.parts.size()).mapToObj(i -> x.parts.get(i).or(y.parts.get(i))).toList());

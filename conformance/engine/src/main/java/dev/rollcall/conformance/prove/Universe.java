@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The sorts of Z3 for constant sets and strings: of any size, or with few elements that have names. */
+/** The Z3 sorts for constant sets and strings: uninterpreted for proofs, or enumerations for a bounded search. */
 final class Universe {
   private static final String SEPARATOR = "/";
 
   private final Symbols symbols;
   private final Map<String, EnumSort<?>> finite = new TreeMap<>();
 
-  /** @param elements of each sort that has few */
+  /** @param elements the names of the elements of each finite sort */
   Universe(Symbols symbols, Map<String, List<String>> elements) {
     this.symbols = symbols;
     elements.forEach((sort, names) -> finite.put(sort,
@@ -24,7 +24,7 @@ final class Universe {
             names.stream().map(name -> new Name(sort + SEPARATOR + name, Name.of(sort), name)).toList())));
   }
 
-  boolean isSmall() {
+  boolean isBounded() {
     return !finite.isEmpty();
   }
 
@@ -32,24 +32,23 @@ final class Universe {
     return finite.containsKey(name) ? finite.get(name) : symbols.sort(Name.of(name));
   }
 
-  /** All elements of a sort, if they are few. */
+  /** Returns all elements of a sort, or empty if the sort is unbounded. */
   Optional<List<Expr<?>>> elements(String sort) {
     return Optional.ofNullable(finite.get(sort)).map(few -> List.of(few.getConsts()));
   }
 
-  /** The same for a sort of Z3; none if there are many. */
+  /** Returns all elements of a Z3 sort, or an empty list if the sort is unbounded. */
   List<Expr<?>> elements(Sort sort) {
     return elements(sort.getName().toString()).orElse(List.of());
   }
 
-  /** The element of this name. */
   Expr<?> element(String name, String sort) {
     return elements(sort)
         .<Expr<?>>map(few -> few.stream().filter(element -> nameOf(element).equals(name)).findFirst().orElseThrow())
-        .orElseGet(() -> symbols.constant(new Name('"' + name + '"', null, new Term.Word(name)), sort(sort)));
+        .orElseGet(() -> symbols.constant(new Name('"' + name + '"', null, new Term.NameLiteral(name)), sort(sort)));
   }
 
-  /** The name of an element where there are few. */
+  /** Returns the TLA+ name of an element of a finite sort. */
   static String nameOf(Expr<?> element) {
     String name = element.toString().replace("|", "");
     return name.substring(name.indexOf(SEPARATOR) + 1);

@@ -3,7 +3,7 @@ package dev.rollcall.conformance.prove;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import java.util.regex.Pattern;
 
-/** An expression that cannot be said to Z3. */
+/** Thrown for an expression that cannot be translated for Z3. */
 class Untranslatable extends RuntimeException {
   private static final long serialVersionUID = 1L;
   private static final Pattern ENDS_WITH_PLACE = Pattern.compile(", line \\d+\\)$");
@@ -12,19 +12,19 @@ class Untranslatable extends RuntimeException {
     super(reason, null, false, false);
   }
 
-  /** Returns the same with the place of the expression, unless it has one. */
+  /** Returns this exception with the source location appended to its message, unless it already has one. */
   Untranslatable at(Place place) {
     return ENDS_WITH_PLACE.matcher(getMessage()).find() ? this : new Untranslatable(getMessage() + " (" + place + ")");
   }
 
-  /** Two constant sets turn out to have elements in common: to be tried again with that in mind. */
-  static final class SortsMeet extends RuntimeException {
+  /** Thrown when two constant sets turn out to overlap. The translation is then repeated with a shared sort. */
+  static final class SortsOverlap extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     final String first;
     final String second;
 
-    SortsMeet(String first, String second) {
+    SortsOverlap(String first, String second) {
       super("compares an element of " + first + " with one of " + second, null, false, false);
       this.first = first;
       this.second = second;

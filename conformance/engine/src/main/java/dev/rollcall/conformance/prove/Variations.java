@@ -33,23 +33,23 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Has TLC check the proved properties with constants next to the configured ones, which the proof claims to cover too.
- * Only a violation fails the proof. An evaluation error does not, because a definition may fit only the configured
- * values. For one use.
+ * Checks the proved properties with TLC for constant values close to the configured ones, which the proof claims to
+ * cover too. Only a violation fails the proof. An evaluation error does not, because a definition may fit only the
+ * configured values. Single-use.
  */
 final class Variations {
-  /** The prefix of a property of the constants that is made a state predicate. */
+  /** The name prefix of a generated state predicate that wraps a constant-level property. */
   private static final String IN_STATE = "RollcallInState";
 
   private final TlcRun run;
   private final Spec spec;
-  /** The spec with an example of each constant's kind, as the hypotheses have it. */
+  /** The specification with constant values that are representative of the types the proof assumes. */
   private final Spec kinds;
   private final Set<String> proved;
   private final Set<String> modelValues;
   private final List<Instance> instances;
 
-  /** @param instances receives each one that is tried or skipped */
+  /** @param instances receives an entry for each variation that is tried or skipped */
   Variations(TlcRun run, Spec spec, Set<String> proved, List<Instance> instances) {
     this.instances = instances;
     this.run = run;
@@ -57,7 +57,7 @@ final class Variations {
     this.proved = proved;
     this.modelValues = new LinkedHashSet<>(spec.modelValues());
     Map<String, String> sorts = new HashMap<>();
-    this.kinds = changed(Prover.translating(sorts, () -> signed(sorts)), spec.modelValues());
+    this.kinds = changed(Prover.mergingSorts(sorts, () -> signed(sorts)), spec.modelValues());
   }
 
   /**
@@ -84,7 +84,7 @@ final class Variations {
       CrossCheck found = with(changes, true, search);
       if (found.failed()
           && !(found.outcome() instanceof Outcome.Violated || found.outcome() instanceof Outcome.TimedOut)) {
-        // A CONSTRAINT or VIEW may name an element that is gone. The proof holds without them.
+        // A CONSTRAINT or VIEW may refer to a removed element. The proof does not need them, so retry without.
         found = with(changes, false, search);
       }
       left -= found.transitions();
@@ -107,7 +107,7 @@ final class Variations {
       return with(changes, false, this::excluded).map(why -> Instance.skipped(name, why))
           .orElseGet(() -> Instance.of(name, found));
     } else if (found.outcome() instanceof Outcome.SpecError) {
-      return Instance.skipped(name, "TLC reports an error: " + Diagnosis.brief(ModelCheck.describe(found.outcome())));
+      return Instance.skipped(name, "TLC reports an error: " + CounterexampleCheck.brief(ModelCheck.describe(found.outcome())));
     }
     return found.failed() && !(found.outcome() instanceof Outcome.TimedOut)
         ? Instance.skipped(name, "there is no initial state") : Instance.of(name, found);
@@ -125,7 +125,7 @@ final class Variations {
         spec.invariants(), spec.properties(), spec.names(), spec.overrides());
   }
 
-  /** Returns -1 for each number of which the proof takes nothing from the configuration, not even its sign. */
+  /** Maps to -1 each integer constant whose type comes from an ASSUME, so that negative values count as covered. */
   private Map<Symbol, Value> signed(Map<String, String> sorts) {
     try (Context z3 = Solvers.context()) {
       Hypotheses stated = new Theory(new Logic(z3, sorts, Map.of()), spec).hypotheses;
@@ -136,27 +136,27 @@ final class Variations {
     }
   }
 
-  /** The same for constants that are computed from the varied ones, and for axioms, which TLC does not check. */
+  /** Loads the varied run, and returns the hypothesis or axiom that it violates. This covers derived constants. */
   private Optional<String> excluded(TlcRun varied) {
     try {
       return new CoveredConstants(kinds, Tlc.read(varied)).mismatch();
     } catch (SpecErrorException e) {
-      return Optional.of(Diagnosis.brief(e.error().message()));
+      return Optional.of(CounterexampleCheck.brief(e.error().message()));
     }
   }
 
-  /** Returns the changes to try. Small instances come first: what they leave of the budget goes to the others. */
+  /** Returns the variations to try. Small ones come first, so that their unused budget goes to the larger ones. */
   private List<Map<Symbol, Value>> candidates() {
     Set<Map<Symbol, Value>> all = new LinkedHashSet<>();
     for (Symbol constant : spec.constantsInUse()) {
       Value value = spec.constants().get(constant);
       if (value instanceof Value.Int number) {
-        // The sign matters more than the distance, so -1 is tried unless a hypothesis excludes it.
+        // A change of sign often exposes errors, so -1 is tried unless a hypothesis excludes it.
         Stream.of(number.value().subtract(BigInteger.ONE), number.value().add(BigInteger.ONE), BigInteger.valueOf(-1))
             .map(other -> Map.of(constant, Value.of(other))).filter(change -> !change.containsValue(value))
             .filter(change -> !change.containsValue(Value.of(-1)) || excluded(change).isEmpty()).forEach(all::add);
-      } else if (value instanceof Value.Bool truth) {
-        all.add(Map.of(constant, Value.of(!truth.value())));
+      } else if (value instanceof Value.Bool bool) {
+        all.add(Map.of(constant, Value.of(!bool.value())));
       } else if (value instanceof Value.Set set) {
         smaller(set).ifPresent(all::add);
         larger(constant, set).ifPresentOrElse(all::add,
@@ -176,13 +176,13 @@ final class Variations {
   /** Removes an element from the set and its subsets; if possible one that no other constant names. */
   private Optional<Map<Symbol, Value>> smaller(Value.Set set) {
     return set.elements().stream().reduce((kept, next) -> spec.constants().containsValue(next) ? kept : next)
-        .map(gone -> change(other -> other.contains(gone) && set.elements().containsAll(other.elements()),
-            other -> other.elements().stream().filter(element -> !element.equals(gone))));
+        .map(removed -> change(other -> other.contains(removed) && set.elements().containsAll(other.elements()),
+            other -> other.elements().stream().filter(element -> !element.equals(removed))));
   }
 
-  /** Adds an element that an ASSUME offers, or else a new one to the set and its supersets. */
+  /** Adds an element from a superset named in an ASSUME, or else adds a new element to the set and its supersets. */
   private Optional<Map<Symbol, Value>> larger(Symbol constant, Value.Set set) {
-    return spec.assumptions().stream().flatMap(assumption -> Goal.conjuncts(assumption, null))
+    return spec.assumptions().stream().flatMap(assumption -> ProofGoal.conjuncts(assumption, null))
         .flatMap(assumption -> assumption instanceof Apply apply && apply.operator().equals("\\subseteq")
             && apply.args().get(0) instanceof Use use && use.symbol().equals(constant)
                 ? elements(apply.args().get(1)) : Stream.empty())
@@ -201,7 +201,7 @@ final class Variations {
             : Stream.empty();
   }
 
-  /** Returns the next number, or a name like this one that is not in use. */
+  /** Returns the next integer, or an unused name with the same stem. */
   private Optional<Value> successor(Value last) {
     if (!(last instanceof Value.Str name)) {
       return Optional.of(last).filter(Value.Int.class::isInstance).map(number -> Value.of(size(number) + 1));
@@ -226,7 +226,7 @@ final class Variations {
     return changes;
   }
 
-  /** SYMMETRY is always left out, since it need not be valid for other constants. */
+  /** Runs the work with the changed constants. SYMMETRY is omitted, since it may be invalid for them. */
   private <T> T with(Map<Symbol, Value> changes, boolean isConstrained, Function<TlcRun, T> work) {
     List<String> module = new ArrayList<>(List.of("RollcallIntegers == INSTANCE Integers"));
     List<String> entries = new ArrayList<>();
@@ -239,7 +239,7 @@ final class Variations {
     for (Symbol property : Stream.concat(spec.invariants().stream(), spec.properties().stream()).toList()) {
       if (proved.contains(property.name())) {
         // TLC refuses to load a property that is false for the constants alone, before it checks the assumptions.
-        boolean isConstant = !Search.forVariables().in(property.body(), null);
+        boolean isConstant = !ExpressionFinder.forVariables().in(property.body(), null);
         if (isConstant) {
           module.add(IN_STATE + property + " == " + property + " /\\ ENABLED TRUE");
         }
@@ -247,14 +247,14 @@ final class Variations {
             + property);
       }
     }
-    return Extension.apply(run.withDeadlockCheck(false), String.join("\n", module), text -> {
+    return TemporaryModule.apply(run.withDeadlockCheck(false), String.join("\n", module), text -> {
       return Stream.concat(ConfigFile.of(text).withoutSymmetry().lines()
           .filter(line -> isConstrained || !line.matches("((ACTION_)?CONSTRAINTS?|VIEW) .*")), entries.stream())
           .collect(Collectors.joining("\n", "", "\n"));
     }, work);
   }
 
-  /** Returns a value in TLA+. A module can name a model value only through a constant, which this declares. */
+  /** Formats a value as TLA+, and declares a constant for each model value, which a module cannot name directly. */
   private String text(Value value, List<String> module, List<String> entries) {
     if (value instanceof Value.Str name && modelValues.contains(name.value())) {
       String constant = "Rollcall" + module.size();

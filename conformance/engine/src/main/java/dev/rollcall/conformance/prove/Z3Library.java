@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** Loads Z3, and explains why it cannot be loaded. Usable without Z3 on the class path. Thread-safe. */
 public final class Z3Library {
-  /** The JVM reports the cause only to the first thread that initializes a class, so it is loaded once, here. */
+  /** The cached load failure. The JVM reports the cause only to the first thread that initializes a class. */
   private static final Optional<LinkageError> FAILURE = load();
 
   private Z3Library() {}
@@ -29,7 +29,7 @@ public final class Z3Library {
     }
   }
 
-  /** Returns the cause of an error in a use of Z3, and what to do about it, in one line. */
+  /** Returns the cause of a Z3 linkage error and its remedy, in one line. */
   public static String explain(LinkageError error) {
     Throwable cause = Stream.<Throwable>iterate(FAILURE.orElse(error), Objects::nonNull, Throwable::getCause)
         .reduce((outer, inner) -> inner).orElseThrow();

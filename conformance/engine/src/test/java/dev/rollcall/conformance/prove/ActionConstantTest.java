@@ -32,7 +32,7 @@ class ActionConstantTest {
   }
 
   @Test
-  void when_it_is_applied_to_a_primed_argument_then_the_override_is_applied_as_written() throws IOException {
+  void an_operator_constant_with_a_primed_argument_uses_its_configured_override() throws IOException {
     Proof proof = prove("Put(x, x')", "new = old + 1");
     assertThat(proof.holds()).isTrue();
     assertThat(proof.constants()).isEmpty();
@@ -41,7 +41,7 @@ class ActionConstantTest {
   }
 
   @Test
-  void when_no_argument_is_primed_then_the_proof_is_for_any_operator() throws IOException {
+  void an_operator_constant_without_primed_arguments_is_treated_as_arbitrary() throws IOException {
     assertThat(prove("\\E n \\in {x - 1, x + 1} : Put(x, n) /\\ x' = n", "new = old + 1").holds()).isFalse();
   }
 }

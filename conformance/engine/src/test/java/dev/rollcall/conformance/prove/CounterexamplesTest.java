@@ -51,7 +51,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_a_counterexample_needs_more_elements_than_the_configuration_has_then_it_is_confirmed() throws IOException {
+  void tlc_confirms_a_counterexample_with_larger_sets_than_configured() throws IOException {
     Gap gap = gap(Verdict.CONFIRMED, """
         CONSTANTS Nodes, Modes, None
         VARIABLES holders, last
@@ -67,7 +67,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_constants_are_operators_or_overridden_then_tlc_uses_the_values_of_the_counterexample() throws IOException {
+  void tlc_uses_the_counterexample_values_for_operator_and_overridden_constants() throws IOException {
     gap(Verdict.CONFIRMED, """
         CONSTANTS Nodes, NodeOf(_), Cost(_, _), Step
         ASSUME \\A n \\in Nodes : NodeOf(n) \\in Nodes
@@ -87,7 +87,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_an_initial_state_violates_an_invariant_about_constants_then_it_is_confirmed() throws IOException {
+  void tlc_confirms_an_initial_state_that_violates_an_invariant_about_constants() throws IOException {
     assertThat(text(gap(Verdict.CONFIRMED, """
         CONSTANT Limit
         VARIABLE x
@@ -99,7 +99,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_a_step_written_in_next_violates_an_action_property_then_it_is_confirmed_and_named() throws IOException {
+  void a_violating_step_written_inline_in_next_is_confirmed_and_named_next() throws IOException {
     assertThat(gap(Verdict.CONFIRMED, """
         VARIABLE x
         Type == x \\in Int
@@ -111,7 +111,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_the_first_state_violates_an_invariant_that_is_left_to_tlc_then_it_is_spurious() throws IOException {
+  void a_counterexample_that_violates_an_invariant_left_to_tlc_is_spurious() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, DOUBLE + """
         VARIABLES x, y
         Type == x \\in Nat /\\ y \\in Nat
@@ -124,7 +124,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_a_guard_that_is_not_translated_is_false_then_it_is_spurious() throws IOException {
+  void a_counterexample_with_a_false_untranslatable_guard_is_spurious() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, """
         VARIABLE x
         Type == x \\in Int
@@ -137,7 +137,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_the_initial_predicate_is_not_translated_then_its_state_is_spurious() throws IOException {
+  void a_counterexample_that_violates_an_untranslatable_initial_predicate_is_spurious() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, DOUBLE + """
         VARIABLE x
         Type == x \\in Int
@@ -148,7 +148,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_choose_differs_between_two_uses_then_it_is_spurious() throws IOException {
+  void a_counterexample_in_which_one_choose_expression_has_two_values_is_spurious() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, """
         CONSTANT Nodes
         VARIABLE x
@@ -161,7 +161,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_choose_gives_the_next_value_then_the_step_is_spurious() throws IOException {
+  void a_counterexample_that_assigns_a_different_choose_value_than_tlc_is_spurious() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, """
         VARIABLES x, y
         Type == x \\in Int /\\ y \\in Int
@@ -173,7 +173,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_the_constants_violate_an_assumption_that_is_not_translated_then_it_is_spurious() throws IOException {
+  void a_counterexample_that_violates_an_untranslatable_assumption_is_spurious() throws IOException {
     assertThat(gap(Verdict.SPURIOUS, DOUBLE + """
         CONSTANT Limit
         ASSUME Double(Limit) < 4
@@ -184,7 +184,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_another_branch_or_size_has_a_real_counterexample_then_that_one_is_shown() throws IOException {
+  void a_real_counterexample_is_preferred_to_a_smaller_spurious_one() throws IOException {
     Gap gap = gap(Verdict.CONFIRMED, DOUBLE + """
         CONSTANT Nodes
         VARIABLE x
@@ -196,7 +196,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_a_function_is_applied_outside_its_domain_then_tlc_cannot_evaluate_it() throws IOException {
+  void a_counterexample_that_applies_a_function_outside_its_domain_is_not_evaluated() throws IOException {
     assertThat(gap(Verdict.NOT_EVALUATED, """
         VARIABLES queue, x
         Type == queue \\in Seq({0}) /\\ x \\in {0}
@@ -207,7 +207,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_a_set_is_infinite_then_it_is_not_shown_as_a_finite_one() throws IOException {
+  void an_infinite_set_in_a_counterexample_is_reported_as_unreadable() throws IOException {
     assertThat(gap(Verdict.NOT_EVALUATED, """
         VARIABLE s
         Type == s \\subseteq Nat
@@ -218,7 +218,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_sets_and_functions_have_large_numbers_then_none_is_dropped() throws IOException {
+  void a_counterexample_keeps_large_integers_in_sets_and_functions() throws IOException {
     Gap gap = gap(Verdict.CONFIRMED, """
         CONSTANT N
         ASSUME N = 12
@@ -233,7 +233,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_values_are_unions_or_sets_of_sets_or_have_no_type_invariant_then_they_are_read() throws IOException {
+  void a_counterexample_with_unions_nested_sets_and_untyped_variables_is_confirmed() throws IOException {
     gap(Verdict.CONFIRMED, """
         CONSTANTS Nodes, Quorums, None
         ASSUME Quorums \\subseteq SUBSET Nodes
@@ -246,7 +246,7 @@ class CounterexamplesTest {
   }
 
   @Test
-  void when_there_is_no_small_counterexample_then_nothing_is_decided() throws IOException {
+  void a_failed_proof_without_a_small_counterexample_is_reported_as_undecided() throws IOException {
     assertThat(gap(Verdict.NOT_EVALUATED, """
         CONSTANT Nodes
         VARIABLE x

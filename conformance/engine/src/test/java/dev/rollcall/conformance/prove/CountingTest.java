@@ -53,7 +53,7 @@ class CountingTest {
     return IntStream.range(0, claims.size()).mapToObj(text).collect(joining(separator));
   }
 
-  /** A property of the initial state is proved by itself, unlike an invariant. */
+  /** Returns the proved claims. They are stated as initial-state properties, so that none can assume another. */
   private List<String> proved(String universe, List<String> claims) throws IOException {
     Proof proof = Prover.prove(run(universe, claims, """
         VARIABLES a, b, c, e
@@ -76,7 +76,7 @@ class CountingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {NAMES, NUMBERS})
-  void when_a_claim_is_a_law_of_finite_sets_then_it_is_proved(String universe) throws IOException {
+  void laws_of_finite_sets_are_proved(String universe) throws IOException {
     List<String> laws = """
         Size(A) >= 0
         Size({p \\in U : Size(A \\ {p}) < 0}) = 0
@@ -100,7 +100,7 @@ class CountingTest {
   }
 
   @Test
-  void when_a_claim_is_nearly_a_law_then_it_is_not_proved() throws IOException {
+  void false_variants_of_cardinality_laws_are_not_proved() throws IOException {
     List<String> claims = """
         Size(A) > 0
         A \\subseteq B => Size(A) < Size(B)
@@ -117,7 +117,7 @@ class CountingTest {
   }
 
   @Test
-  void when_a_set_may_be_infinite_then_it_is_not_counted() throws IOException {
+  void a_possibly_infinite_set_is_not_treated_as_finite() throws IOException {
     assertThat(proved(NUMBERS, """
         Size(Nat \\ {0}) < Size(Nat)
         Size({i \\in Nat : i > x}) <= Size(Nat)
@@ -139,7 +139,7 @@ class CountingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {NAMES, NUMBERS})
-  void when_a_random_claim_is_proved_then_tlc_finds_it_true(String universe) throws IOException {
+  void tlc_confirms_every_random_cardinality_claim_that_is_proved(String universe) throws IOException {
     System.out.println("CountingTest: -Dseed=" + SEED + " -Dclaims=" + CLAIMS);
     Claims random = new Claims(new Random(SEED + universe.length()));
     List<String> claims = Stream.generate(random::next).distinct().limit(CLAIMS).toList();
@@ -150,7 +150,7 @@ class CountingTest {
     assertThat(proved(universe, claims)).as("with -Dseed=" + SEED).isNotEmpty().isSubsetOf(holding);
   }
 
-  /** Writes laws about random sets, with random changes that make about half of them false. */
+  /** Generates cardinality laws about random sets, and mutates them so that about half are false. */
   private record Claims(Random random) {
     String next() {
       return one("Size(%1$s) RELATION Size(%1$s \\cup %2$s) OFFSET",

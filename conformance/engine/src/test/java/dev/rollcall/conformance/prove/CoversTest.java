@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** One proof, and models that differ from an instance of it in one respect each. */
+/** Tests which models a proof covers. Each model differs from a covered one in a single respect. */
 class CoversTest {
   private static final String ROOM = """
       ---- MODULE Room ----
@@ -97,7 +97,7 @@ class CoversTest {
   }
 
   @Test
-  void when_only_values_fairness_and_unproved_properties_differ_then_the_model_is_covered() throws IOException {
+  void a_proof_covers_a_model_that_differs_only_in_values_fairness_and_unproved_properties() throws IOException {
     assertThat(mismatch("General", """
         SPECIFICATION FairSpec
         CONSTANTS Clients = {a, b, c} None = None First = c Teams = {} Sizes = {3} Most = 0 Open = FALSE Label = "z"
@@ -130,13 +130,13 @@ class CoversTest {
           <- Pair            ; <- Flags                 ; takes Range to be an element of (Int \\X Int)
           <- Pair            ; = 1                      ; takes Range to be an element of (Int \\X Int), but it is 1
           """)
-  void when_a_definition_or_the_kind_of_a_constant_differs_then_it_is_named(String old, String forged, String reason)
+  void a_definition_or_constant_type_that_differs_from_the_proof_is_reported(String old, String forged, String reason)
       throws IOException {
     assertThat(mismatch("General", CONFIG.replace(old, forged)).orElseThrow()).contains(reason);
   }
 
   @Test
-  void when_the_proof_assumes_more_than_the_model_then_tlc_evaluates_that() throws IOException {
+  void tlc_evaluates_the_assumptions_of_the_proof_that_the_model_lacks() throws IOException {
     assertThat(mismatch("Narrow", CONFIG)).isEmpty();
     String small = CONFIG.replace("Most = 2", "Most = 1");
     assertThat(mismatch("Narrow", small).orElseThrow()).contains("module Narrow", "is false for the constants");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 class CrossCheckBoundTest {
   /** TLC evaluates the last state again to explain why it was stopped, and fails on this form of action. */
   @Test
-  void when_an_action_ranges_over_a_variable_then_the_bound_is_not_taken_for_an_error(@TempDir Path temp)
+  void reaching_the_bound_is_not_an_error_when_an_action_quantifies_over_a_variable(@TempDir Path temp)
       throws IOException {
     Path module = Files.writeString(temp.resolve("Grow.tla"), """
         ---- MODULE Grow ----

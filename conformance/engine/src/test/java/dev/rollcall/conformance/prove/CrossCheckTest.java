@@ -50,7 +50,7 @@ class CrossCheckTest {
       x \\in {} ; x' = x                               ; TRUE        ; INVARIANT ; TLC finds no initial state
       x = 0     ; x' = x                               ; TRUE ASSUME 1 > 2 ; INVARIANT ; is false for the constants
       """)
-  void when_tlc_finds_a_violation_or_cannot_check_then_nothing_is_proved(
+  void a_violation_or_error_in_tlc_invalidates_the_whole_proof(
       String init, String next, String safe, String section, String problem) throws IOException {
     TlcRun run = run("Init == " + init + "\nNext == " + next + "\nSafe == " + safe, section + " Safe");
     Proof proof = CrossCheck.of(FORGED, run, 100);
@@ -60,7 +60,7 @@ class CrossCheckTest {
   }
 
   @Test
-  void when_the_states_are_infinitely_many_then_it_stops_exactly_at_the_bound_and_says_so() throws IOException {
+  void the_cross_check_of_an_infinite_model_stops_exactly_at_the_bound() throws IOException {
     TlcRun run = run(COUNTER + "Safe == x < 100", SAFE);
     Proof proof = CrossCheck.of(FORGED, run, 100);
     assertThat(proof.holds()).isTrue();
@@ -70,19 +70,19 @@ class CrossCheckTest {
   }
 
   @Test
-  void when_there_are_more_initial_states_than_the_bound_then_it_stops_among_them() throws IOException {
+  void initial_states_count_towards_the_bound_of_the_cross_check() throws IOException {
     CrossCheck check = CrossCheck.run(run("Init == x \\in 0..999999\nNext == x' = x\nSafe == x < 200", SAFE), 100);
     assertThat(check.result()).isEqualTo(Result.BOUNDED);
     assertThat(check.states()).isEqualTo(100);
   }
 
   @Test
-  void when_the_last_step_within_the_bound_has_an_error_then_it_is_not_taken_for_the_bound() throws IOException {
+  void an_error_in_the_last_step_before_the_bound_fails_the_cross_check() throws IOException {
     assertThat(CrossCheck.run(run(COUNTER + "Safe == Assert(x < 99, \"high\")", SAFE), 100).failed()).isTrue();
   }
 
   @Test
-  void when_the_time_is_up_after_some_states_then_it_says_so() throws IOException {
+  void a_cross_check_that_times_out_after_some_states_reports_the_timeout() throws IOException {
     TlcRun run = run(COUNTER + "Safe == x >= 0", SAFE);
     Duration limit = Duration.ofSeconds(1);
     CrossCheck check = CrossCheck.run(run.withTimeLimit(limit), Long.MAX_VALUE);
@@ -95,14 +95,14 @@ class CrossCheckTest {
   }
 
   @Test
-  void when_the_time_is_up_before_any_state_is_checked_then_it_fails() throws IOException {
+  void a_cross_check_that_times_out_before_the_first_state_fails() throws IOException {
     TlcRun run = run("Init == x \\in 0..999999 /\\ x < 0\nNext == x' = x\nSafe == TRUE", SAFE);
     assertThat(CrossCheck.run(run.withTimeLimit(Duration.ZERO), 100).problem(ENTRY).orElseThrow())
         .contains("no initial state");
   }
 
   @Test
-  void when_all_states_are_within_the_bound_then_the_proof_says_so() throws IOException {
+  void a_cross_check_that_explores_all_states_is_reported_as_complete() throws IOException {
     TlcRun run = run("Init == x = 0\nNext == x < 3 /\\ x' = x + 1\nSafe == x <= 3", SAFE);
     Proof proof = Proofs.prove(run, 1, (done, all) -> {});
     assertThat(proof.holds()).isTrue();
@@ -110,7 +110,7 @@ class CrossCheckTest {
   }
 
   @Test
-  void when_a_property_that_is_left_to_tlc_is_false_then_the_assertion_fails_with_its_steps() throws IOException {
+  void a_false_property_that_is_left_to_tlc_fails_with_its_trace() throws IOException {
     run(COUNTER + "RECURSIVE Sum(_)\nSum(i) == IF i = 0 THEN 0 ELSE i + Sum(i - 1)\nSafe == Sum(x) <= 2", SAFE);
     assertThatThrownBy(() -> Proofs.prove(temp.resolve("Count.tla"), temp.resolve("Count.cfg")))
         .isInstanceOf(AssertionError.class)

@@ -8,7 +8,7 @@ import com.microsoft.z3.Context;
 import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
-import dev.rollcall.conformance.prove.Untranslatable.SortsMeet;
+import dev.rollcall.conformance.prove.Untranslatable.SortsOverlap;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
@@ -35,14 +35,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The prover's translation gives an expression the value that TLC gives it, or refuses it. */
+/** The translation of an expression either has the value that TLC computes, or is rejected. */
 class ExpressionsTest {
   private static final Path SPECS = Path.of("src/test/resources/prove");
-  /** Another one can be given to repeat a failure: -Dseed=… */
+  /** The random seed. Pass -Dseed=N to reproduce a failure. */
   private static final long SEED = Long.getLong("seed", 1);
   private static final int RANDOM = Integer.getInteger("expressions", 200);
-  private static final String EXACT = "\\* None of the following may be refused.";
-  /** In Z3's own unit, as in a proof's check of its translation. The hardest expression needs about a tenth. */
+  private static final String EXACT = "\\* None of the following may be rejected.";
+  /** Z3's resource limit, as in a proof's translation check. The hardest expression needs about a tenth of it. */
   private static final int MAX_WORK = 3_000_000;
   private static final List<String> ELEMENTS =
       List.of("p1", "p2", "p3", "None", "a", "b", "c", "at", "by", "ok", "to", "none");
@@ -51,12 +51,12 @@ class ExpressionsTest {
   @TempDir
   Path directory;
 
-  /** @param before, after the states of the step; their variable {@code value} is the expression's */
+  /** A step that TLC evaluated. In the second state, the variable {@code value} holds the expression's result. */
   private record Evaluated(int expression, Map<String, Value> before, Map<String, Value> after) {}
 
   private record Verdict(String expression, Kind kind, String reason) {
     enum Kind {
-      EQUAL, REFUSED, DIFFERENT
+      EQUAL, REJECTED, DIFFERENT
     }
 
     @Override
@@ -66,7 +66,7 @@ class ExpressionsTest {
   }
 
   @Test
-  void when_an_expression_is_translated_then_it_has_the_value_that_tlc_gives_it() throws IOException {
+  void translated_expressions_have_the_same_values_as_in_tlc() throws IOException {
     List<String> lines = Files.readAllLines(SPECS.resolve("expressions.txt"));
     List<String> exact = expressions(lines.subList(lines.indexOf(EXACT), lines.size()));
 
@@ -74,7 +74,7 @@ class ExpressionsTest {
 
     assertThat(of(verdicts, Verdict.Kind.DIFFERENT)).isEmpty();
     assertThat(of(verdicts, Verdict.Kind.EQUAL)).hasSizeGreaterThan(verdicts.size() * 4 / 5);
-    assertThat(of(verdicts, Verdict.Kind.REFUSED)).filteredOn(verdict -> exact.contains(verdict.expression)).isEmpty();
+    assertThat(of(verdicts, Verdict.Kind.REJECTED)).filteredOn(verdict -> exact.contains(verdict.expression)).isEmpty();
     assertThat(exact).as("what TLC evaluates").isSubsetOf(verdicts.stream().map(Verdict::expression).toList());
   }
 
@@ -83,7 +83,7 @@ class ExpressionsTest {
   }
 
   @Test
-  void when_random_expressions_are_translated_then_they_have_the_values_that_tlc_gives_them() throws IOException {
+  void translated_random_expressions_have_the_same_values_as_in_tlc() throws IOException {
     RandomExpressions random = new RandomExpressions(new Random(SEED));
 
     List<Verdict> verdicts = compare(Stream.generate(random::next).limit(RANDOM).toList());
@@ -115,7 +115,7 @@ class ExpressionsTest {
         try {
           verdict = translation.trial(expression, text, step.after.get("value"));
           verdicts.add(verdict);
-        } catch (SortsMeet e) {
+        } catch (SortsOverlap e) {
           sorts.replaceAll((set, sort) -> sort.equals(e.first) ? e.second : sort);
           sorts.put(e.first, e.second);
           translation = null;
@@ -172,52 +172,52 @@ class ExpressionsTest {
     return steps;
   }
 
-  /** What Z3 knows of a step, apart from the expression's value. */
+  /** A solver that holds the constants and states of a step, but not the expression's value. */
   private static final class Translation {
     private final Evaluated step;
     private final Translator translator;
-    private final Comparison comparison;
-    private final Moment moment;
+    private final ValueEncoder encoder;
+    private final Valuation state;
     private final Solver solver;
     private final Logic logic;
 
-    /** @param sorts constant sets with a set that has elements in common with them */
+    /** @param sorts maps overlapping constant sets to the sort that they share */
     Translation(Spec spec, Map<String, String> sorts, Evaluated step) {
       this.step = step;
       Context z3 = Solvers.context();
       logic = new Logic(z3, sorts, UNIVERSE);
       Theory theory = new Theory(logic, spec);
       translator = theory.translator;
-      comparison = new Comparison(logic, spec.constants());
+      encoder = new ValueEncoder(logic, spec.constants());
       solver = z3.mkSolver();
       spec.constants()
-          .forEach((constant, value) -> Comparison.add(solver, comparison.is(translator.constant(constant), value)));
+          .forEach((constant, value) -> ValueEncoder.add(solver, encoder.hasValue(translator.constant(constant), value)));
       Map<Symbol, Term> before = new HashMap<>();
-      theory.declaredTypes(Goal.conjuncts(spec.invariants().get(0).body(), null)).forEach((variable, type) -> before
+      theory.declaredTypes(ProofGoal.conjuncts(spec.invariants().get(0).body(), null)).forEach((variable, type) -> before
           .put(variable, logic.named(variable.name(), type.withFiniteSets(true), List.of())));
       Map<Symbol, Term> after = new HashMap<>();
       before.forEach((variable, term) -> {
-        Comparison.add(solver, comparison.is(term, step.before.get(variable.name())));
+        ValueEncoder.add(solver, encoder.hasValue(term, step.before.get(variable.name())));
         if (!variable.name().equals("value")) {
-          after.put(variable, comparison.term(step.after.get(variable.name()), logic.typeOf(term)));
+          after.put(variable, encoder.term(step.after.get(variable.name()), logic.typeOf(term)));
         }
       });
-      moment = new Moment(before, new Moment(after, null));
-      theory.facts().forEach(formula -> Comparison.add(solver, formula));
+      state = new Valuation(before, new Valuation(after, null));
+      theory.facts().forEach(formula -> ValueEncoder.add(solver, formula));
       assertThat(solver.check()).isEqualTo(Status.SATISFIABLE);
     }
 
     Verdict trial(Expression expression, String text, Value value) {
-      return logic.trial(() -> compare(expression, text, value));
+      return logic.scoped(() -> compare(expression, text, value));
     }
 
-    /** The laws are incomplete, so it is only an error if they contradict TLC. */
+    /** Compares using the laws of finite sets. They are incomplete, so only a contradiction with TLC is an error. */
     private Verdict withLaws(BoolExpr isSame, String text, Value value) {
       List<BoolExpr> facts = logic.subsets
           .facts(Stream.concat(Stream.of(solver.getAssertions()), Stream.of(isSame)).toList(), SetSort.Laws.SUMS);
       return isRefuted(facts, logic.not(isSame)) ? new Verdict(text, Verdict.Kind.EQUAL, "")
           : isRefuted(facts, isSame) ? new Verdict(text, Verdict.Kind.DIFFERENT, "cannot be " + value)
-              : new Verdict(text, Verdict.Kind.REFUSED, "the laws of finite sets do not decide it");
+              : new Verdict(text, Verdict.Kind.REJECTED, "the laws of finite sets do not decide it");
     }
 
     private boolean isRefuted(List<BoolExpr> facts, BoolExpr formula) {
@@ -226,7 +226,7 @@ class ExpressionsTest {
       params.add("rlimit", MAX_WORK);
       limited.setParameters(params);
       Stream.of(List.of(solver.getAssertions()), facts, List.of(formula)).flatMap(List::stream)
-          .forEach(known -> Comparison.add(limited, known));
+          .forEach(known -> ValueEncoder.add(limited, known));
       return limited.check() == Status.UNSATISFIABLE;
     }
 
@@ -235,28 +235,28 @@ class ExpressionsTest {
       int uses = logic.subsets.uses();
       solver.push();
       try {
-        BoolExpr isSame = comparison.is(translator.value(expression, null, moment), value);
+        BoolExpr isSame = encoder.hasValue(translator.value(expression, null, state), value);
         Optional<String> open = translator.takeUnknown().values().stream().findFirst();
-        logic.known().forEach(fact -> Comparison.add(solver, fact));
+        logic.facts().forEach(fact -> ValueEncoder.add(solver, fact));
         if (open.isEmpty() && logic.subsets.uses() > uses && Connectives.applications(List.of(isSame)).stream()
             .anyMatch(part -> part.getFuncDecl().getName().toString().matches("set\\d+!.*"))) {
           return withLaws(isSame, text, value);
         }
-        // What is left open may have any value, and so this one, too.
-        Comparison.add(solver, open.isPresent() ? isSame : logic.not(isSame));
+        // An over-approximated expression only has to allow TLC's value. An exact one must have no other value.
+        ValueEncoder.add(solver, open.isPresent() ? isSame : logic.not(isSame));
         Status status = solver.check();
         if (open.isPresent()) {
           return status == Status.UNSATISFIABLE ? new Verdict(text, Verdict.Kind.DIFFERENT, "cannot be " + value)
-              : new Verdict(text, Verdict.Kind.REFUSED, open.get());
+              : new Verdict(text, Verdict.Kind.REJECTED, open.get());
         }
         return status == Status.UNSATISFIABLE ? new Verdict(text, Verdict.Kind.EQUAL, "")
-            : status == Status.UNKNOWN ? new Verdict(text, Verdict.Kind.REFUSED, "Z3 does not know")
+            : status == Status.UNKNOWN ? new Verdict(text, Verdict.Kind.REJECTED, "Z3 does not know")
                 : new Verdict(text, Verdict.Kind.DIFFERENT,
                     "is not always " + value + " where b is " + step.before.get("b"));
-      } catch (SortsMeet e) {
+      } catch (SortsOverlap e) {
         throw e;
       } catch (Untranslatable e) {
-        return new Verdict(text, Verdict.Kind.REFUSED, e.getMessage());
+        return new Verdict(text, Verdict.Kind.REJECTED, e.getMessage());
       } finally {
         solver.pop();
       }

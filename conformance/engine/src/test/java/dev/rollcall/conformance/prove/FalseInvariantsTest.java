@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is false is not proved, whatever hides it. */
+/** Soundness tests: the prover must not prove a false property, however the violation is disguised. */
 class FalseInvariantsTest {
   @TempDir
   Path directory;
@@ -29,14 +29,14 @@ class FalseInvariantsTest {
     return Prover.prove(TlcRun.of(file, config), 1, (done, all) -> {});
   }
 
-  /** Returns the gaps of the proof, each as the action with the property. */
+  /** Returns each counterexample to induction as its action and property. */
   private Set<String> gaps(String module, String properties) throws IOException {
     return prove(module, properties).gaps().stream()
         .map(gap -> gap.action().replaceFirst("\\(.*", "") + " " + gap.property()).collect(Collectors.toSet());
   }
 
   @Test
-  void when_an_invariant_is_true_then_it_is_proved() throws IOException {
+  void an_inductive_invariant_is_proved() throws IOException {
     assertThat(gaps("""
         VARIABLE x
         Type == x \\in Nat
@@ -47,7 +47,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_an_invariant_is_false_only_for_three_processes_then_it_is_open() throws IOException {
+  void an_invariant_that_fails_only_for_three_processes_is_not_proved() throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLE holders
@@ -60,7 +60,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_another_variable_is_a_set_of_sets_then_the_gap_shows_it() throws IOException {
+  void a_counterexample_includes_a_variable_that_is_a_set_of_sets() throws IOException {
     Proof.Gap gap = prove("""
         CONSTANT Processes
         VARIABLES holders, groups
@@ -76,7 +76,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_an_invariant_is_about_constants_only_then_it_does_not_prove_itself() throws IOException {
+  void an_invariant_about_constants_is_not_assumed_in_its_own_proof() throws IOException {
     assertThat(gaps("""
         CONSTANTS Processes, Limit
         VARIABLE x
@@ -90,7 +90,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_an_invariant_is_false_only_after_the_second_step_then_it_is_open() throws IOException {
+  void an_invariant_that_fails_only_after_the_second_step_is_not_proved() throws IOException {
     assertThat(gaps("""
         VARIABLES x, y
         vars == <<x, y>>
@@ -102,7 +102,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_a_step_leaves_a_value_open_then_any_of_them_counts() throws IOException {
+  void every_value_of_a_nondeterministic_assignment_is_checked() throws IOException {
     assertThat(gaps("""
         VARIABLES x, y
         vars == <<x, y>>
@@ -116,7 +116,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_a_variable_may_change_while_the_subscript_does_not_then_the_spec_is_refused() {
+  void a_spec_whose_stuttering_subscript_omits_a_variable_is_rejected() {
     assertThatThrownBy(() -> prove("""
         VARIABLES x, y
         Type == x \\in Int /\\ y \\in Int
@@ -128,7 +128,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_a_guard_counts_then_its_step_may_be_possible() throws IOException {
+  void a_step_with_a_cardinality_guard_is_checked_for_larger_sets_than_configured() throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLE x
@@ -140,7 +140,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_invariants_contradict_one_another_then_the_initial_state_refutes_one() throws IOException {
+  void contradictory_invariants_fail_in_the_initial_state() throws IOException {
     assertThat(gaps("""
         VARIABLE x
         Type == x \\in Int
@@ -152,7 +152,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_no_constants_satisfy_what_is_assumed_then_nothing_is_proved() {
+  void a_spec_with_unsatisfiable_assumptions_is_rejected() {
     assertThatThrownBy(() -> prove("""
         CONSTANT Limit
         ASSUME Limit > 5 /\\ Limit < 3
@@ -165,7 +165,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_there_is_no_initial_state_then_nothing_is_proved() {
+  void a_spec_without_an_initial_state_is_rejected() {
     assertThatThrownBy(() -> prove("""
         VARIABLE x
         Type == x \\in Int
@@ -175,7 +175,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_an_invariant_is_left_to_tlc_then_the_others_do_not_rest_on_it() throws IOException {
+  void an_invariant_that_is_left_to_tlc_is_not_assumed() throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLES holders, bad
@@ -191,7 +191,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_an_invariant_that_counts_is_false_then_nothing_that_needs_it_is_proved() throws IOException {
+  void an_invariant_that_depends_on_a_false_cardinality_invariant_is_not_proved() throws IOException {
     assertThat(prove("""
         CONSTANT Processes
         VARIABLES holders, bad
@@ -205,8 +205,7 @@ class FalseInvariantsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Cardinality(Processes)", "Sum(2)"})
-  void when_the_set_of_a_variable_counts_or_is_recursive_then_its_kind_is_still_to_be_proved(String most)
-      throws IOException {
+  void a_type_declared_with_cardinality_or_recursion_must_still_be_proved(String max) throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLES f, bad
@@ -217,11 +216,11 @@ class FalseInvariantsTest {
         Grow == f' = [i \\in {1, 2} |-> 0] /\\ bad' = (DOMAIN f # {1})
         Good == ~bad
         Spec == f = [i \\in {1} |-> 0] /\\ bad = FALSE /\\ [][Grow]_vars
-        """.formatted(most), "CONSTANT Processes = {p1, p2}\nINVARIANTS Type Good")).containsExactly("Grow Type");
+        """.formatted(max), "CONSTANT Processes = {p1, p2}\nINVARIANTS Type Good")).containsExactly("Grow Type");
   }
 
   @Test
-  void when_a_variable_gets_a_value_of_another_kind_then_its_type_is_open() throws IOException {
+  void assigning_a_value_of_another_type_fails_the_type_invariant() throws IOException {
     assertThat(gaps("""
         CONSTANT Processes
         VARIABLES b, n, p, s, f, r
@@ -244,7 +243,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_an_action_property_is_false_of_one_step_then_it_is_open() throws IOException {
+  void an_action_property_that_one_step_violates_is_not_proved() throws IOException {
     assertThat(gaps("""
         VARIABLES x, y
         vars == <<x, y>>
@@ -259,7 +258,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_a_step_is_none_of_the_refined_spec_then_the_refinement_is_open() throws IOException {
+  void a_step_that_the_abstract_spec_does_not_allow_fails_the_refinement() throws IOException {
     Files.writeString(directory.resolve("Clock.tla"), """
         ---- MODULE Clock ----
         EXTENDS Integers
@@ -280,7 +279,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_a_name_is_that_of_a_variable_elsewhere_then_the_two_stay_apart() throws IOException {
+  void a_bound_name_in_another_module_does_not_capture_a_variable() throws IOException {
     Files.writeString(directory.resolve("Base.tla"), """
         ---- MODULE Base ----
         EXTENDS Integers
@@ -301,7 +300,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_a_part_of_a_property_is_about_the_end_then_all_of_it_is_left() throws IOException {
+  void a_property_with_a_liveness_conjunct_is_left_to_tlc() throws IOException {
     assertThat(prove("""
         VARIABLE x
         Type == x \\in Int
@@ -313,7 +312,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_an_invariant_holds_only_for_the_configured_string_or_sets_then_it_is_open() throws IOException {
+  void an_invariant_that_holds_only_for_the_configured_constants_is_not_proved() throws IOException {
     assertThat(gaps("""
         CONSTANTS Mode, Nodes, Quorums
         VARIABLE x
@@ -326,7 +325,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_a_string_has_the_name_of_a_model_value_then_the_two_differ() throws IOException {
+  void a_string_differs_from_a_model_value_of_the_same_name() throws IOException {
     assertThat(gaps("""
         CONSTANT None
         VARIABLE x
@@ -337,7 +336,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_sets_of_records_with_and_without_a_field_are_equal_then_a_step_may_need_that() throws IOException {
+  void sets_of_records_can_be_equal_although_only_one_type_has_an_optional_field() throws IOException {
     assertThat(gaps("""
         VARIABLES few, many, bad
         vars == <<few, many, bad>>
@@ -349,7 +348,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_the_functions_in_a_function_have_different_domains_then_a_step_may_choose_it() throws IOException {
+  void a_step_can_choose_a_function_whose_inner_functions_have_different_domains() throws IOException {
     assertThat(gaps("""
         VARIABLE bad
         Type == bad \\in BOOLEAN
@@ -361,7 +360,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_the_set_of_a_variable_depends_on_another_variable_then_it_is_proved_for_each_step() throws IOException {
+  void a_type_invariant_that_depends_on_another_variable_is_checked_for_each_step() throws IOException {
     assertThat(gaps("""
         VARIABLES x, y
         Type == x \\in Nat /\\ y \\in 0 .. x
@@ -372,7 +371,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_names_are_filtered_out_of_a_set_of_sets_then_its_union_has_elements() throws IOException {
+  void a_union_of_sets_keeps_its_elements_after_model_values_are_filtered_out() throws IOException {
     assertThat(gaps("""
         CONSTANT None
         VARIABLE x
@@ -383,7 +382,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_a_set_has_only_the_empty_set_then_no_other_set_is_in_it() throws IOException {
+  void a_set_that_contains_only_the_empty_set_contains_no_other_set() throws IOException {
     assertThat(gaps("""
         VARIABLES x, sets
         Step == {1} \\notin sets /\\ x' = 1 /\\ UNCHANGED sets
@@ -393,7 +392,7 @@ class FalseInvariantsTest {
   }
 
   @Test
-  void when_a_number_is_replaced_by_a_name_then_nothing_is_known_of_it_as_a_number() throws IOException {
+  void an_integer_comparison_with_a_model_value_is_not_proved() throws IOException {
     assertThat(gaps("""
         CONSTANTS Nodes, None
         VARIABLES x, f

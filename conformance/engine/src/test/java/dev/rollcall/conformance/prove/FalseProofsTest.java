@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The translation means what TLC means by a module and its configuration, or refuses them. There is no cross-check
- * here. An action named Bad… can be taken and breaks the invariant; one named Good… keeps it.
+ * The translation interprets a module and its configuration as TLC does, or rejects them. No cross-check runs here. An
+ * action named Bad… is enabled and violates the invariant; an action named Good… preserves it.
  */
 class FalseProofsTest {
-  /** For modules with one variable, which is to stay 0. */
+  /** The common definitions of modules whose only variable must stay 0. */
   private static final String ZERO = """
       TypeOK == x \\in Int
       Safe == x = 0
@@ -46,7 +46,7 @@ class FalseProofsTest {
     return Prover.prove(run(text, config), 1, (done, all) -> {});
   }
 
-  /** Asserts of guards that are true for TLC that they enable a step, and of their negations that they do not. */
+  /** Asserts that each guard, which is true in TLC, enables a translated step, and that its negation does not. */
   private void assertTrue(String definitions, String config, String... guards) throws IOException {
     StringBuilder text = new StringBuilder(definitions);
     StringBuilder next = new StringBuilder("Next == FALSE");
@@ -64,12 +64,12 @@ class FalseProofsTest {
     return proof.gaps().stream().map(gap -> gap.action().replaceFirst("\\(.*", "")).distinct().toList();
   }
 
-  private AbstractThrowableAssert<?, ?> assertRefused(String text, String config) {
+  private AbstractThrowableAssert<?, ?> assertRejected(String text, String config) {
     return assertThatThrownBy(() -> prove(text, config)).isInstanceOf(UnprovableException.class);
   }
 
   @Test
-  void when_a_standard_operator_is_passed_on_then_it_keeps_its_meaning() throws IOException {
+  void a_standard_operator_keeps_its_meaning_when_passed_as_an_argument() throws IOException {
     module("Order", "CONSTANT Less(_, _)\nOrdered(a, b) == Less(a, b)\n");
 
     assertTrue("""
@@ -86,7 +86,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void when_binders_are_nested_or_share_a_name_with_the_translation_then_no_element_is_lost() throws IOException {
+  void nested_binders_and_clashes_with_internal_names_lose_no_set_elements() throws IOException {
     assertThat(actions(prove("""
         EXTENDS Integers
         CONSTANTS Nodes, sample
@@ -104,7 +104,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void when_a_definition_is_overridden_then_it_changes_and_its_namesakes_do_not() throws IOException {
+  void an_override_does_not_affect_definitions_of_the_same_name_in_other_modules() throws IOException {
     module("Lib", "CONSTANT C\nKept(i) == i\nNone == 1\nOp(i) == 0\nTop == 0\nUses == <<Kept(1), None, Op(1), Top>>\n");
 
     assertTrue("""
@@ -132,7 +132,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void when_a_constant_definition_is_overridden_by_an_action_then_its_steps_count() throws IOException {
+  void an_action_that_overrides_a_constant_definition_is_checked() throws IOException {
     assertThat(prove("""
         EXTENDS Integers
         VARIABLE x
@@ -143,7 +143,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void when_model_values_are_configured_then_they_are_in_their_sets_and_differ_from_strings() throws IOException {
+  void configured_model_values_belong_to_their_sets_and_differ_from_strings() throws IOException {
     assertThat(actions(prove("""
         EXTENDS Integers
         CONSTANTS Nodes, A, Mode, Modes
@@ -164,7 +164,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void when_the_specification_is_that_of_an_instance_then_its_substitutions_apply() throws IOException {
+  void the_substitutions_of_an_instantiated_specification_are_applied() throws IOException {
     module("Counter", """
         EXTENDS Integers
         CONSTANT Limit
@@ -183,7 +183,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void when_a_let_names_the_old_value_then_an_inner_except_does_not_capture_it() throws IOException {
+  void an_inner_except_does_not_capture_the_old_value_of_an_outer_except() throws IOException {
     assertTrue("""
         EXTENDS Integers
         ASSUME Positive == 1 > 0
@@ -194,45 +194,45 @@ class FalseProofsTest {
   }
 
   @Test
-  void when_an_assert_may_fail_then_the_spec_is_refused() throws IOException {
+  void a_spec_with_an_assert_that_may_fail_is_rejected() throws IOException {
     String module = "EXTENDS Integers, TLC\nVARIABLE x\nNext == %s\nTypeOK == x \\in Nat\nSafe == x <= 3\n"
         + "Spec == x = 0 /\\ [][Next]_x\n";
 
-    assertRefused(module.formatted("x < 3 /\\ Assert(x < 2, \"too high\") /\\ x' = x + 1"), "")
+    assertRejected(module.formatted("x < 3 /\\ Assert(x < 2, \"too high\") /\\ x' = x + 1"), "")
         .hasMessageContainingAll("has an Assert that does not follow from the invariants", "(Root.tla, line 4)");
-    assertRefused(module.formatted("x' = x /\\ ~Assert(x < 0, \"too high\")"), "")
+    assertRejected(module.formatted("x' = x /\\ ~Assert(x < 0, \"too high\")"), "")
         .hasMessageContainingAll("uses Assert within an expression", "(Root.tla, line 4)");
     assertThat(prove(module.formatted("x < 3 /\\ Assert(x < 3, \"too high\") /\\ x' = x + 1"), "").properties())
         .extracting(Property::status).containsExactly(Status.PROVED, Status.PROVED);
   }
 
   @Test
-  void when_a_proof_would_be_vacuous_then_the_spec_is_refused() {
+  void a_spec_whose_proof_would_be_vacuous_is_rejected() {
     String module =
         "EXTENDS Integers\nCONSTANTS Values, A, B, C\n%s\nVARIABLE x\nNext == \\E v \\in Values : x' = 1\n" + ZERO;
     String constants = "CONSTANTS Values = {v1, v2} A = 1 B = 1 C = 1";
 
-    assertRefused(module.formatted("ASSUME Values \\subseteq Nat"), constants)
+    assertRejected(module.formatted("ASSUME Values \\subseteq Nat"), constants)
         .hasMessageContaining("forces Values to be empty");
-    assertRefused(module.formatted("ASSUME A > 0 /\\ B > 0 /\\ A * A * A + B * B * B = C * C * C"), constants)
+    assertRejected(module.formatted("ASSUME A > 0 /\\ B > 0 /\\ A * A * A + B * B * B = C * C * C"), constants)
         .hasMessageContaining("cannot decide");
     assertThatThrownBy(() -> prove(module.formatted("AXIOM Values = {} \\/ A > 1"), constants))
         .isInstanceOf(SpecErrorException.class).hasMessageContaining("an AXIOM is false");
   }
 
   @Test
-  void when_the_configuration_has_what_is_not_translated_then_that_is_named() throws IOException {
+  void unsupported_configuration_entries_are_reported_by_name() throws IOException {
     String module = "EXTENDS Integers\nVARIABLE x\nOp(i) == 0\nNext == x' = Op(1)\n" + ZERO;
 
-    assertRefused(module, "CONSTANT Op(1) = 2").hasMessageContaining("uses the override Op(...) = ...");
-    assertRefused(module, "TYPE TypeOK").hasMessageContaining("uses TYPE (Root.cfg)");
+    assertRejected(module, "CONSTANT Op(1) = 2").hasMessageContaining("uses the override Op(...) = ...");
+    assertRejected(module, "TYPE TypeOK").hasMessageContaining("uses TYPE (Root.cfg)");
     assertThat(prove(module, "CHECK_DEADLOCK TRUE").properties()).extracting(Property::name, Property::status)
         .containsExactly(tuple("TypeOK", Status.PROVED), tuple("Safe", Status.PROVED),
             tuple("CHECK_DEADLOCK", Status.LEFT));
   }
 
   @Test
-  void when_a_java_class_overrides_a_definition_then_its_placeholder_is_not_translated() throws IOException {
+  void a_definition_that_a_java_class_overrides_is_rejected() throws IOException {
     Path library = Files.createDirectory(directory.resolve("library"));
     Files.writeString(library.resolve("Native.tla"), "---- MODULE Native ----\nOne(i) == 0\n====\n");
     Path source = Files.writeString(library.resolve("Native.java"), """
@@ -249,7 +249,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void when_the_proof_assumes_something_of_a_constant_then_it_does_not_claim_any_value() throws IOException {
+  void the_proof_states_that_a_constant_is_assumed_to_be_in_a_set() throws IOException {
     Proof proof = prove("""
         EXTENDS Integers
         CONSTANTS Users, Admin, Src, Dst, Label
@@ -261,7 +261,7 @@ class FalseProofsTest {
   }
 
   @Test
-  void when_a_counterexample_has_a_number_beyond_64_bits_then_it_is_still_a_gap() throws IOException {
+  void a_counterexample_with_an_integer_beyond_64_bits_still_fails_the_proof() throws IOException {
     assertThat(prove("""
         EXTENDS Integers
         CONSTANT N

@@ -39,7 +39,7 @@ class GapReportTest {
   }
 
   @Test
-  void when_a_step_may_break_a_property_then_its_states_are_shown_and_written() throws IOException {
+  void a_counterexample_to_induction_is_printed_and_written_as_a_trace() throws IOException {
     Path file = temp.resolve("new/Lock.Acquire.Safe.33.itf.json");
     Gap gap = new Gap("Acquire(c = c2)", "Safe", PLACE, List.of(BEFORE, AFTER), Verdict.CONFIRMED, "Verdict.\nAdvice.");
     assertThat(write(gap).lines()).containsExactly(
@@ -53,7 +53,7 @@ class GapReportTest {
   }
 
   @Test
-  void when_tlc_has_not_evaluated_a_state_then_it_is_not_called_initial() throws IOException {
+  void a_state_that_tlc_has_not_evaluated_is_not_labelled_as_initial() throws IOException {
     assertThat(write("Init", List.of(BEFORE)))
         .startsWith(
             "Lock is not proved: in an initial state, Safe may not hold (LockProperties.tla, line 33)\nthe state:")
@@ -61,14 +61,14 @@ class GapReportTest {
   }
 
   @Test
-  void when_there_is_no_counterexample_then_no_trace_is_written() throws IOException {
+  void no_trace_is_written_without_a_counterexample() throws IOException {
     assertThat(write("Acquire", List.of())).startsWith("Lock is not proved: after Acquire, Safe may not hold")
         .contains("There is no counterexample.");
     assertThat(temp.resolve("new")).doesNotExist();
   }
 
   @Test
-  void when_there_are_dozens_of_gaps_then_a_few_distinct_ones_are_shown_and_all_are_written() throws IOException {
+  void only_a_few_distinct_counterexamples_are_printed_but_all_are_written() throws IOException {
     List<Gap> gaps = IntStream.range(0, 30).mapToObj(i -> new Gap("Acquire", "Safe" + i, PLACE,
         List.of(BEFORE, new TraceState(1, "Acquire", Map.of(), Map.of("holder", Value.of(i / 2)))), Verdict.SPURIOUS,
         "Spurious.")).toList();

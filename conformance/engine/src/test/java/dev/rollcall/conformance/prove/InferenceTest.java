@@ -49,8 +49,8 @@ class InferenceTest {
     return Proofs.infer(model(body, entries), 1, AMPLE, activity -> {});
   }
 
-  /** Returns the lemmas, after checking that the proof holds if they are pasted. */
-  private List<String> pasted(String body, String entries) throws IOException {
+  /** Infers lemmas, and checks that the proof holds once they are pasted into the module. */
+  private List<String> verifiedLemmas(String body, String entries) throws IOException {
     Inference inference = infer(body, entries);
     assertThat(inference.result()).as(inference.text()).isEqualTo(Result.FOUND);
     TlcRun edited = model(body + String.join("\n", inference.definitions()), entries + "\n" + inference.entry());
@@ -59,8 +59,8 @@ class InferenceTest {
   }
 
   @Test
-  void when_lemmas_depend_on_each_other_then_the_simplest_set_is_found_for_any_configuration() throws IOException {
-    List<String> lemmas = pasted(BATON, RUNNERS);
+  void the_simplest_mutually_dependent_lemmas_are_found_regardless_of_the_configuration() throws IOException {
+    List<String> lemmas = verifiedLemmas(BATON, RUNNERS);
     assertThat(lemmas).containsExactly(
         "Lemma1 == atDesk => sent = {}",
         "Lemma2 == \\A r \\in Runners : atDesk => ~holds[r]",
@@ -71,14 +71,14 @@ class InferenceTest {
   }
 
   @Test
-  void when_the_module_uses_the_obvious_names_then_others_are_chosen() throws IOException {
-    assertThat(pasted(BATON + "r == 1\nLOCAL s == 2\nLemma1 == 3\n", RUNNERS))
+  void inferred_lemmas_avoid_names_that_the_module_already_uses() throws IOException {
+    assertThat(verifiedLemmas(BATON + "r == 1\nLOCAL s == 2\nLemma1 == 3\n", RUNNERS))
         .contains("Lemma5 == \\A r1, r2 \\in Runners : r1 \\in sent /\\ r2 \\in sent => r1 = r2");
   }
 
   @Test
-  void when_a_lemma_needs_an_existential_quantifier_then_it_uses_an_operator_of_the_module() throws IOException {
-    assertThat(pasted(
+  void a_lemma_expresses_an_existential_quantifier_through_an_operator_of_the_module() throws IOException {
+    assertThat(verifiedLemmas(
         """
             CONSTANTS Users, Signers
             VARIABLES signed, queued, served
@@ -95,7 +95,7 @@ class InferenceTest {
   }
 
   @Test
-  void when_an_atom_is_defined_only_in_an_instance_then_it_is_written_in_terms_of_the_root() throws IOException {
+  void a_lemma_about_an_instantiated_module_uses_the_names_of_the_root_module() throws IOException {
     write("Job", """
         CONSTANT Ids
         VARIABLES job, result
@@ -105,7 +105,7 @@ class InferenceTest {
           \\/ job' = [job EXCEPT ![i].phase = "run", ![i].tries = @ + 1] /\\ UNCHANGED result
           \\/ IsIn(i, "run") /\\ result' = [result EXCEPT ![i] = job[i].tries] /\\ UNCHANGED job
         """);
-    assertThat(pasted("""
+    assertThat(verifiedLemmas("""
         CONSTANT N
         VARIABLES task, out
         J == INSTANCE Job WITH Ids <- 1..N, job <- task, result <- out
@@ -120,8 +120,8 @@ class InferenceTest {
   }
 
   @Test
-  void when_an_atom_is_not_defined_in_every_state_then_it_comes_after_its_guard() throws IOException {
-    assertThat(pasted("""
+  void a_lemma_places_a_possibly_undefined_expression_after_its_guard() throws IOException {
+    assertThat(verifiedLemmas("""
         CONSTANTS Nodes, None
         ASSUME None \\notin Nodes
         VARIABLES level, leader, used
@@ -136,12 +136,12 @@ class InferenceTest {
   }
 
   @Test
-  void when_a_step_chooses_a_function_then_no_lemma_ranges_over_functions() throws IOException {
-    assertThat(pasted(BATON.replace("Init ==", "Init == \\E any \\in [Runners -> BOOLEAN] :"), RUNNERS)).hasSize(4);
+  void lemmas_do_not_quantify_over_functions() throws IOException {
+    assertThat(verifiedLemmas(BATON.replace("Init ==", "Init == \\E any \\in [Runners -> BOOLEAN] :"), RUNNERS)).hasSize(4);
   }
 
   @Test
-  void when_the_proof_holds_then_no_lemmas_are_needed() throws IOException {
+  void no_lemmas_are_inferred_for_a_proof_that_already_holds() throws IOException {
     Inference inference = infer(BATON.replace("=> r = s", "=> holds[s]"), RUNNERS);
     assertThat(inference.result()).isEqualTo(Result.NOT_NEEDED);
     assertThat(inference.holds()).isTrue();
@@ -149,7 +149,7 @@ class InferenceTest {
   }
 
   @Test
-  void when_a_reachable_state_violates_an_invariant_then_the_trace_is_shown() throws IOException {
+  void inference_shows_the_trace_if_a_reachable_state_violates_an_invariant() throws IOException {
     TlcRun run = model(BATON.replace("Send(r) == atDesk /\\", "Send(r) =="), RUNNERS);
     assertThatThrownBy(() -> Proofs.infer(temp.resolve("Root.tla"), run.configFile()))
         .isInstanceOf(AssertionError.class)
@@ -157,7 +157,7 @@ class InferenceTest {
   }
 
   @Test
-  void when_a_property_is_false_only_for_other_constants_then_nothing_is_found() throws IOException {
+  void no_lemmas_are_found_for_a_property_that_is_false_for_other_constants() throws IOException {
     Inference inference = infer(BATON.replace("Send(r) == atDesk /\\", "Send(r) =="), "CONSTANT Runners = {r1}");
     assertThat(inference.result()).isEqualTo(Result.NOT_FOUND);
     assertThat(inference.holds()).isFalse();
@@ -167,7 +167,7 @@ class InferenceTest {
   }
 
   @Test
-  void when_lemmas_hold_only_for_small_sets_then_they_are_not_reported() throws IOException {
+  void lemmas_that_hold_only_for_small_sets_are_not_reported() throws IOException {
     Inference inference = infer("""
         CONSTANT S
         VARIABLES armed, fired
@@ -181,20 +181,20 @@ class InferenceTest {
   }
 
   @Test
-  void when_an_initial_state_violates_an_invariant_for_other_constants_then_there_is_no_search() throws IOException {
+  void inference_is_skipped_if_the_proof_fails_in_an_initial_state() throws IOException {
     Inference inference = infer(BATON.replace("|-> FALSE", "|-> TRUE"), "CONSTANT Runners = {r1}");
     assertThat(inference.text()).startsWith("no lemma can complete the proof, because it fails in an initial state");
   }
 
   @Test
-  void when_the_time_is_up_then_it_says_so() throws IOException {
+  void inference_reports_that_it_reached_its_time_limit() throws IOException {
     Inference inference = Proofs.infer(model(BATON, RUNNERS), 1, Duration.ZERO, activity -> {});
     assertThat(inference.result()).isEqualTo(Result.NOT_FOUND);
     assertThat(inference.text()).startsWith("no lemmas found: the time limit was reached while collecting atoms");
   }
 
   @Test
-  void when_the_thread_is_interrupted_then_the_search_ends() throws IOException {
+  void an_interrupt_cancels_the_search_for_lemmas() throws IOException {
     TlcRun run = model(BATON, RUNNERS);
     assertThatThrownBy(() -> Proofs.infer(run, 1, AMPLE, activity -> {
       if (activity.startsWith("trying lemmas")) {

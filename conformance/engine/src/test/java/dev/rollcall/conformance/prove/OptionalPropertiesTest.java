@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Without HolderIsInside, a client may be inside a room that is free, and nothing else here is inductive. */
+/** Tests the fallback to TLC. The properties of the module Room are inductive only together with HolderIsInside. */
 class OptionalPropertiesTest {
   private static final String ROOM = """
       ---- MODULE Room ----
@@ -68,7 +68,7 @@ class OptionalPropertiesTest {
   }
 
   @Test
-  void when_only_a_property_that_counts_is_open_then_it_is_left_with_what_depends_on_it() throws IOException {
+  void an_unproved_cardinality_property_and_its_dependents_fall_back_to_tlc() throws IOException {
     Proof proof = prove("Few NotMany");
     assertThat(proof.holds()).isTrue();
     assertThat(proof.properties()).containsExactly(new Property("TypeOK", Status.PROVED, ""),
@@ -80,24 +80,24 @@ class OptionalPropertiesTest {
   }
 
   @Test
-  void when_open_properties_use_other_optional_forms_then_they_are_left_too() throws IOException {
+  void unproved_properties_with_mixed_types_or_nested_temporal_operators_fall_back_to_tlc() throws IOException {
     Proof proof = Prover.prove(run("PROPERTIES Called Beside"), 1, (done, all) -> {});
     assertThat(proof.holds()).isTrue();
     assertThat(proof.optional()).containsExactlyInAnyOrder("Called", "Beside");
     assertThat(Prover.fallback(Tlc.read(run("Single Finite Union Listed Indexed Measured AtMostTwo PROPERTY Each")))
-        .optional()).extracting(Goal::property)
+        .optional()).extracting(ProofGoal::property)
         .containsOnly("Single", "Finite", "Union", "Listed", "Indexed", "Measured", "Each");
     assertThat(prove("Single").properties()).extracting(Property::status).containsExactly(Status.PROVED, Status.LEFT);
   }
 
   @Test
-  void when_a_proof_is_cross_checked_then_it_keeps_its_hypotheses() throws IOException {
+  void a_cross_checked_proof_keeps_its_hypotheses() throws IOException {
     assertThat(prove("").hypotheses())
         .containsExactly("Clients is a finite set of model values", "None is a model value outside Clients");
   }
 
   @Test
-  void when_another_property_needs_the_open_one_then_the_proof_fails_with_the_first_cause() throws IOException {
+  void the_proof_fails_with_the_root_cause_if_a_required_property_depends_on_an_unproved_one() throws IOException {
     Proof proof = prove("Few AtMostTwo");
     assertThat(proof.holds()).isFalse();
     assertThat(proof.gaps()).extracting(Gap::property).containsExactly("Few");
@@ -105,14 +105,13 @@ class OptionalPropertiesTest {
   }
 
   @Test
-  void when_a_conjunct_is_left_then_another_on_its_line_is_still_assumed() throws IOException {
+  void a_conjunct_is_still_assumed_when_another_on_the_same_line_falls_back_to_tlc() throws IOException {
     assertThat(prove("Both PROPERTY Held").properties()).extracting(Property::status)
         .containsExactly(Status.PROVED, Status.LEFT, Status.PROVED);
   }
 
   @Test
-  void when_a_quantified_action_property_is_open_then_tlc_confirms_the_counterexample_and_checks_it()
-      throws IOException {
+  void an_unproved_quantified_action_property_falls_back_to_tlc_with_a_confirmed_counterexample() throws IOException {
     Proof proof = prove("PROPERTY EntersAlone");
     assertThat(proof.holds()).isTrue();
     assertThat(proof.crossCheck().result()).isEqualTo(CrossCheck.Result.COMPLETE);
@@ -123,7 +122,7 @@ class OptionalPropertiesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Fewer", "PROPERTIES Moves EntersAlone Stays Held", "PROPERTIES EntersAlone Mixed"})
-  void when_a_property_that_is_left_is_false_then_the_cross_check_names_it(String checked) throws IOException {
+  void the_cross_check_reports_a_false_property_that_fell_back_to_tlc(String checked) throws IOException {
     TlcRun run = run(checked);
     assertThatThrownBy(() -> Proofs.prove(temp.resolve("Room.tla"), run.configFile()))
         .hasMessageFindingMatch("TLC finds that (Fewer|Stays|Mixed) is violated");

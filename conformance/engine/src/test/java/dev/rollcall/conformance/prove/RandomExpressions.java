@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
 
-/**
- * Writes expressions about the variables of {@code Expressions.tla}, each with the kind of value that its place wants.
- */
+/** Generates random well-typed expressions over the variables of {@code Expressions.tla}. */
 final class RandomExpressions {
   private static final int DEPTH = 4;
 
@@ -15,10 +13,10 @@ final class RandomExpressions {
   private final List<Name> names = new ArrayList<>();
   private int bound;
 
-  /** The kinds of values. */
+  /** The type of a generated expression. */
   private sealed interface Kind {
     enum Basic implements Kind {
-      TRUTH, NUMBER, NODE, WORD,
+      BOOL, NUMBER, NODE, WORD,
       /** A number or None. */
       MAYBE
     }
@@ -29,13 +27,13 @@ final class RandomExpressions {
 
     record Pair(Kind first, Kind second) implements Kind {}
 
-    /** With the fields {@code at} and {@code ok}. */
+    /** A record with the fields {@code at} and {@code ok}. */
     record Entry() implements Kind {}
   }
 
   private record Name(String name, Kind kind) {}
 
-  private static final Kind TRUTH = Kind.Basic.TRUTH;
+  private static final Kind BOOL = Kind.Basic.BOOL;
   private static final Kind NUMBER = Kind.Basic.NUMBER;
   private static final Kind NODE = Kind.Basic.NODE;
   private static final Kind WORD = Kind.Basic.WORD;
@@ -44,16 +42,16 @@ final class RandomExpressions {
   private static final Kind NODES = new Kind.SetOf(NODE);
   private static final Kind COUNTS = new Kind.Function(NODE, NUMBER);
   private static final Kind ENTRY = new Kind.Entry();
-  private static final List<Kind> SIMPLE = List.of(TRUTH, NUMBER, NODE, WORD, MAYBE);
-  private static final List<Kind> KINDS = List.of(TRUTH, TRUTH, TRUTH, NUMBER, NUMBER, NODE, WORD, NUMBERS, NODES,
+  private static final List<Kind> SIMPLE = List.of(BOOL, NUMBER, NODE, WORD, MAYBE);
+  private static final List<Kind> KINDS = List.of(BOOL, BOOL, BOOL, NUMBER, NUMBER, NODE, WORD, NUMBERS, NODES,
       COUNTS, MAYBE, new Kind.SetOf(MAYBE), new Kind.Function(NODE, MAYBE),
       ENTRY, new Kind.Pair(NUMBER, NODE), new Kind.SetOf(new Kind.Pair(NODE, NODE)), new Kind.SetOf(WORD),
       new Kind.SetOf(ENTRY), new Kind.Function(NODE, COUNTS), new Kind.Function(NODE, NODES), new Kind.SetOf(NODES),
-      new Kind.Function(NODE, ENTRY), new Kind.Function(NUMBER, NUMBER), new Kind.SetOf(new Kind.Pair(NUMBER, TRUTH)));
+      new Kind.Function(NODE, ENTRY), new Kind.Function(NUMBER, NUMBER), new Kind.SetOf(new Kind.Pair(NUMBER, BOOL)));
 
   RandomExpressions(Random random) {
     this.random = random;
-    names.addAll(List.of(new Name("n", NUMBER), new Name("b", TRUTH), new Name("word", WORD),
+    names.addAll(List.of(new Name("n", NUMBER), new Name("b", BOOL), new Name("word", WORD),
         new Name("Home", NODE), new Name("Away", NODE), new Name("pair", new Kind.Pair(NUMBER, NODE)),
         new Name("members", NODES), new Name("Nodes", NODES), new Name("numbers", NUMBERS), new Name("count", COUNTS),
         new Name("seen", new Kind.Function(NODE, NODES)), new Name("grid", new Kind.Function(NODE, COUNTS)),
@@ -84,7 +82,7 @@ final class RandomExpressions {
       return anyKind(kind, depth - 1);
     } else if (kind instanceof Kind.Basic basic) {
       return switch (basic) {
-        case TRUTH -> truth(depth - 1);
+        case BOOL -> bool(depth - 1);
         case NUMBER -> number(depth - 1);
         case MAYBE -> random.nextBoolean() ? "None" : of(NUMBER, depth - 1);
         case NODE -> one(List.of("Home", "Away"));
@@ -100,11 +98,11 @@ final class RandomExpressions {
           : "<<" + of(pair.first, depth - 1) + ", " + of(pair.second, depth - 1) + ">>";
     }
     return depth <= 0 || random.nextInt(3) > 0
-        ? "[at |-> " + of(NUMBER, depth - 1) + ", ok |-> " + of(TRUTH, depth - 1) + "]"
+        ? "[at |-> " + of(NUMBER, depth - 1) + ", ok |-> " + of(BOOL, depth - 1) + "]"
         : "[" + of(ENTRY, depth - 1) + " EXCEPT !.at = @ - " + of(NUMBER, depth - 1) + "]";
   }
 
-  /** Binds a name of this kind for what is written within. */
+  /** Generates text with a new bound name of the given type in scope. */
   private String with(Kind kind, Scoped scoped) {
     Name name = new Name("e_" + ++bound, kind);
     names.add(name);
@@ -122,8 +120,8 @@ final class RandomExpressions {
   private String anyKind(Kind kind, int depth) {
     Kind other = one(SIMPLE);
     return one(
-        () -> "(IF " + of(TRUTH, depth) + " THEN " + of(kind, depth) + " ELSE " + of(kind, depth) + ")",
-        () -> "(CASE " + of(TRUTH, depth) + " -> " + of(kind, depth) + " [] OTHER -> " + of(kind, depth) + ")",
+        () -> "(IF " + of(BOOL, depth) + " THEN " + of(kind, depth) + " ELSE " + of(kind, depth) + ")",
+        () -> "(CASE " + of(BOOL, depth) + " -> " + of(kind, depth) + " [] OTHER -> " + of(kind, depth) + ")",
         () -> {
           String value = of(other, depth);
           return "(LET " + with(other, name -> name + " == " + value + " IN " + of(kind, depth)) + ")";
@@ -139,14 +137,14 @@ final class RandomExpressions {
         });
   }
 
-  private String truth(int depth) {
+  private String bool(int depth) {
     Kind kind = one(SIMPLE);
     if (depth <= 0) {
       return one(List.of("TRUE", "FALSE", "b"));
     }
     return one(
-        () -> "(" + of(TRUTH, depth) + one(List.of(" /\\ ", " \\/ ", " => ", " <=> ")) + of(TRUTH, depth) + ")",
-        () -> "~(" + of(TRUTH, depth) + ")",
+        () -> "(" + of(BOOL, depth) + one(List.of(" /\\ ", " \\/ ", " => ", " <=> ")) + of(BOOL, depth) + ")",
+        () -> "~(" + of(BOOL, depth) + ")",
         () -> "(" + of(NUMBER, depth) + one(List.of(" < ", " <= ", " > ", " >= ")) + of(NUMBER, depth) + ")",
         () -> compared(one(KINDS), one(List.of(" = ", " # ")), depth),
         () -> "(" + of(kind, depth) + one(List.of(" \\in ", " \\notin ")) + of(new Kind.SetOf(kind), depth) + ")",
@@ -162,7 +160,7 @@ final class RandomExpressions {
   private String quantified(Kind kind, int depth) {
     String set = of(new Kind.SetOf(kind), depth);
     return "(" + one(List.of("\\A ", "\\E "))
-        + with(kind, name -> name + " \\in " + set + " : " + of(TRUTH, depth)) + ")";
+        + with(kind, name -> name + " \\in " + set + " : " + of(BOOL, depth)) + ")";
   }
 
   private String number(int depth) {
@@ -187,7 +185,7 @@ final class RandomExpressions {
         () -> "Twice(LAMBDA " + with(NUMBER, name -> name + " : " + of(NUMBER, depth)) + ", " + of(NUMBER, depth) + ")",
         () -> {
           String arg = of(NUMBER, depth);
-          // What stands for a variable of a module has no prime.
+          // An expression that is substituted for a module's variable must not be primed.
           return arg.contains("'") ? "Double(" + arg + ")" : "Of(" + arg + ")!" + one(List.of("Sum", "Local", "Next1"));
         });
   }
@@ -203,7 +201,7 @@ final class RandomExpressions {
         () -> "(" + of(set, depth) + one(List.of(" \\cup ", " \\cap ", " \\ ")) + of(set, depth) + ")",
         () -> {
           String from = of(set, depth);
-          return "{" + with(element, name -> name + " \\in " + from + " : " + of(TRUTH, depth)) + "}";
+          return "{" + with(element, name -> name + " \\in " + from + " : " + of(BOOL, depth)) + "}";
         },
         () -> {
           String from = of(new Kind.SetOf(other), depth);

@@ -31,10 +31,10 @@ final class RandomSpec {
       """;
 
   private enum Kind {
-    TRUTH, NUMBER, NODE, NODES, LINKS, COUNTS
+    BOOL, NUMBER, NODE, NODES, LINKS, COUNTS
   }
 
-  /** What may be used: a constant, a variable, a bound name or a definition. */
+  /** A name in scope: a constant, a variable, a bound name or a definition. */
   private record Name(String text, List<Kind> params, Kind kind) {
     Name(String text, Kind kind) {
       this(text, List.of(), kind);
@@ -45,9 +45,9 @@ final class RandomSpec {
       List.of(new Name("Limit", Kind.NUMBER), new Name("Home", Kind.NODE), new Name("Nodes", Kind.NODES));
   private static final List<Name> VARIABLES =
       List.of(new Name("n", Kind.NUMBER), new Name("s", Kind.NODES), new Name("f", Kind.COUNTS));
-  private static final List<Name> DEFINITIONS = List.of(new Name("Size", Kind.NUMBER), new Name("Flag", Kind.TRUTH),
+  private static final List<Name> DEFINITIONS = List.of(new Name("Size", Kind.NUMBER), new Name("Flag", Kind.BOOL),
       new Name("First", Kind.NODE), new Name("Some", Kind.NODES), new Name("Next1", List.of(Kind.NUMBER), Kind.NUMBER),
-      new Name("Likes", List.of(Kind.NODE, Kind.NODE), Kind.TRUTH));
+      new Name("Likes", List.of(Kind.NODE, Kind.NODE), Kind.BOOL));
 
   private final SplittableRandom random;
   private final List<Name> names = new ArrayList<>();
@@ -77,7 +77,7 @@ final class RandomSpec {
 
   private String lib() {
     names.addAll(CONSTANTS);
-    names.addAll(List.of(new Name("v", Kind.NUMBER), new Name("Rel", List.of(Kind.NUMBER, Kind.NUMBER), Kind.TRUTH),
+    names.addAll(List.of(new Name("v", Kind.NUMBER), new Name("Rel", List.of(Kind.NUMBER, Kind.NUMBER), Kind.BOOL),
         new Name("Op", List.of(Kind.NUMBER, Kind.NUMBER), Kind.NUMBER)));
     String text = "EXTENDS Integers, FiniteSets, TLC\nCONSTANTS Nodes, Home, Limit, Rel(_, _), Op(_, _)\nVARIABLE v\n"
         + HIGHER_ORDER
@@ -110,7 +110,7 @@ final class RandomSpec {
     text.append("J(j) == INSTANCE Lib WITH v <- j, ").append(substitutes()).append('\n');
     for (Name name : DEFINITIONS) {
       names.add(new Name("I!" + name.text, name.params, name.kind));
-      // TLC passes the argument of the instance to the other definition, and fails.
+      // Skips overridden definitions: TLC passes the instance's argument to the override, and fails.
       if (overrides.indexOf(name.text + " <- [Lib]") < 0) {
         names.add(new Name("J(n + 1)!" + name.text, name.params, name.kind));
       }
@@ -134,7 +134,7 @@ final class RandomSpec {
   private void override(Name name, String module) {
     String value = !name.params.isEmpty() ? null : switch (name.kind) {
       case NUMBER -> one("0", "3");
-      case TRUTH -> one("TRUE", "FALSE");
+      case BOOL -> one("TRUE", "FALSE");
       case NODE -> one("n1", "n3");
       default -> one("{}", "{n1, n3}");
     };
@@ -144,9 +144,9 @@ final class RandomSpec {
     }
   }
 
-  /** Each form is in each specification. */
+  /** Generates an action. The index selects its form, so that every specification contains every form. */
   private String action(int index) {
-    String guard = random.nextInt(3) == 0 ? of(Kind.TRUTH, DEPTH) : "TRUE";
+    String guard = random.nextInt(3) == 0 ? of(Kind.BOOL, DEPTH) : "TRUE";
     return guard + " /\\ " + switch (index % 8) {
       case 0 -> "n' = " + of(Kind.NUMBER, DEPTH) + " % 4 /\\ UNCHANGED <<s, f>>";
       case 1 -> (index < 8 ? "s' = (" : "Set(s', ") + of(Kind.NODES, DEPTH) + ") /\\ UNCHANGED <<n, f>>";
@@ -155,7 +155,7 @@ final class RandomSpec {
       case 3 -> "UNCHANGED <<n, f>> /\\ \\E link \\in " + nested(DEPTH - 1) + " : s' = {link[1], link[2]}";
       case 4 -> "UNCHANGED <<s, f>> /\\ " + binding("\\E %s \\in " + escaped(Kind.NODES, DEPTH) + " : n' = %s %% 4",
           Kind.NODE, p -> of(Kind.NUMBER, DEPTH - 1));
-      case 5 -> "UNCHANGED <<s, f>> /\\ n' = IF " + of(Kind.TRUTH, DEPTH) + " THEN 1 ELSE 2";
+      case 5 -> "UNCHANGED <<s, f>> /\\ n' = IF " + of(Kind.BOOL, DEPTH) + " THEN 1 ELSE 2";
       case 6 -> "UNCHANGED <<s, f>> /\\ (I!Move \\/ Fault)";
       default -> "UNCHANGED <<s, f>> /\\ n' = " + use(one(names.stream()
           .filter(name -> name.kind == Kind.NUMBER && name.text.contains("!")).toList()), 1) + " % 4";
@@ -175,7 +175,7 @@ final class RandomSpec {
     return ways[random.nextInt(ways.length)].get();
   }
 
-  /** Returns what is written while a name may be used. */
+  /** Generates text with the given name in scope. */
   private String with(Name name, Supplier<String> text) {
     names.add(name);
     String written = text.get();
@@ -183,13 +183,13 @@ final class RandomSpec {
     return written;
   }
 
-  /** Fills a format with a new name and with what is written in its scope. */
+  /** Fills a format string with a new bound name, and with text generated in that name's scope. */
   private String binding(String format, Kind kind, Function<String, String> text) {
     String name = "e" + ++bound;
     return format.formatted(name, with(new Name(name, kind), () -> text.apply(name)));
   }
 
-  /** Returns an expression that can be a part of a format. */
+  /** Generates an expression that is escaped for use in a format string. */
   private String escaped(Kind kind, int depth) {
     return of(kind, depth).replace("%", "%%");
   }
@@ -212,11 +212,11 @@ final class RandomSpec {
     List<Name> fitting =
         names.stream().filter(name -> name.kind == kind && (depth > 0 || name.params.isEmpty())).toList();
     if (!fitting.isEmpty() && random.nextInt(4) < (depth > 0 ? 1 : 3)) {
-      // The innermost names are those that a fault in scoping confuses.
+      // Prefers the innermost name, which is the most likely to expose a scoping bug.
       return use(random.nextInt(3) == 0 ? fitting.get(fitting.size() - 1) : one(fitting), depth);
     }
     return "(" + (depth <= 0 ? plain(kind) : random.nextInt(5) == 0 ? anyKind(kind, depth - 1) : switch (kind) {
-      case TRUTH -> truth(depth - 1);
+      case BOOL -> bool(depth - 1);
       case NUMBER -> number(depth - 1);
       case NODE -> anyKind(kind, depth - 1);
       case NODES -> nodes(depth - 1);
@@ -227,7 +227,7 @@ final class RandomSpec {
 
   private String plain(Kind kind) {
     return switch (kind) {
-      case TRUTH -> of(Kind.NUMBER, 0) + one(" < ", " >= ") + of(Kind.NUMBER, 0);
+      case BOOL -> of(Kind.NUMBER, 0) + one(" < ", " >= ") + of(Kind.NUMBER, 0);
       case NUMBER -> String.valueOf(random.nextInt(4));
       case NODE -> "Home";
       case NODES -> either(() -> "Nodes \\ {" + of(Kind.NODE, 0) + "}", () -> "{" + of(Kind.NODE, 0) + "}");
@@ -238,8 +238,8 @@ final class RandomSpec {
 
   private String anyKind(Kind kind, int depth) {
     return either(
-        () -> "IF " + of(Kind.TRUTH, depth) + " THEN " + of(kind, depth) + " ELSE " + of(kind, depth),
-        () -> "CASE " + of(Kind.TRUTH, depth) + " -> " + of(kind, depth) + " [] OTHER -> " + of(kind, depth),
+        () -> "IF " + of(Kind.BOOL, depth) + " THEN " + of(kind, depth) + " ELSE " + of(kind, depth),
+        () -> "CASE " + of(Kind.BOOL, depth) + " -> " + of(kind, depth) + " [] OTHER -> " + of(kind, depth),
         () -> {
           Name local = new Name("L" + ++bound, random.nextBoolean() ? List.of() : List.of(one(List.of(Kind.values()))),
               one(List.of(kind, Kind.NUMBER, Kind.NODE)));
@@ -248,7 +248,7 @@ final class RandomSpec {
   }
 
   private String relation(int depth) {
-    return random.nextInt(4) > 0 ? one("<", ">", "\\leq", "\\geq") : lambda(Kind.TRUTH, depth);
+    return random.nextInt(4) > 0 ? one("<", ">", "\\leq", "\\geq") : lambda(Kind.BOOL, depth);
   }
 
   private String operator(int depth) {
@@ -259,9 +259,9 @@ final class RandomSpec {
     return binding("LAMBDA %s, %s", Kind.NUMBER, a -> binding("%s : %s", Kind.NUMBER, b -> of(result, depth)));
   }
 
-  private String truth(int depth) {
+  private String bool(int depth) {
     return either(
-        () -> of(Kind.TRUTH, depth) + one(" /\\ ", " \\/ ", " => ", " <=> ") + of(Kind.TRUTH, depth),
+        () -> of(Kind.BOOL, depth) + one(" /\\ ", " \\/ ", " => ", " <=> ") + of(Kind.BOOL, depth),
         () -> of(Kind.NODE, depth) + one(" \\in ", " \\notin ") + of(Kind.NODES, depth),
         () -> {
           Kind kind = one(List.of(Kind.values()));
@@ -270,11 +270,11 @@ final class RandomSpec {
         () -> "Test(" + relation(depth) + ", " + of(Kind.NUMBER, depth) + ", " + of(Kind.NUMBER, depth) + ")",
         () -> "Test(" + one("\\subseteq", "=", "#") + ", " + of(Kind.NODES, depth) + ", " + of(Kind.NODES, depth) + ")",
         () -> binding(one("\\A", "\\E") + " %s \\in " + escaped(Kind.NODES, depth) + " : %s", Kind.NODE,
-            p -> of(Kind.TRUTH, depth)),
+            p -> of(Kind.BOOL, depth)),
         () -> binding(one("\\A", "\\E") + " %s \\in SUBSET " + escaped(Kind.NODES, depth) + " : %s", Kind.NODES,
-            subset -> of(Kind.TRUTH, depth)),
+            subset -> of(Kind.BOOL, depth)),
         () -> binding(one("\\A", "\\E") + " %s \\in {1, " + escaped(Kind.NUMBER, depth) + "} : %s", Kind.NUMBER,
-            i -> of(Kind.TRUTH, depth)));
+            i -> of(Kind.BOOL, depth)));
   }
 
   private String number(int depth) {
@@ -289,7 +289,7 @@ final class RandomSpec {
     return either(
         () -> "Mix(" + one("\\cup", "\\cap", "\\") + ", " + of(Kind.NODES, depth) + ", " + of(Kind.NODES, depth) + ")",
         () -> binding("Where(" + escaped(Kind.NODES, depth) + ", LAMBDA %s : %s)", Kind.NODE,
-            p -> of(Kind.TRUTH, depth)),
+            p -> of(Kind.BOOL, depth)),
         () -> binding("{%2$s : %1$s \\in " + escaped(Kind.NODES, depth) + "}", Kind.NODE, p -> of(Kind.NODE, depth)),
         () -> binding("UNION {%2$s : %1$s \\in " + escaped(Kind.NODES, depth) + "}", Kind.NODE,
             p -> of(Kind.NODES, depth)),
@@ -303,7 +303,7 @@ final class RandomSpec {
     return either(() -> nested(depth), () -> of(Kind.LINKS, depth) + one(" \\cup ", " \\ ") + of(Kind.LINKS, depth));
   }
 
-  /** Returns a binder in a binder, whose value depends on how the two names compare. */
+  /** Generates two nested binders whose value depends on whether their variables are equal. */
   private String nested(int depth) {
     return binding("UNION {%2$s : %1$s \\in " + escaped(Kind.NODES, depth - 1) + "}", Kind.NODE,
         p -> binding("UNION {%2$s : %1$s \\in " + one("Nodes", escaped(Kind.NODES, depth - 1)) + "}", Kind.NODE, q -> {
@@ -315,7 +315,7 @@ final class RandomSpec {
         }));
   }
 
-  /** The old value gets a name in a LET, which an inner EXCEPT must leave alone. */
+  /** Generates a function from nodes to integers. One form binds the old value in a LET around an inner EXCEPT. */
   private String counts(int depth) {
     return either(
         () -> binding("[%s \\in Nodes |-> %s]", Kind.NODE, p -> of(Kind.NUMBER, depth)),

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The translated next-state relation of a generated specification is TLC's. {@code -Dspecs=200} tries more of them, and
- * {@code -Dseed=N -Dspecs=1} repeats one.
+ * The translation of a random specification allows the same steps as TLC. {@code -Dspecs=200} tries more
+ * specifications, and {@code -Dseed=N -Dspecs=1} reproduces one.
  */
 class RandomSpecsTest {
   private static final long SEED = Long.getLong("seed", 1);
@@ -32,7 +32,7 @@ class RandomSpecsTest {
 
   @ParameterizedTest(name = "-Dseed={0} -Dspecs=1")
   @MethodSource("seeds")
-  void when_a_random_spec_is_translated_then_its_steps_are_those_of_tlc(long seed) throws IOException {
+  void the_translation_of_a_random_spec_allows_the_same_steps_as_tlc(long seed) throws IOException {
     Map<String, String> files = RandomSpec.files(seed);
     for (Map.Entry<String, String> file : files.entrySet()) {
       Files.writeString(directory.resolve(file.getKey()), file.getValue());

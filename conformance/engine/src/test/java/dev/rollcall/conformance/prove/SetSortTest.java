@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  */
 class SetSortTest {
   @Test
-  void when_sets_have_their_true_sizes_then_each_law_holds_for_all_subsets_of_three_elements() {
+  void every_cardinality_law_holds_for_all_subsets_of_three_elements() {
     try (Context z3 = Solvers.context()) {
       Logic logic = new Logic(z3, Map.of(), Map.of("Nodes", List.of("n1", "n2", "n3")));
       List<Term> nodes = logic.elements(logic.atoms("Nodes")).orElseThrow();
@@ -31,11 +31,11 @@ class SetSortTest {
         Expr<?> set = z3.mkConst("subset" + bits, sort.sort);
         subsets.add(set);
         for (int i = 0; i < nodes.size(); i++) {
-          Comparison.add(solver, logic.same(sort.contains(set, nodes.get(i)), z3.mkBool((bits & (1 << i)) != 0)));
+          ValueEncoder.add(solver, logic.iff(sort.contains(set, nodes.get(i)), z3.mkBool((bits & (1 << i)) != 0)));
         }
-        Comparison.add(solver, logic.equal(sort.asArgument(set), set));
-        Comparison.add(solver, logic.equal(sort.size(set, true), z3.mkInt(Integer.bitCount(bits))));
-        Comparison.add(solver, logic.equal(sort.size(set, false), z3.mkInt(Integer.bitCount(bits))));
+        ValueEncoder.add(solver, logic.equal(sort.asArgument(set), set));
+        ValueEncoder.add(solver, logic.equal(sort.size(set, true), z3.mkInt(Integer.bitCount(bits))));
+        ValueEncoder.add(solver, logic.equal(sort.size(set, false), z3.mkInt(Integer.bitCount(bits))));
       }
 
       List<BoolExpr> laws =
@@ -49,7 +49,7 @@ class SetSortTest {
 
   private static void addInstances(Solver solver, Quantifier law, List<Expr<?>> subsets, List<Expr<?>> chosen) {
     if (chosen.size() == law.getNumBound()) {
-      Comparison.add(solver, (BoolExpr) law.getBody().substituteVars(chosen.toArray(Expr<?>[]::new)));
+      ValueEncoder.add(solver, (BoolExpr) law.getBody().substituteVars(chosen.toArray(Expr<?>[]::new)));
     } else {
       subsets
           .forEach(set -> addInstances(solver, law, subsets, Stream.concat(chosen.stream(), Stream.of(set)).toList()));

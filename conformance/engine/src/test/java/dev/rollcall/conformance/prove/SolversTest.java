@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class SolversTest {
-  /** Z3's search depends on these identifiers. */
+  /** Returns the identifiers that Z3 assigns to new expressions. They influence its search order. */
   private static List<Integer> identifiers(boolean collects) throws InterruptedException {
     try (Context z3 = Solvers.context()) {
       List<Integer> first = IntStream.range(0, 1000).mapToObj(i -> z3.mkInt(i).getId()).toList();
@@ -34,7 +34,7 @@ class SolversTest {
   }
 
   @Test
-  void a_symbol_cannot_get_a_second_meaning() {
+  void two_different_values_cannot_share_a_z3_symbol_name() {
     try (Context z3 = Solvers.context()) {
       Symbols symbols = new Symbols(z3);
       Name nested = Name.of("m").part("a").part("b");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Common ways to write a specification. In each, what is true is proved, and a similar false property is not. */
+/** Tests common specification idioms. For each, a true property is proved and a similar false one is not. */
 class SpecFormsTest {
   @TempDir
   Path directory;
@@ -38,7 +38,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void when_a_leader_needs_a_majority_then_there_is_at_most_one() throws IOException {
+  void leader_uniqueness_is_proved_only_with_a_strict_majority() throws IOException {
     String election = """
         ASSUME IsFiniteSet(Nodes)
         VARIABLES ballots, elected
@@ -59,7 +59,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void when_a_temporal_property_has_quantifiers_or_arguments_then_each_step_is_checked() throws IOException {
+  void temporal_properties_with_quantifiers_or_arguments_are_checked_for_each_step() throws IOException {
     assertThat(proved("""
         VARIABLE clock
         Spec == clock = [n \\in Nodes |-> 0] /\\ [][\\E n \\in Nodes : clock' = [clock EXCEPT ![n] = @ + 1]]_clock
@@ -78,7 +78,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void when_a_property_says_that_something_exists_then_a_choice_of_the_step_must_be_in_its_set() throws IOException {
+  void a_value_chosen_by_a_step_satisfies_an_existential_property_only_within_its_bound() throws IOException {
     assertThat(proved("""
         VARIABLE x
         Spec == x = 0 /\\ [][\\E i \\in 1 .. 3 : x' = x + i]_x
@@ -91,7 +91,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void when_an_assumption_uses_a_named_one_then_both_are_known() throws IOException {
+  void an_assumption_can_refer_to_another_named_assumption() throws IOException {
     assertThat(proved("""
         CONSTANT Start
         ASSUME Low == Start > 2
@@ -103,7 +103,7 @@ class SpecFormsTest {
         """, "CONSTANT Start = 4\nPROPERTIES Within Higher")).containsExactly("Within");
   }
 
-  /** The false invariant holds initially, and for all values of the initial type where the type grows. */
+  /** Each false invariant holds initially, so a prover that kept the variable's initial type could wrongly prove it. */
   @ParameterizedTest
   @CsvSource(delimiter = ';', quoteCharacter = '`',
       textBlock = """
@@ -119,7 +119,7 @@ class SpecFormsTest {
           [n \\in Nodes |-> 0] ; x' = [n \\in {} |-> 0]  ; DOMAIN x \\subseteq Nodes               ; DOMAIN x = Nodes
           [i \\in 1 .. 2 |-> 0] ; x' = Tail(x \\o x \\o <<0>>) ; Len(x) > 1                        ; DOMAIN x = 1 .. 2
           """)
-  void when_a_step_widens_the_type_of_a_variable_then_the_new_values_count(
+  void type_inference_includes_the_values_that_steps_assign(
       String initial, String next, String holds, String fails) throws IOException {
     String module = "VARIABLE x\nSpec == x = " + initial + " /\\ [][" + next + "]_x\nHolds == " + holds
         + "\nFails == " + fails + "\n";
@@ -129,7 +129,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void when_a_type_reaches_a_variable_through_others_then_it_counts_there() throws IOException {
+  void inferred_types_propagate_through_a_chain_of_variables() throws IOException {
     assertThat(proved("""
         VARIABLES x, y, z
         Spec == x = {} /\\ y = {} /\\ z = {} /\\ [][x' = Nat /\\ y' = x /\\ z' = y]_<<x, y, z>>
@@ -140,7 +140,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void when_variables_are_behind_an_instance_or_bounded_by_others_then_their_types_are_inferred() throws IOException {
+  void types_are_inferred_for_instantiated_variables_and_for_variables_bounded_by_others() throws IOException {
     module("Cursor", """
         VARIABLES items, at
         Set(target, value) == target = value
@@ -159,7 +159,7 @@ class SpecFormsTest {
   }
 
   @Test
-  void when_a_constant_has_the_type_of_its_configured_value_then_the_proof_names_that_type() throws IOException {
+  void the_proof_states_a_constant_type_that_it_takes_from_the_configuration() throws IOException {
     Proof proof = prove("""
         CONSTANT Range
         VARIABLE x
@@ -183,9 +183,9 @@ class SpecFormsTest {
       0         ; x' = IF x = 0 THEN 1 ELSE <<1, 2>> ; mixes values of Int and of (Int \\X Int) (Root.tla, line 5)
       0         ; x' = Len([n \\in Nodes |-> {None, 1}]) ; [Nodes -> SUBSET (Int \\cup STRING)] as a sequence
       """)
-  void when_a_value_has_no_type_then_the_refusal_says_so_in_tla(String initial, String next, String reason) {
+  void type_errors_are_reported_in_tla_notation(String initial, String next, String reason) {
     assertThatThrownBy(() -> prove("VARIABLE x\nSpec == x = " + initial + " /\\ [][" + next + "]_x\n", ""))
         .isInstanceOf(UnprovableException.class).hasMessageContaining(reason).message()
-        .doesNotContainPattern("[A-Z]\\w+\\[\\w+=|Lambda|INTEGER|WORD|ANY");
+        .doesNotContainPattern("[A-Z]\\w+\\[\\w+=|Lambda|INTEGER|LITERAL|ANY");
   }
 }

@@ -3,7 +3,7 @@ package dev.rollcall.conformance.prove;
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
-import dev.rollcall.conformance.prove.Steps.Step;
+import dev.rollcall.conformance.prove.StepTranslator.Step;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.StateHandle;
@@ -43,13 +43,13 @@ public final class TranslatedSteps {
   private final List<String> actions = new ArrayList<>();
 
   /**
-   * What was found.
+   * The differences between TLC's steps and the encoding.
    *
-   * @param actions all that TLC took
-   * @param lacking steps of TLC that the encoding does not allow, or for which Z3 is undecided
+   * @param actions all actions that TLC took
+   * @param lacking steps of TLC that the encoding does not allow, or that Z3 cannot decide
    * @param additional actions with steps that only the encoding allows
-   * @param open actions with such steps, as they depend on a part that is left open
-   * @param untaken actions of the encoding with a branch that TLC took in none of the states
+   * @param open actions whose additional steps are explained by an over-approximation
+   * @param untaken actions of the encoding with a branch that TLC never took
    */
   public record Result(Set<String> actions, Set<String> lacking, Set<String> additional, Set<String> open,
       Set<String> untaken) {}
@@ -73,8 +73,8 @@ public final class TranslatedSteps {
   }
 
   /**
-   * @param operators constants with parameters, each with an expression of the function that it stands for
-   * @param samples how many steps of an action are looked at, unless fewer take all of its branches
+   * @param operators maps each operator constant to an expression for the equivalent function
+   * @param samples the maximum number of steps checked per action; fewer are checked once all branches are covered
    */
   public static Result compare(TlcRun run, Map<String, String> operators, long seed, int samples) {
     TranslatedSteps steps = new TranslatedSteps(run, operators, seed, samples);
@@ -113,8 +113,8 @@ public final class TranslatedSteps {
     Result result = new Result(new TreeSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>(), new TreeSet<>(),
         new TreeSet<>());
     spec.constants().keySet().stream().filter(constant -> operators.get(constant.name()) != null)
-        .forEach(constant -> Comparison.add(check.solver,
-            check.comparison.is(check.encoding.translator.constant(constant), operators.get(constant.name()))));
+        .forEach(constant -> ValueEncoder.add(check.solver,
+            check.encoder.hasValue(check.encoding.translator.constant(constant), operators.get(constant.name()))));
     check.assumeInvariants();
     Map<String, List<Sample>> taken = new TreeMap<>();
     states.forEach(state -> state.steps.forEach(
@@ -125,12 +125,12 @@ public final class TranslatedSteps {
     return result;
   }
 
-  /** TLC does not split the next-state relation of an instance: there it has one action. */
+  /** Returns TLC's name for a step. TLC treats the next-state relation of an instance as a single action. */
   private String action(Step step) {
     return actions.size() == 1 ? actions.get(0) : step.name();
   }
 
-  /** Looks for steps of TLC in the encoding, until each branch was taken or there were enough. */
+  /** Checks that the encoding allows TLC's steps, until all branches are covered or the sample limit is reached. */
   private void findEach(TranslationCheck check, String action, List<Sample> all, Result result) {
     List<Step> untaken =
         new ArrayList<>(check.encoding.steps.stream().filter(step -> action(step).equals(action)).toList());
@@ -159,13 +159,13 @@ public final class TranslatedSteps {
   private void findOthers(TranslationCheck check, State state, Result result) {
     Solver solver = check.solver;
     solver.push();
-    Comparison.add(solver, check.are(check.encoding.before, state.values));
+    ValueEncoder.add(solver, check.haveValues(check.encoding.before, state.values));
     for (Step step : check.encoding.steps) {
       solver.push();
       List<BoolExpr> others = state.steps.stream().filter(next -> next.action.equals(action(step)))
-          .map(next -> check.encoding.logic.not(check.are(step.values(), next.values))).toList();
-      others.forEach(formula -> Comparison.add(solver, formula));
-      step.conditions().forEach(formula -> Comparison.add(solver, formula));
+          .map(next -> check.encoding.logic.not(check.haveValues(step.values(), next.values))).toList();
+      others.forEach(formula -> ValueEncoder.add(solver, formula));
+      step.conditions().forEach(formula -> ValueEncoder.add(solver, formula));
       if (solver.check() != Status.UNSATISFIABLE) {
         String formulas = step.conditions().toString() + others;
         (formulas.contains("unknown#") || formulas.contains("size#") ? result.open : result.additional)

@@ -19,7 +19,7 @@ class TranslatedStepsTest {
   @TempDir
   Path directory;
 
-  /** @param types of the variables, which the module does not state */
+  /** @param types the type invariant of the variables, which the module lacks */
   private Result compare(String folder, String module, String types, String constants) throws IOException {
     Path root = directory.resolve("Typed.tla");
     Files.writeString(root, "---- MODULE Typed ----\nEXTENDS " + module + "\nTypes ==\n" + types + "====\n");
@@ -29,7 +29,7 @@ class TranslatedStepsTest {
   }
 
   @Test
-  void when_a_spec_updates_functions_then_its_steps_are_those_of_tlc() throws IOException {
+  void translated_function_updates_allow_the_same_steps_as_tlc() throws IOException {
     Result result = compare("adopting", "FencedLock", """
           /\\ holder \\in Clients \\cup {None}
           /\\ token \\in Nat
@@ -42,7 +42,7 @@ class TranslatedStepsTest {
   }
 
   @Test
-  void when_a_spec_has_sets_and_parameters_then_its_steps_are_those_of_tlc() throws IOException {
+  void translated_actions_with_sets_and_parameters_allow_the_same_steps_as_tlc() throws IOException {
     Result result = compare("door", "Door", """
           /\\ holder \\subseteq Clients
           /\\ uses \\in [Clients -> Nat]
@@ -53,7 +53,7 @@ class TranslatedStepsTest {
   }
 
   @Test
-  void when_a_spec_has_sequences_of_records_then_its_steps_are_those_of_tlc() throws IOException {
+  void a_translated_spec_with_sequences_of_records_allows_the_same_steps_as_tlc() throws IOException {
     Result result = compare("tlc", "Counter", """
           /\\ n \\in Nat
           /\\ log \\in Seq([at: Nat, even: BOOLEAN])
@@ -64,7 +64,7 @@ class TranslatedStepsTest {
   }
 
   @Test
-  void when_a_spec_is_written_in_pluscal_then_its_steps_are_those_of_tlc() throws IOException {
+  void a_translated_pluscal_spec_allows_the_same_steps_as_tlc() throws IOException {
     Result result = compare("adopting", "TicketQueue", """
           /\\ items \\in Seq(Nat)
           /\\ drawn \\in Nat
@@ -78,7 +78,7 @@ class TranslatedStepsTest {
   }
 
   @Test
-  void when_a_guard_counts_then_its_steps_are_those_of_tlc() throws IOException {
+  void a_translated_cardinality_guard_allows_the_same_steps_as_tlc() throws IOException {
     Result result = compare("adopting", "EvictingCache", """
           /\\ entries \\in [Keys -> Values \\cup {None}]
         """, "Keys = {k1, k2, k3} Values = {v1, v2} Size = 2 None = None");
@@ -88,7 +88,7 @@ class TranslatedStepsTest {
   }
 
   @Test
-  void when_the_types_of_a_spec_are_inferred_then_its_steps_are_those_of_tlc() throws IOException {
+  void a_translated_spec_with_inferred_types_allows_the_same_steps_as_tlc() throws IOException {
     Result result = compare("prove", "Untyped", "  TRUE\n", "Nodes = {n1, n2, n3} None = None");
 
     assertThat(result.actions()).containsExactlyInAnyOrder("Tick", "Insert", "Form", "Fill", "Pop", "Point");
@@ -96,7 +96,7 @@ class TranslatedStepsTest {
   }
 
   @Test
-  void when_a_guard_is_recursive_then_only_its_action_has_more_steps_than_tlc() throws IOException {
+  void only_the_action_with_a_recursive_guard_is_over_approximated() throws IOException {
     Result result = compare("prove", "Recursive", "  x \\in Nat\n", "");
 
     assertThat(result.lacking()).isEmpty();

@@ -71,13 +71,13 @@ class TranslationCheckTest {
       x = Max  ; x > Max  ; a step that TLC takes from this state: x = 40 Reset: x: 40 -> 0
       x' = 0   ; x' = x   ; a step that TLC takes from this state: x = 40 Reset: x: 40 -> 0
       """)
-  void what_the_encoding_drops_is_shown(String right, String wrong, String dropped) {
+  void a_state_or_step_that_the_encoding_excludes_is_reported(String right, String wrong, String dropped) {
     assertThat(check(MODULE.replace(right, wrong), Value.of(40), Value.of(0)).dropped())
         .isEqualToNormalizingWhitespace(dropped);
   }
 
   @Test
-  void a_state_of_another_type_is_dropped() {
+  void a_state_with_a_value_of_the_wrong_type_is_reported_as_excluded() {
     assertThat(check(MODULE, Value.of("None"), Value.of(0)).dropped()).startsWith("a reachable state");
   }
 
@@ -90,7 +90,7 @@ class TranslationCheckTest {
   }
 
   @Test
-  void a_string_that_is_spelled_like_a_model_value_is_no_false_alarm() {
+  void a_string_that_is_spelled_like_a_model_value_does_not_fail_the_translation_check() {
     TlcRun run = run(MODULE.substring(0, MODULE.indexOf("Init")) + """
         Init == x = "None"
         Next == x' = "on"
@@ -102,9 +102,9 @@ class TranslationCheckTest {
         .translation()).isEqualTo(new Translation(1, 2, ""));
   }
 
-  /** TLC runs the module, but the translation is that of another. Only one step of 41 is a Reset. */
+  /** TLC runs the correct module, while a mutated one is translated. Only one of the 41 steps is a Reset. */
   @Test
-  void a_dropped_action_fails_the_proof_although_no_property_is_violated() {
+  void an_action_missing_from_the_translation_fails_the_proof_although_no_property_is_violated() {
     Proof claimed = new Proof(List.of(), List.of(new Property("Safe", Status.PROVED, "")), List.of(), 1, 0);
     Spec wrong = Tlc.read(run(MODULE.replace("x = Max", "x > Max")));
 

@@ -63,7 +63,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void nothing_follows_from_none_used_as_another_kind_of_value() throws IOException {
+  void a_property_that_uses_a_model_value_as_another_type_is_not_proved() throws IOException {
     assertThat(proved("""
         CONSTANTS Nodes, None, Lost
         VARIABLES x, numbers
@@ -97,7 +97,7 @@ class UnstatedHypothesesTest {
   }
 
   @Test
-  void an_action_whose_case_may_have_no_true_arm_is_refused() throws IOException {
+  void an_action_whose_case_may_have_no_true_arm_is_rejected() throws IOException {
     String module = """
         CONSTANT Max
         VARIABLE x

@@ -83,7 +83,7 @@ class VariationsTest {
       up = up /\\ C >= 0 Rest == 1 - Cardinality(Nodes) ; Nodes = {n1} C <- Rest ; a natural number
       \\A n \\in up : <<1, 1>>[n] = 1                   ; Nodes = {1, 2} C = C   ; TLC reports an error
       """)
-  void an_instance_outside_the_proof_is_skipped_with_the_reason(String safe, String config, String reason)
+  void constants_that_the_proof_does_not_cover_are_skipped_with_the_reason(String safe, String config, String reason)
       throws IOException {
     Proof proof = check("Safe == " + safe, config);
 
@@ -93,7 +93,7 @@ class VariationsTest {
   }
 
   @Test
-  void the_counterexample_has_the_constants_and_steps_of_the_instance() throws IOException {
+  void the_counterexample_has_the_constants_and_steps_of_the_failing_variation() throws IOException {
     CrossCheck check = check("Safe == Cardinality(up) < 3", "Nodes = {n1, n2} C = C").crossCheck();
 
     assertThat(check.write(ENTRY, temp).orElseThrow()).contains("violated after 3 steps", "counterexample: ");
@@ -107,7 +107,7 @@ class VariationsTest {
   }
 
   @Test
-  void the_output_of_a_proof_names_the_instances() throws IOException {
+  void the_output_of_a_proof_lists_the_constant_variations_that_were_checked() throws IOException {
     TlcRun run = run("Safe == up \\subseteq Nodes", "Nodes = {n1, n2} C = C");
 
     assertThat(Proofs.prove(run, 1, (done, all) -> {}).crossCheck().details()).containsExactly(

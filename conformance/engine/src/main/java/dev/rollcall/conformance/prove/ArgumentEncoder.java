@@ -2,13 +2,13 @@ package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Expr;
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.prove.Term.Field;
-import dev.rollcall.conformance.prove.Term.Fields;
-import dev.rollcall.conformance.prove.Term.Truth;
+import dev.rollcall.conformance.prove.Term.RecordTerm;
+import dev.rollcall.conformance.prove.Term.BoolTerm;
 import dev.rollcall.conformance.prove.Term.Tuple;
 import dev.rollcall.conformance.prove.Term.Union;
-import dev.rollcall.conformance.prove.Term.Whole;
+import dev.rollcall.conformance.prove.Term.IntTerm;
 import dev.rollcall.conformance.prove.Type.Basic;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,28 +18,28 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Takes values apart into the arguments of Z3's functions, so that equal values have equal arguments. A part that a
- * value lacks, such as an optional field, is passed as a fixed value. Not thread-safe.
+ * Flattens values into arguments of Z3 functions, so that equal values give equal arguments. An absent component, such
+ * as an optional field, is passed as a fixed default value. Not thread-safe.
  */
-final class Arguments {
+final class ArgumentEncoder {
   private static final String NOTHING = "#nothing";
 
   private final Logic logic;
-  /** Optional parts of the values over which quantifiers range, by the condition under which they are present. */
-  private final Map<BoolExpr, Field> ranging = new HashMap<>();
+  /** The optional components of quantified variables, keyed by their presence condition. */
+  private final Map<BoolExpr, Field> quantified = new HashMap<>();
 
-  Arguments(Logic logic) {
+  ArgumentEncoder(Logic logic) {
     this.logic = logic;
   }
 
-  /** Returns the arguments with those of one more value. */
+  /** Returns the arguments followed by the flattened value. */
   List<Expr<?>> with(List<Expr<?>> args, Term value, Type type) {
     List<Expr<?>> all = new ArrayList<>(args);
     add(value, type, all);
     return all;
   }
 
-  /** Returns that a value has the shape of this type: {@link #with} looks at no other parts. */
+  /** Returns the formula that a value has the type's structure. {@link #with} ignores any other components. */
   BoolExpr fits(Term term, Type type) {
     if (term instanceof Union union) {
       return logic.choose(union.hasName(), fits(union.name(), type), fits(union.other(), type));
@@ -51,14 +51,14 @@ final class Arguments {
         && tuple.parts().size() == types.parts().size()) {
       return logic.and(
           IntStream.range(0, types.parts().size()).mapToObj(i -> fits(tuple.parts().get(i), types.parts().get(i))));
-    } else if (term instanceof Container set && type instanceof Type.SetOf sets) {
+    } else if (term instanceof SetTerm set && type instanceof Type.SetOf sets) {
       return set.element().general().equals(sets.element()) ? logic.yes
           : set.each().apply(element -> fits(element, sets.element()));
     }
-    return term instanceof Fields record && type instanceof Type.Fields types ? fits(record, types) : logic.yes;
+    return term instanceof RecordTerm record && type instanceof Type.RecordOf types ? fits(record, types) : logic.yes;
   }
 
-  private BoolExpr fits(Fields record, Type.Fields types) {
+  private BoolExpr fits(RecordTerm record, Type.RecordOf types) {
     return logic.and(Stream.concat(
         types.types().keySet().stream().filter(name -> !types.optional().contains(name))
             .map(name -> record.fields().containsKey(name) ? record.fields().get(name).present() : logic.no),
@@ -70,12 +70,12 @@ final class Arguments {
   }
 
   /**
-   * Returns that an optional part of a quantifier's variable has the fixed value where it is absent. Z3 then sees the
-   * variable's parts as they are.
+   * Returns the formula that an optional component of a quantified variable has the default value when absent. The
+   * component can then be passed to Z3 directly, without an if-then-else.
    */
   BoolExpr normal(Field part) {
-    ranging.put(part.present(), part);
-    return logic.or(part.present(), logic.equal(part.value(), nothing(logic.typeOf(part.value()))));
+    quantified.put(part.present(), part);
+    return logic.or(part.present(), logic.equal(part.value(), defaultValue(logic.typeOf(part.value()))));
   }
 
   private void add(Term term, Type type, List<Expr<?>> args) {
@@ -86,11 +86,11 @@ final class Arguments {
       addOptional(union.other() == null ? null : new Field(union.other(), logic.not(union.hasName())), types.other(),
           args);
     } else if (term instanceof Union union) {
-      add(type.isName() ? logic.either(union.hasName(), union.name(), logic.unspecified(type))
+      add(type.isName() ? logic.ite(union.hasName(), union.name(), logic.unspecified(type))
           : logic.withoutName(union), type, args);
-    } else if (term instanceof Truth truth && type == Basic.BOOLEAN) {
-      args.add(truth.value());
-    } else if (term instanceof Whole number && type == Basic.INTEGER) {
+    } else if (term instanceof BoolTerm bool && type == Basic.BOOLEAN) {
+      args.add(bool.value());
+    } else if (term instanceof IntTerm number && type == Basic.INTEGER) {
       args.add(number.value());
     } else if (term.isName() && type.isName()) {
       args.add(logic.atom(term, type));
@@ -99,9 +99,9 @@ final class Arguments {
       for (int i = 0; i < types.parts().size(); i++) {
         add(tuple.parts().get(i), types.parts().get(i), args);
       }
-    } else if (term instanceof Fields record && type instanceof Type.Fields types) {
+    } else if (term instanceof RecordTerm record && type instanceof Type.RecordOf types) {
       types.types().forEach((name, of) -> add(record.fields().get(name), of, types.optional().contains(name), args));
-    } else if (term instanceof Container set && type instanceof Type.SetOf sets) {
+    } else if (term instanceof SetTerm set && type instanceof Type.SetOf sets) {
       args.addAll(logic.subsets.arguments(set, sets.element()));
     } else {
       throw new Untranslatable("uses a value of " + logic.typeOf(term) + " as an element or argument among " + type);
@@ -113,18 +113,18 @@ final class Arguments {
       args.add(field == null ? logic.no : field.present());
       addOptional(field, type, args);
     } else {
-      add(field == null ? nothing(type) : field.value(), type, args);
+      add(field == null ? defaultValue(type) : field.value(), type, args);
     }
   }
 
-  /** @param part null if it is absent */
+  /** Adds an optional component, or the default value if the component is null or absent. */
   private void addOptional(Field part, Type type, List<Expr<?>> args) {
-    add(part == null ? nothing(type) : part.equals(ranging.get(part.present())) ? part.value()
-        : logic.either(part.present(), part.value(), nothing(type)), type, args);
+    add(part == null ? defaultValue(type) : part.equals(quantified.get(part.present())) ? part.value()
+        : logic.ite(part.present(), part.value(), defaultValue(type)), type, args);
   }
 
-  private Term nothing(Type type) {
-    // SmallCount tries only small numbers.
-    return type == Basic.INTEGER ? new Whole(logic.z3.mkInt(0)) : logic.named(NOTHING, type, List.of());
+  private Term defaultValue(Type type) {
+    // The default integer is 0, because SmallCount enumerates only small integers.
+    return type == Basic.INTEGER ? new IntTerm(logic.z3.mkInt(0)) : logic.named(NOTHING, type, List.of());
   }
 }

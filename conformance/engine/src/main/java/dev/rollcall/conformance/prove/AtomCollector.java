@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
 import dev.rollcall.conformance.tlc.Expression.Bound;
@@ -28,18 +28,18 @@ import java.util.stream.Stream;
  * guards, assignments and properties. A bound name becomes a parameter, of which only the type is kept. Not
  * thread-safe.
  */
-final class Formulas {
+final class AtomCollector {
   private static final Place NOWHERE = new Place("", 0);
 
-  /** The candidates for atoms. Some are no formulas, or cannot be translated or written. */
+  /** The candidate atoms, including expressions that are not Boolean or cannot be translated or printed. */
   final List<Expression> all = new ArrayList<>();
-  /** What names are bound to, as in {@code \E n \in Nodes}. */
+  /** The quantifier bounds of the specification, such as {@code n \in Nodes}. */
   final List<Bound> bounds = new ArrayList<>();
   private final Map<Symbol, Type> types = new HashMap<>();
   private final List<Expression> numbers = new ArrayList<>();
   private final Encoding encoding;
 
-  Formulas(Spec spec, Encoding encoding) {
+  AtomCollector(Spec spec, Encoding encoding) {
     this.encoding = encoding;
     spec.variables().stream().sorted(Comparator.comparing(Symbol::name))
         .forEach(variable -> suggest(use(variable), encoding.logic.typeOf(encoding.before.get(variable))));
@@ -60,10 +60,10 @@ final class Formulas {
 
   static Stream<Symbol> symbols(Expression expression) {
     return Stream.concat(expression instanceof Use use ? Stream.of(use.symbol()) : Stream.empty(),
-        expression.parts().flatMap(Formulas::symbols));
+        expression.parts().flatMap(AtomCollector::symbols));
   }
 
-  /** Returns the value in an arbitrary state; empty if it has no exact translation. Equal for renamed parameters. */
+  /** Translates an expression in an arbitrary state, naming parameters by position. Empty if the result is inexact. */
   Optional<Term> value(Expression expression) {
     Scope scope = null;
     List<Symbol> params = params(expression);
@@ -72,7 +72,7 @@ final class Formulas {
         scope = Scope.with(scope, param, encoding.logic.named("$" + params.indexOf(param), typeOf(param), List.of()));
       }
       encoding.translator.takeUnknown();
-      Term value = encoding.translator.value(expression, scope, new Moment(encoding.before, null));
+      Term value = encoding.translator.value(expression, scope, new Valuation(encoding.before, null));
       return encoding.translator.takeUnknown().isEmpty() ? Optional.of(value) : Optional.empty();
     } catch (Untranslatable e) {
       return Optional.empty();
@@ -87,7 +87,7 @@ final class Formulas {
       numbers.add(term);
     } else if (type instanceof Type.Function function) {
       suggest(apply("$FcnApply", term, any(function.from())), function.to());
-    } else if (type instanceof Type.Fields record) {
+    } else if (type instanceof Type.RecordOf record) {
       record.types()
           .forEach((name, of) -> suggest(apply("$RcdSelect", term, new Literal(Value.of(name), NOWHERE)), of));
     } else if (type instanceof Type.SetOf set) {
@@ -126,7 +126,7 @@ final class Formulas {
     }
   }
 
-  /** Adds what is true of a term that is given this value. */
+  /** Adds the atoms that hold after the value is assigned to the term. */
   private void assign(Expression term, Expression value) {
     Apply apply = value instanceof Apply built ? built : apply("");
     List<Expression> args = apply.args();
@@ -135,7 +135,7 @@ final class Formulas {
       case "$Except" -> args.stream().skip(1).map(Apply.class::cast).forEach(clause -> {
         Expression part = term;
         for (Expression key : ((Apply) clause.args().get(0)).args()) {
-          part = apply(value(part).orElse(null) instanceof Term.Fields ? "$RcdSelect" : "$FcnApply", part, key);
+          part = apply(value(part).orElse(null) instanceof Term.RecordTerm ? "$RcdSelect" : "$FcnApply", part, key);
         }
         assign(part, clause.args().get(1));
       });
@@ -160,7 +160,7 @@ final class Formulas {
   private Map<Symbol, Expression> bind(List<Bound> all) {
     Map<Symbol, Expression> params = new HashMap<>();
     for (Bound bound : all) {
-      if (bound.set() != null && !bound.isTuple() && value(bound.set()).orElse(null) instanceof Container set) {
+      if (bound.set() != null && !bound.isTuple() && value(bound.set()).orElse(null) instanceof SetTerm set) {
         bounds.add(bound);
         bound.names().forEach(name -> params.put(name, any(set.element())));
       }
@@ -183,7 +183,7 @@ final class Formulas {
         params(expression).stream().collect(Collectors.toMap(param -> param, param -> any(typeOf(param)))));
   }
 
-  /** Replaces names, and inlines the definitions that the root module cannot name. */
+  /** Substitutes symbols, and inlines the definitions that are not visible in the root module. */
   private static Expression substituted(Expression expression, Map<Symbol, Expression> meanings) {
     UnaryOperator<List<Expression>> each = parts -> parts.stream().map(part -> substituted(part, meanings)).toList();
     if (expression instanceof Instance instance) {

@@ -9,8 +9,8 @@ import com.microsoft.z3.Model;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import com.microsoft.z3.enumerations.Z3_decl_kind;
-import dev.rollcall.conformance.prove.Encoding.Question;
-import dev.rollcall.conformance.prove.Steps.Step;
+import dev.rollcall.conformance.prove.Encoding.Obligation;
+import dev.rollcall.conformance.prove.StepTranslator.Step;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.GivenStep;
@@ -26,29 +26,29 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Looks for a step that violates a property where the constant sets are small, so that it can be read. */
-final class SmallCase {
-  static final int MOST = 3;
-  /** Numbers up to here are tried first. */
-  private static final int GREATEST = 4;
-  /** The work that Z3 may do for one check, in its own unit: some seconds, however busy the machine is. */
-  private static final int MOST_WORK = 20_000_000;
+/** Searches for a step that violates a property, with constant sets small enough for a readable counterexample. */
+final class BoundedSearch {
+  static final int MAX_SIZE = 3;
+  /** Counterexamples with integers up to this value are preferred. */
+  private static final int MAX_SMALL_INT = 4;
+  /** Z3's resource limit (rlimit) for one check: a few CPU seconds, independent of machine load. */
+  private static final int MAX_WORK = 20_000_000;
 
   private final Spec spec;
   private final Map<String, String> sorts;
-  private final Map<String, List<String>> words;
+  private final Map<String, List<String>> literals;
 
-  /** @param words strings and model values by sort, as {@link Logic#words()} has them */
-  SmallCase(Spec spec, Map<String, String> sorts, Map<String, List<String>> words) {
+  /** @param literals the literal strings and model values of each sort */
+  BoundedSearch(Spec spec, Map<String, String> sorts, Map<String, List<String>> literals) {
     this.spec = spec;
     this.sorts = sorts;
-    this.words = words;
+    this.literals = literals;
   }
 
-  /** The words of each sort, and so many elements, named like those of the configuration. */
+  /** Returns a finite universe: each sort's literals, plus {@code size} elements named like the configured ones. */
   Map<String, List<String>> universe(int size) {
     Map<String, List<String>> universe = new LinkedHashMap<>();
-    words.forEach((sort, all) -> universe.put(sort, new ArrayList<>(all)));
+    literals.forEach((sort, all) -> universe.put(sort, new ArrayList<>(all)));
     spec.constants().forEach((constant, value) -> {
       String sort = sorts.getOrDefault(constant.name(), constant.name());
       List<String> all = universe.get(sort);
@@ -65,23 +65,19 @@ final class SmallCase {
       }
     });
     universe.values().removeIf(List::isEmpty);
-    // An empty universe would stand for one of any size.
+    // An empty universe would mean that the sorts are unbounded.
     universe.putIfAbsent(sorts.getOrDefault(Logic.STRINGS, Logic.STRINGS), List.of("a"));
     return universe;
   }
 
-  /**
-   * Returns a step for which the answer to the question is no.
-   *
-   * @param encoding with a {@link #universe}
-   */
-  Optional<GivenStep> find(Encoding encoding, Step step, Question question) {
-    List<BoolExpr> formulas = new ArrayList<>(encoding.known(step));
-    formulas.add(encoding.logic.not(question.formula()));
-    return model(encoding, formulas).map(model -> read(encoding, step, new ModelValues(encoding.translator, model)));
+  /** Returns a concrete step that violates the obligation. The encoding must have a finite {@link #universe}. */
+  Optional<GivenStep> find(Encoding encoding, Step step, Obligation obligation) {
+    List<BoolExpr> formulas = new ArrayList<>(encoding.premises(step));
+    formulas.add(encoding.logic.not(obligation.formula()));
+    return model(encoding, formulas).map(model -> read(encoding, step, new ModelReader(encoding.translator, model)));
   }
 
-  /** Prefers small numbers, then those near the numerals of the spec, at least in sets: Z3 tends to infinite sets. */
+  /** Finds a model, preferring small integers, then those near the numerals, since Z3 tends to pick infinite sets. */
   private static Optional<Model> model(Encoding encoding, List<BoolExpr> formulas) {
     Solver any = solver(encoding, formulas);
     Status status = any.check();
@@ -89,7 +85,7 @@ final class SmallCase {
     if (status == Status.UNSATISFIABLE) {
       return Optional.empty();
     }
-    Set<BigInteger> near = ModelValues.nearNumerals(formulas);
+    Set<BigInteger> near = ModelReader.nearNumerals(formulas);
     List<FuncDecl<?>> symbols =
         Connectives.applications(formulas).stream().<FuncDecl<?>>map(Expr::getFuncDecl).distinct()
             .filter(symbol -> symbol.getDeclKind() == Z3_decl_kind.Z3_OP_UNINTERPRETED).toList();
@@ -113,12 +109,12 @@ final class SmallCase {
   }
 
   private static Solver solver(Encoding encoding, List<BoolExpr> formulas) {
-    Solver solver = encoding.solver(MOST_WORK);
+    Solver solver = encoding.solver(MAX_WORK);
     solver.add(formulas.toArray(BoolExpr[]::new));
     return solver;
   }
 
-  /** Says that the values of a function, or the elements of a set, contain only small numbers or the given ones. */
+  /** Returns the formula that a function's values, or a set's elements, contain only small or the given integers. */
   private static BoolExpr isSmall(Logic logic, FuncDecl<?> symbol, Set<BigInteger> others) {
     Context z3 = logic.z3;
     Expr<?>[] args =
@@ -126,15 +122,15 @@ final class SmallCase {
     Expr<?> value = symbol.apply(args);
     BoolExpr areSmall = logic.and((value.isBool() ? Stream.of(args) : Stream.<Expr<?>>of(value)).filter(Expr::isInt)
         .map(Logic::number).map(number -> logic.or(
-            logic.and(z3.mkGe(number, z3.mkInt(-1)), z3.mkLe(number, z3.mkInt(GREATEST))),
+            logic.and(z3.mkGe(number, z3.mkInt(-1)), z3.mkLe(number, z3.mkInt(MAX_SMALL_INT))),
             logic.or(others.stream().map(other -> z3.mkEq(number, z3.mkInt(other.toString())))))));
     BoolExpr formula = value.isBool() ? logic.implies((BoolExpr) value, areSmall) : areSmall;
     return args.length == 0 || formula.equals(logic.yes) ? formula
         : z3.mkForall(args, formula, 1, null, null, null, null);
   }
 
-  private GivenStep read(Encoding encoding, Step step, ModelValues values) {
-    // An assumption may be about constants that nothing else uses.
+  private GivenStep read(Encoding encoding, Step step, ModelReader values) {
+    // Unused constants are read too, because an assumption may refer to them.
     Map<Symbol, Value> constants = new LinkedHashMap<>();
     spec.constants().keySet().stream().filter(constant -> encoding.translator.constant(constant) != null)
         .forEach(constant -> constants.put(constant,
@@ -142,7 +138,7 @@ final class SmallCase {
     Map<String, Value> shown = new LinkedHashMap<>();
     spec.constantsInUse().stream().filter(constants::containsKey)
         .forEach(constant -> shown.put(constant.name(), constants.get(constant)));
-    // What only names itself says nothing.
+    // Omits uninformative entries such as None = None.
     shown.entrySet().removeIf(constant -> constant.getValue().equals(Value.of(constant.getKey())));
     if (encoding.isInitial(step)) {
       return new GivenStep(constants, modelValues(),
@@ -154,20 +150,20 @@ final class SmallCase {
     }
     return new GivenStep(constants, modelValues(),
         List.of(new TraceState(0, TraceState.INIT, shown, values.of(encoding.before)),
-            new TraceState(1, Gaps.action(spec, encoding, step), args, values.of(step.values()))));
+            new TraceState(1, CounterexampleSearch.action(spec, encoding, step), args, values.of(step.values()))));
   }
 
-  /** Those of the configuration, and the elements that {@link #universe} adds to sets of them. */
+  /** Returns the configured model values, and the elements that {@link #universe} adds to sets of model values. */
   private Set<String> modelValues() {
     Set<String> names = new TreeSet<>();
-    Map<String, List<String>> universe = universe(MOST);
+    Map<String, List<String>> universe = universe(MAX_SIZE);
     spec.constants().forEach((constant, value) -> {
       if (value instanceof Value.Set set
           && set.elements().stream().anyMatch(element -> spec.modelValues().contains(element.toString()))) {
         names.addAll(universe.getOrDefault(sorts.getOrDefault(constant.name(), constant.name()), List.of()));
       }
     });
-    words.values().forEach(strings -> strings.forEach(names::remove));
+    literals.values().forEach(strings -> strings.forEach(names::remove));
     names.addAll(spec.modelValues());
     return names;
   }

@@ -13,18 +13,18 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** A temporary module that extends the root module of a run, so that the user's files stay as they are. */
-final class Extension {
+/** A temporary module that extends the root module of a run, so that the user's files are not modified. */
+final class TemporaryModule {
   private static final String NAME = "RollcallLemmas";
 
-  private Extension() {}
+  private TemporaryModule() {}
 
-  /** Calls a function with a run that has further definitions, and further entries in its configuration. */
+  /** Calls the function with a run that has additional definitions and configuration entries. */
   static <T> T apply(TlcRun run, String definitions, String entries, Function<TlcRun, T> work) {
     return apply(run, definitions, config -> config + "\n" + entries + "\n", work);
   }
 
-  /** The same with any change to the text of the configuration. The run may be an extension itself. */
+  /** Calls the function with a run that has additional definitions and an edited configuration. Calls may nest. */
   static <T> T apply(TlcRun run, String definitions, UnaryOperator<String> edit, Function<TlcRun, T> work) {
     String name = run.rootModule().equals(NAME) ? NAME + "Extended" : NAME;
     try {
@@ -41,7 +41,7 @@ final class Extension {
       files.put(config, edit.apply(TextFile.read(run.configFile())));
       files.put(directory.resolve(name + ".tla"),
           "---- MODULE " + name + " ----\nEXTENDS " + run.rootModule() + "\n" + definitions + "\n====\n");
-      // For Ctrl-C. The JVM deletes in the reverse order.
+      // Cleans up after Ctrl-C. The JVM deletes in reverse order, so the directory is registered first.
       Stream.concat(Stream.of(directory), files.keySet().stream()).forEach(path -> path.toFile().deleteOnExit());
       try {
         for (Map.Entry<Path, String> file : files.entrySet()) {

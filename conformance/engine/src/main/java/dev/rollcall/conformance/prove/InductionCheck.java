@@ -6,10 +6,10 @@ import com.microsoft.z3.Expr;
 import com.microsoft.z3.Model;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
-import dev.rollcall.conformance.prove.Encoding.Question;
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Encoding.Obligation;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.prove.Term.Element;
-import dev.rollcall.conformance.prove.Vocabulary.Range;
+import dev.rollcall.conformance.prove.LemmaVocabulary.Range;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,47 +28,43 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds counterexamples to the induction of some goals together with lemmas. Constant sets have few elements here, so
- * Z3 answers quickly and its models can be read as samples. Not thread-safe.
+ * Checks whether the goals are inductive together with a set of lemmas. The constant sets are bounded, so Z3 answers
+ * quickly and its counterexamples can be read as sampled states. Not thread-safe.
  */
-final class Induction implements AutoCloseable {
-  /** In Z3's own unit. */
-  private static final int MOST_WORK = 20_000_000;
+final class InductionCheck implements AutoCloseable {
+  /** Z3's resource limit (rlimit) for one check. */
+  private static final int MAX_WORK = 20_000_000;
 
   private final Encoding encoding;
   private final Logic logic;
-  private final Vocabulary vocabulary;
-  /** For each range, the values that may be its elements, each with the condition under which it is. */
+  private final LemmaVocabulary vocabulary;
+  /** The possible elements of each quantifier range, each with its membership condition. */
   private final List<List<Element>> elements;
   private final List<Integer> sizes;
   private final State before;
   private final List<Check> checks;
 
-  /**
-   * A step from a state that satisfies the invariants.
-   *
-   * @param before empty if the other state is an initial one
-   */
-  record Counterexample(Optional<Sample> before, Sample after, boolean breaksGoal) {
+  /** A step from a state that satisfies the invariants. For an initial state, {@code before} is empty. */
+  record Counterexample(Optional<StateSample> before, StateSample after, boolean breaksGoal) {
     boolean refutes(Collection<Lemma> lemmas) {
       return (breaksGoal || !holdIn(after, lemmas)) && before.map(state -> holdIn(state, lemmas)).orElse(true);
     }
 
-    private static boolean holdIn(Sample state, Collection<Lemma> lemmas) {
+    private static boolean holdIn(StateSample state, Collection<Lemma> lemmas) {
       return lemmas.stream().allMatch(lemma -> lemma.holdsIn(state));
     }
   }
 
-  /** An initial condition or a step, with what Z3 has proved about it. */
+  /** The solver for one initial predicate or step, and the implications that it has already proved. */
   private record Check(Solver solver, boolean isInitial, State after, BoolExpr goals, List<Implication> proved) {}
 
   private record Implication(List<BoolExpr> premises, Set<BoolExpr> conclusions) {}
 
   /**
-   * @param encoding is closed with this
-   * @param size the most elements of a range that the encoding does not bound, as a set of numbers
+   * @param encoding the encoding to use; closing this check closes it
+   * @param size the maximum size of a range that the encoding does not bound, such as a set of integers
    */
-  Induction(Encoding encoding, Vocabulary vocabulary, Predicate<Goal> isOpen, int size) {
+  InductionCheck(Encoding encoding, LemmaVocabulary vocabulary, Predicate<ProofGoal> isOpen, int size) {
     this.encoding = encoding;
     this.logic = encoding.logic;
     this.vocabulary = vocabulary;
@@ -78,20 +74,20 @@ final class Induction implements AutoCloseable {
     this.before = new State(encoding.before);
     this.checks = encoding.initialAndSteps().stream().map(step -> {
       State after = new State(step.values());
-      BoolExpr goals = logic.and(encoding.questions(step, isOpen).stream()
-          .filter(question -> question.unknown().isEmpty()).map(Question::formula));
+      BoolExpr goals = logic.and(encoding.obligations(step, isOpen).stream()
+          .filter(obligation -> obligation.unknown().isEmpty()).map(Obligation::formula));
       Solver solver = solver();
-      solver.add(Stream.concat(encoding.known(step).stream(), bounds.stream()).toArray(BoolExpr[]::new));
+      solver.add(Stream.concat(encoding.premises(step).stream(), bounds.stream()).toArray(BoolExpr[]::new));
       return new Check(solver, encoding.isInitial(step), after, goals, new ArrayList<>());
     }).collect(Collectors.toCollection(ArrayList::new));
   }
 
   private List<Element> elements(Range range, int size, List<BoolExpr> bounds) {
-    Container set = logic.sets.container(encoding.translator.value(range.set(), null, null));
+    SetTerm set = logic.sets.asSet(encoding.translator.value(range.set(), null, null));
     return logic.elements(set.element())
         .map(all -> all.stream().map(value -> new Element(value, set.contains().apply(value))).toList())
         .orElseGet(() -> {
-          // The set may have a fixed size, so the greater bounds leave room for that of the configuration.
+          // An ASSUME may fix the set's size, so the larger bounds allow at least the configured size.
           List<Element> few = Stream.generate(() -> set.some().apply("element"))
               .limit(size < LemmaSearch.FIRST_SIZE ? size : Math.max(size, range.size())).toList();
           bounds.add(set.each().apply(value -> logic
@@ -100,18 +96,18 @@ final class Induction implements AutoCloseable {
         });
   }
 
-  /** Returns the strings and model values that its formulas mention, which a finite universe must have. */
-  Map<String, List<String>> words() {
-    return logic.words();
+  /** Returns the strings and model values in the formulas, which a finite universe must include. */
+  Map<String, List<String>> literals() {
+    return logic.literals();
   }
 
-  /** Returns a counterexample, if Z3 finds one. */
-  Optional<Counterexample> counterexample(Collection<Lemma> lemmas, Budget budget) {
+  Optional<Counterexample> counterexample(Collection<Lemma> lemmas, SearchBudget budget) {
     for (Check check : checks) {
       budget.check();
       Optional<Counterexample> found = counterexample(check, lemmas);
       if (found.isPresent()) {
-        // It is likely to have the next one too. Initial states stay first, because they refute lemmas outright.
+        // A step that failed is likely to fail again, so it moves to the front. Initial states stay first, because they
+        // refute lemmas outright.
         Collections.rotate(checks.subList(0, checks.indexOf(check) + 1), 1);
         checks.sort(Comparator.comparing(other -> !other.isInitial));
         return found;
@@ -136,7 +132,7 @@ final class Induction implements AutoCloseable {
       check.solver.add(new BoolExpr[] {logic.not(logic.and(wanted.stream()))});
       Status status = check.solver.check(assumed.toArray(BoolExpr[]::new));
       if (status != Status.SATISFIABLE) {
-        // If Z3 gives up, the final proof decides.
+        // If Z3 gives up, the implication is assumed here, and the final proof checks it.
         check.proved
             .add(new Implication(status == Status.UNKNOWN ? assumed : List.of(check.solver.getUnsatCore()), wanted));
         return Optional.empty();
@@ -151,13 +147,12 @@ final class Induction implements AutoCloseable {
 
   private boolean isTrue(BoolExpr formula, Model model) {
     Expr<BoolSort> value = model.eval(formula, true);
-    // A model leaves quantifiers over numbers as they are.
     return value.isTrue()
         || (!value.isFalse() && Solvers.checkOnce(solver(), List.of((BoolExpr) value)) == Status.SATISFIABLE);
   }
 
   private Solver solver() {
-    return Solvers.simple(encoding.z3, MOST_WORK, encoding.z3.mkParams());
+    return Solvers.simple(encoding.z3, MAX_WORK, encoding.z3.mkParams());
   }
 
   @Override
@@ -169,7 +164,7 @@ final class Induction implements AutoCloseable {
     return IntStream.range(0, ranges.size()).mapToObj(i -> elements.get(ranges.get(i)).get(assignment.get(i))).toList();
   }
 
-  /** The formulas of the atoms in a state, arranged like the tables of a sample. */
+  /** The Z3 formula of each atom in one state, laid out like the truth tables of a sampled state. */
   private final class State {
     private final List<List<BoolExpr>> tables;
     private final Map<Lemma, BoolExpr> lemmas = new HashMap<>();
@@ -181,7 +176,7 @@ final class Induction implements AutoCloseable {
             for (int i = 0; i < args.size(); i++) {
               scope = Scope.with(scope, atom.params().get(i), chosen(atom.ranges(), args).get(i).value());
             }
-            return encoding.translator.truth(atom.formula(), scope, new Moment(values, null));
+            return encoding.translator.bool(atom.formula(), scope, new Valuation(values, null));
           }).toList()).toList();
       encoding.translator.takeUnknown();
     }
@@ -197,13 +192,13 @@ final class Induction implements AutoCloseable {
               }))))));
     }
 
-    Sample in(Model model) {
+    StateSample in(Model model) {
       Predicate<BoolExpr> isTrue = formula -> isTrue(formula, model);
       List<List<Integer>> members =
-          elements.stream().map(all -> Vocabulary.indices(all, element -> isTrue.test(element.condition()))).toList();
-      return new Sample(members.stream().map(List::size).toList(), IntStream.range(0, tables.size()).mapToObj(i -> {
+          elements.stream().map(all -> LemmaVocabulary.indices(all, element -> isTrue.test(element.condition()))).toList();
+      return new StateSample(members.stream().map(List::size).toList(), IntStream.range(0, tables.size()).mapToObj(i -> {
         List<Integer> ranges = vocabulary.atoms.get(i).ranges();
-        return Vocabulary.product(ranges.stream().map(members::get).toList()).stream()
+        return LemmaVocabulary.product(ranges.stream().map(members::get).toList()).stream()
             .map(args -> Optional.of(isTrue.test(tables.get(i).get(Prefix.position(ranges, sizes, args::get)))))
             .toList();
       }).toList());

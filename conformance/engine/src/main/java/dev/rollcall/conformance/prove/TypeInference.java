@@ -1,7 +1,7 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Steps.Step;
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.StepTranslator.Step;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,44 +12,44 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Finds the types of the variables. One that an invariant declares is taken as it is. Any other is the least that
- * includes the variable's initial values and its value after each step from a state of these types, so it holds in all
- * reachable states by induction. Whether the sets in a variable are finite is found in the same way. Not thread-safe.
+ * Infers the types of the variables that no invariant declares. The inferred type is the least fixed point that
+ * includes the initial values and the values after every step, so it holds in all reachable states by induction.
+ * Whether a variable's sets are finite is inferred in the same way. Not thread-safe.
  */
-final class Kinds {
-  /** Each round passes a type on to at least one more variable, or adds to one. */
+final class TypeInference {
+  /** The rounds allowed beyond one per variable. Each round propagates a type to another variable or widens one. */
   private static final int SPARE_ROUNDS = 10;
 
   private final Logic logic;
   private final Set<Symbol> variables;
   private final Map<Symbol, Type> declared;
   private final Map<Symbol, Type> types = new LinkedHashMap<>();
-  /** Only the domain of an initial value is certain to depend on no variable. */
-  private final List<Container> initialDomains = new ArrayList<>();
+  /** The function domains of initial values. Only these are certain not to depend on a variable. */
+  private final List<SetTerm> initialDomains = new ArrayList<>();
 
-  Kinds(Logic logic, Set<Symbol> variables, Map<Symbol, Type> declared) {
+  TypeInference(Logic logic, Set<Symbol> variables, Map<Symbol, Type> declared) {
     this.logic = logic;
     this.variables = variables;
     this.declared = declared;
   }
 
   /**
-   * Returns a state of which nothing is known but the types.
+   * Returns an arbitrary state, constrained only by the types of the variables.
    *
-   * @param steps returns those from a state, without any that these types do not allow yet
+   * @param steps returns the steps from a state, skipping those that are untranslatable with the current types
    */
   Map<Symbol, Term> anyState(List<Step> initial, Function<Map<Symbol, Term>, List<Step>> steps) {
-    // Without an initial state any type will do: the proof is refused as vacuous.
+    // Without an initial state any type will do: the proof is rejected as vacuous.
     Type least = initial.isEmpty() ? Type.Basic.BOOLEAN : Type.Basic.ANY;
     variables.forEach(variable -> types.put(variable, declared.getOrDefault(variable, least).withFiniteSets(true)));
     widen(initial, true);
     if (variables.stream().anyMatch(variable -> !declared.containsKey(variable)
-        && types.get(variable).contains(Type.Basic.WORD::equals))) {
-      // IF x = None THEN 0 ELSE x + 1 has no type while x is any name, but has one where x is None.
-      logic.trial(() -> widen(steps.apply(initial.get(0).values()), false));
+        && types.get(variable).contains(Type.Basic.LITERAL::equals))) {
+      // Starts from an initial state: IF x = None THEN 0 ELSE x + 1 is well-typed for None, but not for any string.
+      logic.scoped(() -> widen(steps.apply(initial.get(0).values()), false));
     }
     for (int round = 0; variables.stream().anyMatch(this::mayGrow); round++) {
-      List<Symbol> grown = logic.trial(() -> widen(steps.apply(state()), false));
+      List<Symbol> grown = logic.scoped(() -> widen(steps.apply(state()), false));
       if (grown.isEmpty()) {
         break;
       } else if (round > variables.size() + SPARE_ROUNDS) {

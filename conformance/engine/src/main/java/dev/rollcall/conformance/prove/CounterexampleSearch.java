@@ -2,7 +2,7 @@ package dev.rollcall.conformance.prove;
 
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Verdict;
-import dev.rollcall.conformance.prove.Steps.Step;
+import dev.rollcall.conformance.prove.StepTranslator.Step;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Use;
@@ -20,51 +20,50 @@ import java.util.function.Predicate;
  * Finds a counterexample for each failed part of a proof. It tries larger sets and the other branches of the action
  * until TLC confirms one, and otherwise keeps the smallest. Not thread-safe.
  */
-final class Gaps {
+final class CounterexampleSearch {
   private final Spec spec;
   private final Map<String, String> sorts;
-  private final Diagnosis diagnosis;
+  private final CounterexampleCheck check;
   private final Map<Failure, Gap> gaps = new LinkedHashMap<>();
 
-  /** A part of a property that is not proved after an action. */
   record Failure(String action, String property, Place at) {
-    private boolean isAbout(Goal goal) {
+    private boolean isAbout(ProofGoal goal) {
       return goal.property().equals(property) && goal.formula().at().equals(at);
     }
   }
 
   /** @param left the invariants that are left to TLC, each with the reason */
-  Gaps(TlcRun run, Spec spec, Map<String, String> sorts, Map<String, String> left) {
+  CounterexampleSearch(TlcRun run, Spec spec, Map<String, String> sorts, Map<String, String> left) {
     this.spec = spec;
     this.sorts = sorts;
-    this.diagnosis = new Diagnosis(run, left);
+    this.check = new CounterexampleCheck(run, left);
   }
 
-  /** Returns the name of a step. One that is not an action of its own is named after the next-state relation. */
+  /** Returns the name of a step's action. A step written inline is named after the next-state relation. */
   static String action(Spec spec, Encoding encoding, Step step) {
     if (encoding.isInitial(step)) {
       return TraceState.INIT;
     } else if (step.action() != null) {
       return step.name();
     }
-    return spec.next() != null ? spec.next().name() : Goal.ofBehavior(spec.behavior()).stream()
-        .filter(goal -> goal.kind() == Goal.Kind.STEP && goal.formula() instanceof Use)
+    return spec.next() != null ? spec.next().name() : ProofGoal.ofBehavior(spec.behavior()).stream()
+        .filter(goal -> goal.kind() == ProofGoal.Kind.STEP && goal.formula() instanceof Use)
         .map(goal -> ((Use) goal.formula()).symbol()).findFirst().orElse(spec.behavior()).name();
   }
 
-  /** Returns a gap for each distinct failure, the confirmed ones first. */
+  /** Returns a counterexample to induction for each distinct failure, those that TLC confirms first. */
   List<Gap> of(List<Failure> failures) {
     if (failures.isEmpty()) {
       return List.of();
     }
-    SmallCase small;
+    BoundedSearch small;
     try (Encoding general = new Encoding(spec, sorts, Map.of())) {
       failures.forEach(failure -> gaps.computeIfAbsent(failure, key -> undecided(general, failure)));
-      // This brings up the strings and model values that a counterexample may contain.
-      failures.stream().flatMap(failure -> steps(general, failure).stream()).distinct().forEach(general::questions);
-      small = new SmallCase(spec, sorts, general.logic.words());
+      // Translating the obligations collects the strings and model values that a counterexample may contain.
+      failures.stream().flatMap(failure -> steps(general, failure).stream()).distinct().forEach(general::obligations);
+      small = new BoundedSearch(spec, sorts, general.logic.literals());
     }
-    for (int size = 1; size <= SmallCase.MOST && !gaps.values().stream().allMatch(Gaps::isConfirmed); size++) {
+    for (int size = 1; size <= BoundedSearch.MAX_SIZE && !gaps.values().stream().allMatch(CounterexampleSearch::isConfirmed); size++) {
       if (size == 1 || !small.universe(size).equals(small.universe(size - 1))) {
         search(small, size);
       }
@@ -84,16 +83,16 @@ final class Gaps {
   private Gap undecided(Encoding general, Failure failure) {
     Map<Place, String> abstractions = new LinkedHashMap<>();
     steps(general, failure).forEach(step -> abstractions.putAll(abstractions(general, step, failure::isAbout)));
-    return diagnosis.undecided(failure, abstractions);
+    return check.undecided(failure, abstractions);
   }
 
-  private void search(SmallCase small, int size) {
-    try (Encoding few = new Encoding(spec, sorts, small.universe(size))) {
+  private void search(BoundedSearch small, int size) {
+    try (Encoding bounded = new Encoding(spec, sorts, small.universe(size))) {
       gaps.replaceAll((failure, known) -> {
         Gap best = known;
-        for (Step step : steps(few, failure)) {
+        for (Step step : steps(bounded, failure)) {
           if (!isConfirmed(best)) {
-            best = better(best, few.logic.trial(() -> search(small, few, step, failure)));
+            best = better(best, bounded.logic.scoped(() -> search(small, bounded, step, failure)));
           }
         }
         return best;
@@ -101,10 +100,10 @@ final class Gaps {
     }
   }
 
-  private Optional<Gap> search(SmallCase small, Encoding few, Step step, Failure failure) {
-    return few.questions(step, failure::isAbout).stream().flatMap(question -> small.find(few, step, question).stream())
-        .map(found -> diagnosis.of(failure, found,
-            name -> abstractions(few, step, goal -> goal.property().equals(name))))
+  private Optional<Gap> search(BoundedSearch small, Encoding bounded, Step step, Failure failure) {
+    return bounded.obligations(step, failure::isAbout).stream().flatMap(obligation -> small.find(bounded, step, obligation).stream())
+        .map(found -> check.of(failure, found,
+            name -> abstractions(bounded, step, goal -> goal.property().equals(name))))
         .reduce((first, next) -> better(first, Optional.of(next)));
   }
 
@@ -113,18 +112,16 @@ final class Gaps {
         .orElse(known);
   }
 
-  /**
-   * Returns what is approximated in the guards of a step, in its next state and in these goals.
-   */
-  private static Map<Place, String> abstractions(Encoding encoding, Step step, Predicate<Goal> goals) {
+  /** Returns the over-approximations in a step's guards, in its next state and in the selected goals. */
+  private static Map<Place, String> abstractions(Encoding encoding, Step step, Predicate<ProofGoal> goals) {
     Map<Place, String> all = new TreeMap<>(Comparator.comparing(Place::module).thenComparing(Place::line));
-    encoding.questions(step, goals).forEach(question -> all.putAll(encoding.abstractions(step, question)));
+    encoding.obligations(step, goals).forEach(obligation -> all.putAll(encoding.abstractions(step, obligation)));
     step.values().forEach((variable, value) -> {
       try {
         all.putAll(encoding.translator
             .abstractionsIn(List.of(encoding.logic.equal(value, encoding.before.get(variable)))));
-      } catch (Untranslatable | Untranslatable.SortsMeet e) {
-        // A value of another kind than the variable's is a violation by itself.
+      } catch (Untranslatable | Untranslatable.SortsOverlap e) {
+        // A value that does not have the variable's type is already a violation.
       }
     });
     return all;

@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Gaps.Failure;
+import dev.rollcall.conformance.prove.CounterexampleSearch.Failure;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Verdict;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
@@ -21,35 +21,35 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Has TLC evaluate counterexamples to induction, and says what the result means. Not thread-safe. */
-final class Diagnosis {
-  private static final int LONGEST_ERROR = 240;
-  private static final int MOST_CAUSES = 5;
+/** Evaluates counterexamples to induction with TLC, and explains whether they are real. Not thread-safe. */
+final class CounterexampleCheck {
+  private static final int MAX_ERROR_LENGTH = 240;
+  private static final int MAX_CAUSES = 5;
 
   private final TlcRun run;
   private final Map<String, String> left;
   private final Map<GivenStep, List<Formula>> evaluated = new HashMap<>();
 
   /** @param left the invariants that are left to TLC, each with the reason */
-  Diagnosis(TlcRun run, Map<String, String> left) {
+  CounterexampleCheck(TlcRun run, Map<String, String> left) {
     this.run = run;
     this.left = left;
   }
 
-  /** Returns the gap of a failure for which Z3 finds no counterexample. */
+  /** Describes a failed goal for which Z3 finds neither a proof nor a counterexample. */
   Gap undecided(Failure failure, Map<Place, String> abstractions) {
     String unassumed = left.isEmpty() || failure.action().equals(TraceState.INIT) ? ""
         : "\nThe proof does not assume the invariants that are left to TLC: " + String.join(", ", left.keySet()) + ".";
     Map<Place, String> untranslated = new LinkedHashMap<>(abstractions);
     untranslated.values().removeIf(Translator.COUNTS::equals);
     return new Gap(failure.action(), failure.property(), failure.at(), List.of(), Verdict.NOT_EVALUATED,
-        "Z3 finds neither a proof nor a counterexample with up to " + SmallCase.MOST
+        "Z3 finds neither a proof nor a counterexample with up to " + BoundedSearch.MAX_SIZE
             + " elements in each constant set. "
             + "The property may hold, or fail only for larger sets: check a larger model with TLC." + unassumed
             + (untranslated.isEmpty() ? "" : "\n" + causes(untranslated)));
   }
 
-  /** @param abstractions returns what is approximated in the step and in the property of the given name */
+  /** @param abstractions returns the over-approximations in the step and in the named property */
   Gap of(Failure failure, GivenStep step, Function<String, Map<Place, String>> abstractions) {
     Optional<String> unread = step.states().stream().flatMap(state -> Stream.of(state.vars(), state.params()))
         .flatMap(values -> values.entrySet().stream()).filter(value -> isUnread(value.getValue()))
@@ -70,7 +70,7 @@ final class Diagnosis {
     }
     List<Formula> actions = with(formulas, Role.ACTION).toList();
     boolean isStep = step.states().size() == 1 || actions.stream().anyMatch(Formula::isTrue);
-    // In an unreachable state, an action that has nothing to do with this step may well fail.
+    // Errors in unrelated actions are ignored, because they are common in an unreachable state.
     List<Formula> own = actions.stream().filter(action -> action.name().equals(failure.action())).toList();
     List<Formula> unsure = isStep ? List.of() : own.isEmpty() ? actions : own;
     if (!isStep && unsure.stream().allMatch(Formula::isFalse)) {
@@ -96,7 +96,7 @@ final class Diagnosis {
 
   private static boolean isUnread(Value value) {
     return value instanceof Value.Unserializable || Stream
-        .concat(value.parts().stream(), value.asFunction().keySet().stream()).anyMatch(Diagnosis::isUnread);
+        .concat(value.parts().stream(), value.asFunction().keySet().stream()).anyMatch(CounterexampleCheck::isUnread);
   }
 
   private String falsePremise(Failure failure, Formula premise, Function<String, Map<Place, String>> abstractions) {
@@ -116,7 +116,7 @@ final class Diagnosis {
     if (abstractions.isEmpty()) {
       return "No known approximation explains this. It may be an error in the translation to Z3: please report it.";
     }
-    return abstractions.entrySet().stream().limit(MOST_CAUSES)
+    return abstractions.entrySet().stream().limit(MAX_CAUSES)
         .map(cause -> "The prover approximates an expression that " + cause.getValue() + " (" + cause.getKey() + ").\n")
         .collect(Collectors.joining())
         + (abstractions.values().stream().allMatch(reason -> reason.contains("CHOOSE"))
@@ -124,11 +124,11 @@ final class Diagnosis {
             : "Rewrite that in the supported subset of TLA+, or add a conjunct that states what the proof needs.");
   }
 
-  /** TLC's messages quote whole values in their middle. */
+  /** Shortens a TLC error to one line. The middle is cut, because TLC quotes entire values there. */
   static String brief(String error) {
     String line = error.strip().replaceAll("\\s+", " ").replaceFirst("\\.$", "");
-    return line.length() <= LONGEST_ERROR ? line
-        : line.substring(0, LONGEST_ERROR / 2) + " ... " + line.substring(line.length() - LONGEST_ERROR / 2);
+    return line.length() <= MAX_ERROR_LENGTH ? line
+        : line.substring(0, MAX_ERROR_LENGTH / 2) + " ... " + line.substring(line.length() - MAX_ERROR_LENGTH / 2);
   }
 
   private static Gap confirmed(Failure failure, GivenStep step) {

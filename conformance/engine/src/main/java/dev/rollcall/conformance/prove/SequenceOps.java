@@ -3,44 +3,44 @@ package dev.rollcall.conformance.prove;
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Expr;
 import com.microsoft.z3.IntSort;
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.prove.Term.Extent;
-import dev.rollcall.conformance.prove.Term.Mapping;
+import dev.rollcall.conformance.prove.Term.FunctionTerm;
 import dev.rollcall.conformance.prove.Term.Sequence;
 import dev.rollcall.conformance.prove.Term.Tuple;
 import dev.rollcall.conformance.prove.Term.Union;
-import dev.rollcall.conformance.prove.Term.Whole;
+import dev.rollcall.conformance.prove.Term.IntTerm;
 import dev.rollcall.conformance.prove.Type.Basic;
 import java.util.List;
 
-/** TLA+'s sequences. A tuple is one, and so is a function over {@code 1 .. n}. Not thread-safe. */
-final class Sequences {
+/** The TLA+ operators on sequences, including tuples and functions over {@code 1 .. n}. Not thread-safe. */
+final class SequenceOps {
   private final Logic logic;
 
-  Sequences(Logic logic) {
+  SequenceOps(Logic logic) {
     this.logic = logic;
   }
 
-  static boolean isOne(Term term) {
+  static boolean isSequence(Term term) {
     return term instanceof Sequence || term instanceof Tuple
-        || term instanceof Mapping function && function.domain().isIndices();
+        || term instanceof FunctionTerm function && function.domain().isIndices();
   }
 
   Sequence of(Term term) {
     if (term instanceof Union union) {
-      // A name does not have the length of the tuple that the value is otherwise.
+      // Converts before unwrapping, so that None does not inherit the fixed length of the union's tuple.
       return (Sequence) logic.withoutName(new Union(union.hasName(), union.name(), of(union.other())));
     } else if (term instanceof Sequence sequence) {
       return sequence;
     } else if (term instanceof Tuple tuple) {
       List<Term> parts = tuple.parts();
-      Type element = parts.stream().map(part -> logic.typeOf(part).general()).reduce(Basic.ANY, Type::or);
+      Type element = parts.stream().map(subSeq -> logic.typeOf(subSeq).general()).reduce(Basic.ANY, Type::or);
       return new Sequence(logic.z3.mkInt(parts.size()), element, index -> at(parts, index));
-    } else if (!isOne(term)) {
+    } else if (!isSequence(term)) {
       throw logic.unexpected(term, "a sequence");
     }
     logic.noteMixedUse();
-    Mapping function = (Mapping) term;
+    FunctionTerm function = (FunctionTerm) term;
     return new Sequence(
         function.domain().extent() instanceof Extent.Interval indices ? logic.atLeastZero(indices.last())
             : logic.z3.mkInt(0),
@@ -53,7 +53,7 @@ final class Sequences {
     }
     Term value = parts.get(parts.size() - 1);
     for (int i = parts.size() - 1; i > 0; i--) {
-      value = logic.either(logic.equal(logic.number(index), logic.z3.mkInt(i)), parts.get(i - 1), value);
+      value = logic.ite(logic.equal(logic.number(index), logic.z3.mkInt(i)), parts.get(i - 1), value);
     }
     return value;
   }
@@ -69,14 +69,14 @@ final class Sequences {
             index -> logic.implies(isIndex(index, a), logic.equal(a.at().apply(index), b.at().apply(index)))));
   }
 
-  Sequence either(BoolExpr condition, Sequence a, Sequence b) {
-    return new Sequence(Logic.number(logic.either(condition, a.length(), b.length())), a.element().or(b.element()),
+  Sequence ite(BoolExpr condition, Sequence a, Sequence b) {
+    return new Sequence(Logic.number(logic.ite(condition, a.length(), b.length())), a.element().or(b.element()),
         a.element() == Basic.ANY ? b.at() : b.element() == Basic.ANY ? a.at()
-            : index -> logic.either(condition, a.at().apply(index), b.at().apply(index)));
+            : index -> logic.ite(condition, a.at().apply(index), b.at().apply(index)));
   }
 
-  /** Seq. */
-  Container all(Container elements) {
+  /** Returns {@code Seq(elements)}. */
+  SetTerm all(SetTerm elements) {
     return logic.set(new Type.Sequence(elements.element()), false, value -> {
       Sequence sequence = of(value);
       return sequence.element() == Basic.ANY ? logic.yes : logic.all(Basic.INTEGER,
@@ -84,31 +84,30 @@ final class Sequences {
     });
   }
 
-  /** Returns the sequence with this value at an index, and with this length. */
+  /** Returns a copy of the sequence with the given length, and with the value stored at the given index. */
   Sequence with(Sequence sequence, Term key, Term value, Expr<IntSort> length) {
     return new Sequence(length, sequence.element().or(logic.typeOf(value).general()),
         sequence.element() == Basic.ANY ? index -> value
-            : index -> logic.either(logic.equal(index, key), value, sequence.at().apply(index)));
+            : index -> logic.ite(logic.equal(index, key), value, sequence.at().apply(index)));
   }
 
   Sequence append(Sequence sequence, Term last) {
     Expr<IntSort> length = logic.z3.mkAdd(sequence.length(), logic.z3.mkInt(1));
-    return with(sequence, new Whole(length), last, length);
+    return with(sequence, new IntTerm(length), last, length);
   }
 
-  Sequence joined(Sequence a, Sequence b) {
+  Sequence concat(Sequence a, Sequence b) {
     if (a.element() == Basic.ANY || b.element() == Basic.ANY) {
       return a.element() == Basic.ANY ? b : a;
     }
     return new Sequence(logic.z3.mkAdd(a.length(), b.length()), a.element().or(b.element()),
-        index -> logic.either(isIndex(index, a), a.at().apply(index),
-            b.at().apply(new Whole(logic.z3.mkSub(logic.number(index), a.length())))));
+        index -> logic.ite(isIndex(index, a), a.at().apply(index),
+            b.at().apply(new IntTerm(logic.z3.mkSub(logic.number(index), a.length())))));
   }
 
-  /** From one position to another. */
-  Sequence part(Sequence sequence, Expr<IntSort> first, Expr<IntSort> last) {
+  Sequence subSeq(Sequence sequence, Expr<IntSort> first, Expr<IntSort> last) {
     Expr<IntSort> skipped = logic.z3.mkSub(first, logic.z3.mkInt(1));
     return new Sequence(logic.atLeastZero(logic.z3.mkSub(last, skipped)), sequence.element(),
-        index -> sequence.at().apply(new Whole(logic.z3.mkAdd(logic.number(index), skipped))));
+        index -> sequence.at().apply(new IntTerm(logic.z3.mkAdd(logic.number(index), skipped))));
   }
 }

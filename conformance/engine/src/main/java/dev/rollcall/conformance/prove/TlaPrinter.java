@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Writes simple expressions as TLA+ that has the same meaning at the end of the root module. Immutable. */
-final class Notation {
+/** Prints simple expressions as TLA+ that keeps its meaning when appended to the root module. Immutable. */
+final class TlaPrinter {
   /** Each relation with its spelling, and the spelling of its negation if there is one. */
   private static final Map<String, List<String>> RELATIONS = Map.of("=", List.of("=", "#"),
       "\\in", List.of("\\in", "\\notin"), "\\subseteq", List.of("\\subseteq"), "<", List.of("<", ">="),
@@ -25,10 +25,10 @@ final class Notation {
   private final List<Symbol> params;
 
   /**
-   * @param names those that the root module knows
-   * @param params are written as {@link #placeholder}s
+   * @param names the names that are visible in the root module
+   * @param params the symbols to print as {@link #placeholder}s
    */
-  Notation(Set<String> names, List<Symbol> params) {
+  TlaPrinter(Set<String> names, List<Symbol> params) {
     this.names = names;
     this.params = params;
   }

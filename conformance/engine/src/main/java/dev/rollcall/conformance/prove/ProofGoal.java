@@ -13,82 +13,81 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A part of a property that is proved by itself.
+ * A part of a property that is proved separately.
  *
- * @param property as the configuration names it
- * @param unchanged in [A]_v, v; null if it is no formula about steps, or if the formula allows for v itself
- * @param isNested whether it is temporal within a quantifier, or within a definition with parameters
+ * @param property the property's name in the configuration
+ * @param unchanged the v of [A]_v; null if the goal is not an action, or if the formula already allows stuttering
+ * @param isNested whether the temporal operator is inside a quantifier or a definition with parameters
  */
-record Goal(String property, Kind kind, Expression formula, Expression unchanged, boolean isNested) {
+record ProofGoal(String property, Kind kind, Expression formula, Expression unchanged, boolean isNested) {
   enum Kind {
-    /** True in initial states. */
+    /** The goal must hold in the initial states. */
     INIT,
-    /** True in all states. */
+    /** The goal must hold in every state. */
     INVARIANT,
-    /** True of all steps. */
+    /** The goal must hold for every step. */
     STEP,
-    /** Left to a model checker: induction cannot show it. */
+    /** Induction cannot prove the goal, so it is left to TLC. */
     LIVENESS
   }
 
-  /** The parts of all invariants and properties. */
-  static List<Goal> of(Spec spec) {
-    return Stream.concat(spec.invariants().stream().map(Goal::ofInvariant),
-        spec.properties().stream().map(Goal::ofProperty)).flatMap(List::stream).toList();
+  /** Splits all invariants and properties into goals. */
+  static List<ProofGoal> of(Spec spec) {
+    return Stream.concat(spec.invariants().stream().map(ProofGoal::ofInvariant),
+        spec.properties().stream().map(ProofGoal::ofProperty)).flatMap(List::stream).toList();
   }
 
-  /** The parts of an invariant. */
-  static List<Goal> ofInvariant(Symbol name) {
-    return conjuncts(name.body(), null).map(part -> new Goal(name.name(), Kind.INVARIANT, part, null, false)).toList();
+  static List<ProofGoal> ofInvariant(Symbol name) {
+    return conjuncts(name.body(), null).map(part -> new ProofGoal(name.name(), Kind.INVARIANT, part, null, false)).toList();
   }
 
-  /** The parts of a temporal formula, such as {@code Init /\ [][Next]_vars}. */
-  static List<Goal> ofBehavior(Symbol name) {
+  /** Splits a temporal formula, such as {@code Init /\ [][Next]_vars}, into goals. */
+  static List<ProofGoal> ofBehavior(Symbol name) {
     return parts(name.name(), name.body(), null).toList();
   }
 
-  /** The same with each conjunct of an action by itself. */
-  static List<Goal> ofProperty(Symbol name) {
+  /** Splits a temporal formula into goals, with a separate goal for each conjunct of an action. */
+  static List<ProofGoal> ofProperty(Symbol name) {
     return ofBehavior(name).stream().flatMap(goal -> {
       List<Expression> parts = goal.kind == Kind.STEP ? conjuncts(goal.formula, null).toList() : List.of();
       return parts.size() < 2 ? Stream.of(goal)
-          : parts.stream().map(part -> new Goal(goal.property, goal.kind, part, goal.unchanged, goal.isNested));
+          : parts.stream().map(part -> new ProofGoal(goal.property, goal.kind, part, goal.unchanged, goal.isNested));
     }).toList();
   }
 
-  private static Stream<Goal> parts(String property, Expression formula, Scope scope) {
+  private static Stream<ProofGoal> parts(String property, Expression formula, Scope scope) {
     if (formula instanceof Instance instance) {
       return parts(property, instance.body(), Scope.with(scope, instance.substitutes()))
-          .map(goal -> new Goal(property, goal.kind, within(instance, goal.formula), within(instance, goal.unchanged),
+          .map(goal -> new ProofGoal(property, goal.kind, within(instance, goal.formula), within(instance, goal.unchanged),
               goal.isNested));
     } else if (formula instanceof Apply and && isConjunction(and)) {
       return and.args().stream().flatMap(part -> parts(property, part, scope));
     } else if (!isTemporal(formula, scope)) {
-      return Stream.of(new Goal(property, Kind.INIT, formula, null, false));
+      return Stream.of(new ProofGoal(property, Kind.INIT, formula, null, false));
     } else if (formula instanceof Use use && isDefinition(use, scope)) {
       return use.args().isEmpty() ? parts(property, use.symbol().body(), scope) : parts(property, called(use), scope)
-          .map(goal -> new Goal(property, goal.kind, goal.formula, goal.unchanged, true));
+          .map(goal -> new ProofGoal(property, goal.kind, goal.formula, goal.unchanged, true));
     } else if (formula instanceof Apply always && always.operator().equals("[]")) {
       return always(property, always.args().get(0), scope);
     } else if (formula instanceof Apply all && isForAll(all)
-        && all.bounds().stream().noneMatch(bound -> Search.forVariables().in(bound.set(), scope))) {
+        && all.bounds().stream().noneMatch(bound -> ExpressionFinder.forVariables().in(bound.set(), scope))) {
       return parts(property, all.args().get(0), scope).map(goal -> goal.forAll(all));
     }
-    return Stream.of(new Goal(property, Kind.LIVENESS, formula, null, false));
+    return Stream.of(new ProofGoal(property, Kind.LIVENESS, formula, null, false));
   }
 
-  private static Stream<Goal> always(String property, Expression formula, Scope scope) {
+  private static Stream<ProofGoal> always(String property, Expression formula, Scope scope) {
     if (formula instanceof Apply step && step.operator().equals("$SquareAct")) {
-      return Stream.of(new Goal(property, Kind.STEP, step.args().get(0), step.args().get(1), false));
+      return Stream.of(new ProofGoal(property, Kind.STEP, step.args().get(0), step.args().get(1), false));
     }
-    return isTemporal(formula, scope) ? Stream.of(new Goal(property, Kind.LIVENESS, formula, null, false))
-        : conjuncts(formula, scope).map(part -> new Goal(property, Kind.INVARIANT, part, null, false));
+    return isTemporal(formula, scope) ? Stream.of(new ProofGoal(property, Kind.LIVENESS, formula, null, false))
+        : conjuncts(formula, scope).map(part -> new ProofGoal(property, Kind.INVARIANT, part, null, false));
   }
 
   /** Over a constant set, {@code \A n : [][A]_v} is {@code [](\A n : A \/ UNCHANGED v)}. */
-  private Goal forAll(Apply all) {
+  private ProofGoal forAll(Apply all) {
     Place at = formula.at();
-    return new Goal(property, kind, within(all, unchanged == null ? formula
+    return new ProofGoal(property, kind, within(all, unchanged == null ? formula
         : new Apply("\\lor", List.of(formula, new Apply("UNCHANGED", List.of(unchanged), List.of(), at)), List.of(),
             at)),
         null, true);
@@ -121,15 +120,13 @@ record Goal(String property, Kind kind, Expression formula, Expression unchanged
   }
 
   private static boolean isTemporal(Expression formula, Scope scope) {
-    return new Search(part -> part instanceof Apply apply && switch (apply.operator()) {
+    return new ExpressionFinder(part -> part instanceof Apply apply && switch (apply.operator()) {
       case "[]", "<>", "~>", "$WF", "$SF", "-+->", "$TemporalExists", "$TemporalForall" -> true;
       default -> false;
     }).in(formula, scope);
   }
 
-  /**
-   * The conjuncts of a formula, through definitions, instances and quantifiers: each is proved, and named, by itself.
-   */
+  /** Splits a formula into conjuncts, looking through definitions, instances and universal quantifiers. */
   static Stream<Expression> conjuncts(Expression formula, Scope scope) {
     if (formula instanceof Apply apply && isConjunction(apply)) {
       return apply.args().stream().flatMap(part -> conjuncts(part, scope));

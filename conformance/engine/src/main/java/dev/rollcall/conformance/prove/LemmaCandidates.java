@@ -14,48 +14,48 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The lemmas that hold in a growing set of states. They are too many to list, so one is looked for when it is needed: a
- * clause holds in the states if it has a literal in each of their rows, which is a hitting set. Not thread-safe.
+ * The candidate lemmas that hold in a growing set of states. There are too many to list, so they are found on demand,
+ * as hitting sets: a clause holds if it has a literal in every row (see {@link Prefix}). Not thread-safe.
  */
-final class Candidates {
+final class LemmaCandidates {
   private final List<Shape> shapes;
-  private final List<Sample> states;
-  private final Budget budget;
-  private final Map<Prefix, Table> tables = new HashMap<>();
+  private final List<StateSample> states;
+  private final SearchBudget budget;
+  private final Map<Prefix, RowIndex> tables = new HashMap<>();
 
-  Candidates(List<Shape> shapes, List<Sample> states, Budget budget) {
+  LemmaCandidates(List<Shape> shapes, List<StateSample> states, SearchBudget budget) {
     this.shapes = shapes;
     this.states = new ArrayList<>(states);
     this.budget = budget;
   }
 
   /** Discards the candidates that are false in a state. */
-  void requireTrueIn(Sample state) {
+  void requireTrueIn(StateSample state) {
     states.add(state);
     tables.values().forEach(table -> table.add(state));
   }
 
   /** Returns the simplest candidate that is false in a state. */
-  Optional<Lemma> excluding(Sample state) {
-    return shapes.stream().map(shape -> tables.computeIfAbsent(shape.prefix(), Table::new).excluding(state, shape))
+  Optional<Lemma> excluding(StateSample state) {
+    return shapes.stream().map(shape -> tables.computeIfAbsent(shape.prefix(), RowIndex::new).excluding(state, shape))
         .flatMap(Optional::stream).findFirst();
   }
 
-  /** The distinct rows of all the states, for one prefix. */
-  private final class Table {
+  /** The distinct truth-table rows of all states, for one quantifier prefix. */
+  private final class RowIndex {
     private final Prefix prefix;
     private final List<BitSet> rows = new ArrayList<>();
     private final Set<BitSet> known = new HashSet<>();
     /** For each literal, the indices of the rows in which it is not true. */
     private final List<BitSet> misses;
 
-    Table(Prefix prefix) {
+    RowIndex(Prefix prefix) {
       this.prefix = prefix;
       this.misses = Stream.generate(BitSet::new).limit(2L * prefix.applications.size()).toList();
       states.forEach(this::add);
     }
 
-    void add(Sample state) {
+    void add(StateSample state) {
       budget.check();
       for (BitSet row : prefix.rows(state)) {
         if (known.add(row)) {
@@ -67,7 +67,7 @@ final class Candidates {
       }
     }
 
-    Optional<Lemma> excluding(Sample state, Shape shape) {
+    Optional<Lemma> excluding(StateSample state, Shape shape) {
       List<Lemma> found = new ArrayList<>();
       for (BitSet row : prefix.rows(state)) {
         if (!known.contains(row)) {
@@ -80,8 +80,8 @@ final class Candidates {
       return found.stream().filter(Lemma::isEvaluable).min(Comparator.naturalOrder());
     }
 
-    /** Finds the ways to add at most so many of the choices to a clause, so that it is true in the open rows too. */
-    private void complete(BitSet clause, int most, BitSet choices, BitSet open, Consumer<BitSet> found) {
+    /** Finds every way to add at most {@code max} literals to a clause so that it also holds in the remaining rows. */
+    private void complete(BitSet clause, int max, BitSet choices, BitSet open, Consumer<BitSet> found) {
       budget.check();
       BitSet next = (BitSet) choices.clone();
       next.and(rows.get(open.nextSetBit(0)));
@@ -91,10 +91,10 @@ final class Candidates {
         others.clear(literal);
         if (!open.intersects(misses.get(literal))) {
           found.accept(clause);
-        } else if (most > 1) {
+        } else if (max > 1) {
           BitSet stillOpen = (BitSet) open.clone();
           stillOpen.and(misses.get(literal));
-          complete(clause, most - 1, others, stillOpen, found);
+          complete(clause, max - 1, others, stillOpen, found);
         }
         clause.clear(literal);
       }

@@ -4,20 +4,20 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 
-/** The time that a search for lemmas may take, counted from when this is created, and where it reports its progress. */
-final class Budget {
+/** The time limit and progress reporting of a lemma search. The clock starts at construction. */
+final class SearchBudget {
   private final long start = System.nanoTime();
   private final Duration limit;
   private final Consumer<String> progress;
   private String activity = "starting";
   private boolean isSpent;
 
-  /** The time limit is reached. */
+  /** Thrown when the time limit is reached. */
   static final class Spent extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 
-  Budget(Duration limit, Consumer<String> progress) {
+  SearchBudget(Duration limit, Consumer<String> progress) {
     this.limit = limit;
     this.progress = progress;
   }
@@ -28,7 +28,7 @@ final class Budget {
     check();
   }
 
-  /** Returns what was reported last. */
+  /** Returns the most recently reported activity. */
   String activity() {
     return activity;
   }

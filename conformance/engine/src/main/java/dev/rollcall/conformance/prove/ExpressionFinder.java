@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Scope.Put;
+import dev.rollcall.conformance.prove.Scope.Substitution;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.tlc.Expression.Use;
@@ -8,21 +8,21 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Looks for a kind of expression in a formula, and in all that its names stand for. Not thread-safe. */
-final class Search {
+/** Searches a formula, and the definitions that it uses, for a matching subexpression. Not thread-safe. */
+final class ExpressionFinder {
   private final Predicate<Expression> wanted;
   private final Map<Symbol, Boolean> definitions = new HashMap<>();
 
-  Search(Predicate<Expression> wanted) {
+  ExpressionFinder(Predicate<Expression> wanted) {
     this.wanted = wanted;
   }
 
-  static Search forVariables() {
-    return new Search(part -> part instanceof Use use && use.symbol().kind() == Symbol.Kind.VARIABLE);
+  static ExpressionFinder forVariables() {
+    return new ExpressionFinder(part -> part instanceof Use use && use.symbol().kind() == Symbol.Kind.VARIABLE);
   }
 
   boolean in(Expression formula, Scope scope) {
-    if (formula instanceof Use use && Scope.find(scope, use.symbol()) instanceof Put put
+    if (formula instanceof Use use && Scope.find(scope, use.symbol()) instanceof Substitution put
         && in(put.expression(), put.scope())) {
       return true;
     }

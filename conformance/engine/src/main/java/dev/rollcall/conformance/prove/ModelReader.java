@@ -6,15 +6,15 @@ import com.microsoft.z3.IntNum;
 import com.microsoft.z3.Model;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Term.Atom;
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.prove.Term.Field;
-import dev.rollcall.conformance.prove.Term.Fields;
-import dev.rollcall.conformance.prove.Term.Mapping;
+import dev.rollcall.conformance.prove.Term.RecordTerm;
+import dev.rollcall.conformance.prove.Term.FunctionTerm;
 import dev.rollcall.conformance.prove.Term.Sequence;
-import dev.rollcall.conformance.prove.Term.Truth;
+import dev.rollcall.conformance.prove.Term.BoolTerm;
 import dev.rollcall.conformance.prove.Term.Tuple;
-import dev.rollcall.conformance.prove.Term.Whole;
-import dev.rollcall.conformance.prove.Term.Word;
+import dev.rollcall.conformance.prove.Term.IntTerm;
+import dev.rollcall.conformance.prove.Term.NameLiteral;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.trace.Value;
 import java.math.BigInteger;
@@ -33,24 +33,24 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Reads terms in a model of Z3, where constant sets have few elements. Not thread-safe. */
-final class ModelValues {
-  /** The arguments for which an operator on numbers is listed. */
-  private static final int LEAST = -1;
-  private static final int GREATEST = 9;
-  /** The work that Z3 may do to evaluate a quantifier, in its own unit. */
-  private static final int MOST_WORK = 1_000_000;
-  /** How many values are tried for an element of a set. */
-  private static final int MOST = 5000;
-  private static final int LONGEST = 100;
-  /** Of sets with more elements not all subsets are tried. */
-  private static final int MOST_OF_POWER_SET = 6;
+/** Reads the concrete values of terms from a Z3 model over a finite universe. Not thread-safe. */
+final class ModelReader {
+  /** The range of arguments for which an operator on integers is tabulated. */
+  private static final int MIN_ARGUMENT = -1;
+  private static final int MAX_ARGUMENT = 9;
+  /** Z3's resource limit (rlimit) for evaluating a quantifier. */
+  private static final int MAX_WORK = 1_000_000;
+  /** The maximum number of values that are tested for membership in a set. */
+  private static final int MAX_CANDIDATES = 5000;
+  private static final int MAX_LENGTH = 100;
+  /** The maximum size of a set whose subsets are enumerated. */
+  private static final int MAX_BASE_SET_SIZE = 6;
 
   private final Logic logic;
-  private final Sets sets;
+  private final SetOps sets;
   private final Model model;
 
-  ModelValues(Translator translator, Model model) {
+  ModelReader(Translator translator, Model model) {
     this.logic = translator.logic;
     this.sets = translator.sets;
     this.model = model;
@@ -62,13 +62,12 @@ final class ModelValues {
     return new LinkedHashMap<>(values);
   }
 
-  /** Z3 leaves quantifiers over numbers unevaluated; those are decided by a solver. */
   private boolean isTrue(BoolExpr formula) {
     BoolExpr closed = (BoolExpr) model.eval(formula, true);
     if (closed.isTrue() || closed.isFalse()) {
       return closed.isTrue();
     }
-    Status status = Solvers.checkOnce(Solvers.general(logic.z3, MOST_WORK), List.of(closed));
+    Status status = Solvers.checkOnce(Solvers.general(logic.z3, MAX_WORK), List.of(closed));
     if (status == Status.UNKNOWN) {
       throw new Untranslatable("cannot be evaluated");
     }
@@ -79,19 +78,19 @@ final class ModelValues {
   Value of(Term term) {
     try {
       return read(term);
-    } catch (Untranslatable | Untranslatable.SortsMeet | NoSuchElementException e) {
-      // The last is for a string that the universe lacks, because no formula has compared it.
+    } catch (Untranslatable | Untranslatable.SortsOverlap | NoSuchElementException e) {
+      // NoSuchElementException means that the universe lacks a string, because no formula compares it.
       return new Value.Unserializable("a value");
     }
   }
 
   private Value read(Term term) {
-    if (term instanceof Truth truth) {
-      return Value.of(isTrue(truth.value()));
-    } else if (term instanceof Whole number) {
+    if (term instanceof BoolTerm bool) {
+      return Value.of(isTrue(bool.value()));
+    } else if (term instanceof IntTerm number) {
       return new Value.Int(number(number));
-    } else if (term instanceof Word word) {
-      return Value.of(word.name());
+    } else if (term instanceof NameLiteral literal) {
+      return Value.of(literal.name());
     } else if (term instanceof Atom atom) {
       return Value.of(Universe.nameOf(model.eval(atom.value(), true)));
     } else if (term instanceof Term.Choice choice) {
@@ -101,11 +100,11 @@ final class ModelValues {
     } else if (term instanceof Tuple tuple) {
       return Value.seqOf(tuple.parts().stream().map(this::of).toList());
     } else if (term instanceof Sequence sequence) {
-      long length = number(new Whole(sequence.length())).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
-      return length > LONGEST ? new Value.Unserializable("a sequence of " + length) : Value.seqOf(
-          LongStream.rangeClosed(1, length).mapToObj(i -> of(sequence.at().apply(new Whole(logic.z3.mkInt(i)))))
+      long length = number(new IntTerm(sequence.length())).min(BigInteger.valueOf(Long.MAX_VALUE)).longValue();
+      return length > MAX_LENGTH ? new Value.Unserializable("a sequence of " + length) : Value.seqOf(
+          LongStream.rangeClosed(1, length).mapToObj(i -> of(sequence.at().apply(new IntTerm(logic.z3.mkInt(i)))))
               .toList());
-    } else if (term instanceof Fields record) {
+    } else if (term instanceof RecordTerm record) {
       Map<String, Value> fields = new LinkedHashMap<>();
       record.fields().forEach((name, field) -> {
         if (isTrue(field.present())) {
@@ -113,22 +112,22 @@ final class ModelValues {
         }
       });
       return Value.recOf(fields);
-    } else if (term instanceof Container set) {
+    } else if (term instanceof SetTerm set) {
       return elements(set).map(all -> Value.setOf(all.stream().map(this::of).toList()))
           .orElseGet(() -> new Value.Unserializable("a set"));
     }
-    Mapping function = (Mapping) term;
+    FunctionTerm function = (FunctionTerm) term;
     return elements(function.domain()).map(all -> function(function, all))
         .orElseGet(() -> new Value.Unserializable("a function of many values"));
   }
 
-  /** The value of a constant; of an operator, for all arguments. */
+  /** Returns the value of a constant. An operator is returned as a table of its results. */
   Value ofConstant(Term term, boolean isOperator) {
-    return isOperator && term instanceof Mapping operator ? all(operator.domain().element(), range(LEAST, GREATEST))
+    return isOperator && term instanceof FunctionTerm operator ? all(operator.domain().element(), range(MIN_ARGUMENT, MAX_ARGUMENT))
         .map(args -> function(operator, args)).orElseGet(() -> new Value.Unserializable("an operator")) : of(term);
   }
 
-  private Value function(Mapping function, List<Term> args) {
+  private Value function(FunctionTerm function, List<Term> args) {
     Map<Value, Value> entries = new LinkedHashMap<>();
     args.forEach(arg -> entries.put(of(arg), of(function.at().apply(arg))));
     Value value = Value.funOf(entries);
@@ -136,7 +135,7 @@ final class ModelValues {
     return value.equals(sequence) ? sequence : value;
   }
 
-  private BigInteger number(Whole number) {
+  private BigInteger number(IntTerm number) {
     Expr<?> value = model.eval(number.value(), true);
     while (value.isITE()) {
       value = value.getArgs()[isTrue((BoolExpr) value.getArgs()[0]) ? 1 : 2];
@@ -147,9 +146,9 @@ final class ModelValues {
     throw new Untranslatable("cannot be evaluated");
   }
 
-  /** Returns all elements of a set; empty if it has others than those that were tried. */
-  private Optional<List<Term>> elements(Container set) {
-    // Elements that are written out may be of any kind. Others are met only within a quantifier.
+  /** Returns all elements of a set, or empty if the set has elements beyond the candidates tested. */
+  private Optional<List<Term>> elements(SetTerm set) {
+    // Explicitly listed elements are visited at depth 0, whatever their type. All others are under a quantifier.
     List<Term> written = new ArrayList<>();
     BoolExpr hasNoOthers =
         set.each().apply(element -> logic.depth() == 0 && written.add(element) ? logic.yes : logic.no);
@@ -161,17 +160,17 @@ final class ModelValues {
         .filter(members -> isTrue(set.each().apply(sets.of(members).contains())));
   }
 
-  private List<Term> members(Container set, List<Term> candidates) {
+  private List<Term> members(SetTerm set, List<Term> candidates) {
     return candidates.stream().filter(element -> isTrue(set.contains().apply(element))).toList();
   }
 
-  /** Returns the numbers to try for a set: those near the numerals that define it, and between them if they are few. */
-  private Set<BigInteger> numbers(Container set) {
+  /** Returns the integers to test for membership: those near the set's numerals, and in short ranges between them. */
+  private Set<BigInteger> numbers(SetTerm set) {
     SortedSet<BigInteger> numbers = set.element() == Type.Basic.ANY ? new TreeSet<>()
         : nearNumerals(List.of(model.eval(set.contains().apply(logic.sample(set.element())), false)));
     BigInteger previous = null;
     for (BigInteger next : List.copyOf(numbers)) {
-      if (previous != null && next.subtract(previous).compareTo(BigInteger.valueOf(LONGEST)) <= 0) {
+      if (previous != null && next.subtract(previous).compareTo(BigInteger.valueOf(MAX_LENGTH)) <= 0) {
         range(1, next.subtract(previous).intValue()).stream().map(previous::add).forEach(numbers::add);
       }
       previous = next;
@@ -191,26 +190,26 @@ final class ModelValues {
         .flatMap(number -> range(-1, 1).stream().map(number::add)).toList());
   }
 
-  /** The values of a type that contain only these numbers; empty if there are too many. */
+  /** Enumerates the values of a type that contain only the given integers. Returns empty if there are too many. */
   private Optional<List<Term>> all(Type type, Set<BigInteger> numbers) {
     if (type == Type.Basic.INTEGER) {
-      return Optional.of(numbers.stream().<Term>map(number -> new Whole(logic.z3.mkInt(number.toString()))).toList());
+      return Optional.of(numbers.stream().<Term>map(number -> new IntTerm(logic.z3.mkInt(number.toString()))).toList());
     } else if (type instanceof Type.Tuple tuple) {
       List<Optional<List<Term>>> parts = tuple.parts().stream().map(part -> all(part, numbers)).toList();
       return product(parts).map(all -> all.stream().<Term>map(Tuple::new).toList());
-    } else if (type instanceof Type.Fields record) {
+    } else if (type instanceof Type.RecordOf record) {
       return records(record, numbers);
     } else if (type instanceof Type.Union union) {
       return all(union.name(), numbers)
           .flatMap(names -> all(union.other(), numbers)
               .map(others -> Stream.concat(names.stream(), others.stream()).toList()));
     } else if (type instanceof Type.SetOf set) {
-      return all(set.element(), numbers).filter(all -> all.size() <= MOST_OF_POWER_SET).map(this::subsets);
+      return all(set.element(), numbers).filter(all -> all.size() <= MAX_BASE_SET_SIZE).map(this::subsets);
     }
     return logic.elements(type);
   }
 
-  private Optional<List<Term>> records(Type.Fields type, Set<BigInteger> numbers) {
+  private Optional<List<Term>> records(Type.RecordOf type, Set<BigInteger> numbers) {
     List<String> names = List.copyOf(type.types().keySet());
     return product(names.stream().map(name -> all(type.types().get(name), numbers).map(values -> {
       List<Term> all = new ArrayList<>(values);
@@ -225,7 +224,7 @@ final class ModelValues {
           fields.put(names.get(i), new Field(values.get(i), logic.yes));
         }
       }
-      return new Fields(fields);
+      return new RecordTerm(fields);
     }).toList());
   }
 
@@ -237,11 +236,11 @@ final class ModelValues {
   private static Optional<List<List<Term>>> product(List<Optional<List<Term>>> parts) {
     int size = 1;
     for (Optional<List<Term>> part : parts) {
-      if (part.isEmpty() || size * part.get().size() > MOST) {
+      if (part.isEmpty() || size * part.get().size() > MAX_CANDIDATES) {
         return Optional.empty();
       }
       size *= part.get().size();
     }
-    return Optional.of(Vocabulary.product(parts.stream().map(Optional::orElseThrow).toList()));
+    return Optional.of(LemmaVocabulary.product(parts.stream().map(Optional::orElseThrow).toList()));
   }
 }

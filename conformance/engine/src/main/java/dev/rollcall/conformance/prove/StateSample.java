@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Vocabulary.Range;
+import dev.rollcall.conformance.prove.LemmaVocabulary.Range;
 import dev.rollcall.conformance.tlc.ActionLabel;
 import dev.rollcall.conformance.tlc.Evaluator;
 import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
@@ -17,13 +17,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A state, as far as lemmas can tell it from others.
+ * A state, reduced to the truth values of the atoms that lemmas are built from.
  *
- * @param sizes of each range of the vocabulary
- * @param tables of each atom, its value for all arguments in lexicographic order; empty where TLC cannot evaluate it
+ * @param sizes the size of each quantifier range of the vocabulary
+ * @param tables each atom's value for all arguments in lexicographic order; empty where TLC cannot evaluate it
  */
-record Sample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
-  /** Of the walks. Other states would only change how long the search takes. */
+record StateSample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
+  /** The seed of the random walks. It affects only how long the search takes, not its result. */
   static final long SEED = 1;
   private static final int WALKS = 100;
   private static final int STEPS = 20;
@@ -31,7 +31,7 @@ record Sample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
   private static final int RESTART = 10;
 
   /** Returns the states of random walks through the configured model, without its constraints. */
-  static List<Sample> reachable(TlcRun run, Vocabulary vocabulary, Budget budget) {
+  static List<StateSample> reachable(TlcRun run, LemmaVocabulary vocabulary, SearchBudget budget) {
     List<String> definitions = new ArrayList<>();
     vocabulary.ranges.forEach(range -> definitions.add(range(definitions.size()) + " == " + range.text()));
     for (int i = 0; i < vocabulary.atoms.size(); i++) {
@@ -40,11 +40,11 @@ record Sample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
           + vocabulary.atoms.get(i).text(true, params));
     }
     List<Integer> sizes = vocabulary.ranges.stream().map(Range::size).toList();
-    return Extension.apply(run, String.join("\n", definitions), "", extended -> Tlc.evaluate(extended,
+    return TemporaryModule.apply(run, String.join("\n", definitions), "", extended -> Tlc.evaluate(extended,
         tlc -> walk(tlc, budget).stream().map(state -> {
           budget.check();
-          return new Sample(sizes, IntStream.range(0, vocabulary.atoms.size()).mapToObj(i -> tlc.truthTable(
-              state, atom(i), vocabulary.atoms.get(i).ranges().stream().map(Sample::range).toList())).toList());
+          return new StateSample(sizes, IntStream.range(0, vocabulary.atoms.size()).mapToObj(i -> tlc.truthTable(
+              state, atom(i), vocabulary.atoms.get(i).ranges().stream().map(StateSample::range).toList())).toList());
         }).distinct().toList()));
   }
 
@@ -56,8 +56,8 @@ record Sample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
     return "RollcallAtom" + index;
   }
 
-  /** Each walk starts from a random state that is known, and goes only to states that are not. */
-  private static List<StateHandle> walk(Evaluator tlc, Budget budget) {
+  /** Runs random walks. Each starts from a state that was already found, and steps only to unvisited states. */
+  private static List<StateHandle> walk(Evaluator tlc, SearchBudget budget) {
     Random random = new Random(SEED);
     List<StateHandle> states = new ArrayList<>();
     Set<Long> seen = new HashSet<>();
@@ -76,7 +76,7 @@ record Sample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
     return states;
   }
 
-  /** Returns the new successors under a random action that has some. */
+  /** Returns the unvisited successors of a random action that has any. */
   private static List<StateHandle> successors(Evaluator tlc, StateHandle state, Random random, Set<Long> seen) {
     try {
       List<ActionLabel> actions = new ArrayList<>(tlc.actions(state));
@@ -86,7 +86,7 @@ record Sample(List<Integer> sizes, List<List<Optional<Boolean>>> tables) {
               .toList())
           .filter(all -> !all.isEmpty()).findFirst().orElse(List.of());
     } catch (SpecErrorException e) {
-      // Beyond its constraints, a model need not be one that TLC can evaluate.
+      // TLC may be unable to evaluate states outside the model's constraints.
       return List.of();
     }
   }

@@ -1,10 +1,10 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
-import dev.rollcall.conformance.prove.Moment.NoValueYet;
+import dev.rollcall.conformance.prove.Valuation.Unassigned;
 import dev.rollcall.conformance.prove.Scope.Meaning;
-import dev.rollcall.conformance.prove.Scope.Put;
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Scope.Substitution;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.prove.Term.Element;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
@@ -24,78 +24,78 @@ import java.util.Set;
 import java.util.function.BiFunction;
 
 /**
- * Takes a next-state relation apart into the ways to make a step, as TLC does: each conjunct is a condition, or gives a
- * variable its next value. Does the same with an initial condition. Not thread-safe.
+ * Splits a next-state relation or an initial predicate into its branches, as TLC does: each conjunct is either a guard
+ * or an assignment to a variable. Not thread-safe.
  */
-final class Steps {
+final class StepTranslator {
   private final Translator translator;
   private final Logic logic;
   /** The variables before the step; null for initial states. */
-  private final Map<Symbol, Term> former;
-  private final Search next;
-  private final Search asserts = new Search(Steps::isAssert);
+  private final Map<Symbol, Term> before;
+  private final ExpressionFinder next;
+  private final ExpressionFinder asserts = new ExpressionFinder(StepTranslator::isAssert);
   private final List<Assertion> assertions = new ArrayList<>();
   private boolean skipsUntranslatable;
 
-  Steps(Translator translator, Map<Symbol, Term> former) {
+  StepTranslator(Translator translator, Map<Symbol, Term> before) {
     this.translator = translator;
     this.logic = translator.logic;
-    this.former = former;
-    this.next = former == null ? Search.forVariables() : new Search(
+    this.before = before;
+    this.next = before == null ? ExpressionFinder.forVariables() : new ExpressionFinder(
         part -> part instanceof Apply apply && (apply.operator().equals("'") || apply.operator().equals("UNCHANGED")));
   }
 
   /**
-   * A condition without which TLC reports an error: that of an Assert, or that a CASE has a true arm.
+   * A condition whose violation is an error in TLC: the argument of an Assert, or that some arm of a CASE is true.
    *
-   * @param reached the conditions under which TLC gets to it
-   * @param problem what is wrong if it is not proved
+   * @param path the path conditions under which TLC evaluates the assertion
+   * @param problem the message to report if the assertion is not proved
    */
-  record Assertion(BoolExpr condition, List<BoolExpr> reached, boolean isInitial, Place at, String problem) {}
+  record Assertion(BoolExpr condition, List<BoolExpr> path, boolean isInitial, Place at, String problem) {}
 
   /**
-   * A way to make a step.
+   * One branch of the next-state relation or the initial predicate, as a symbolic step.
    *
-   * @param action null as long as it has no name
-   * @param args those of the action
-   * @param choices what was chosen with \\E
-   * @param conditions under which there is such a step
-   * @param values of the variables after it
-   * @param taken definitions without parameters that are true of it
+   * @param action the action's definition, or null if the step has no name yet
+   * @param choices the values bound by existential quantifiers
+   * @param conditions the guards that enable the step
+   * @param values the values of the variables after the step
+   * @param taken the definitions without parameters that are true for this step
+   * @param deferred the conjuncts that use a variable that is not assigned yet
    */
   record Step(boolean isInitial, Symbol action, List<Term> args, List<Term> choices, List<BoolExpr> conditions,
-      Map<Symbol, Term> values, Set<Symbol> taken, List<Put> waiting) {
-    /** The action's name; that of the next-state relation is none. */
+      Map<Symbol, Term> values, Set<Symbol> taken, List<Substitution> deferred) {
+    /** Returns the action's name, or a placeholder if the step is written inline in the next-state relation. */
     String name() {
       return action == null ? TraceState.NO_ACTION : action.name();
     }
 
     private Step named(Symbol name, List<Term> arguments) {
-      return new Step(isInitial, name, arguments, choices, conditions, values, taken, waiting);
+      return new Step(isInitial, name, arguments, choices, conditions, values, taken, deferred);
     }
 
     private Step when(BoolExpr condition) {
-      return new Step(isInitial, action, args, choices, with(conditions, condition), values, taken, waiting);
+      return new Step(isInitial, action, args, choices, with(conditions, condition), values, taken, deferred);
     }
 
     private Step choosing(Element element) {
-      return new Step(isInitial, action, args, with(choices, element.value()), conditions, values, taken, waiting)
+      return new Step(isInitial, action, args, with(choices, element.value()), conditions, values, taken, deferred)
           .when(element.condition());
     }
 
     private Step setting(Symbol variable, Term value) {
       Map<Symbol, Term> all = new HashMap<>(values);
       all.put(variable, value);
-      return new Step(isInitial, action, args, choices, conditions, all, taken, waiting);
+      return new Step(isInitial, action, args, choices, conditions, all, taken, deferred);
     }
 
     private Step taking(Symbol definition) {
       Set<Symbol> all = new HashSet<>(taken);
       all.add(definition);
-      return new Step(isInitial, action, args, choices, conditions, values, all, waiting);
+      return new Step(isInitial, action, args, choices, conditions, values, all, deferred);
     }
 
-    private Step waitingFor(List<Put> formulas) {
+    private Step deferring(List<Substitution> formulas) {
       return new Step(isInitial, action, args, choices, conditions, values, taken, formulas);
     }
 
@@ -106,10 +106,10 @@ final class Steps {
     }
   }
 
-  /** All ways to make all these formulas true. */
-  List<Step> of(List<Put> formulas, Set<Symbol> variables) {
-    Step empty = new Step(former == null, null, List.of(), List.of(), List.of(), Map.of(), Set.of(), List.of());
-    List<Step> steps = conjoined(formulas, empty).stream().flatMap(step -> finished(step).stream()).toList();
+  /** Returns all branches of the conjunction of the formulas. Each branch must assign all the given variables. */
+  List<Step> of(List<Substitution> formulas, Set<Symbol> variables) {
+    Step empty = new Step(before == null, null, List.of(), List.of(), List.of(), Map.of(), Set.of(), List.of());
+    List<Step> steps = conjoined(formulas, empty).stream().flatMap(step -> resolveDeferred(step).stream()).toList();
     for (Step step : steps) {
       variables.stream().filter(variable -> !step.values.containsKey(variable)).findFirst().ifPresent(variable -> {
         throw new Untranslatable(
@@ -119,52 +119,52 @@ final class Steps {
     return steps;
   }
 
-  /** The same without the ways that cannot be translated, maybe because the types of the variables are too narrow. */
-  List<Step> translatableOf(List<Put> formulas, Set<Symbol> variables) {
+  /** Like {@link #of}, but skips untranslatable branches, which occur while the inferred types are too narrow. */
+  List<Step> translatableOf(List<Substitution> formulas, Set<Symbol> variables) {
     skipsUntranslatable = true;
     return of(formulas, variables);
   }
 
-  /** Returns those that {@link #of} has met. Its steps are right only if none of them can fail. */
+  /** Returns the assertions that {@link #of} encountered. The steps are valid only if no assertion can fail. */
   List<Assertion> assertions() {
     return List.copyOf(assertions);
   }
 
-  /** Comes back to what needed a value that a later conjunct has given. */
-  private List<Step> finished(Step step) {
-    if (step.waiting.isEmpty()) {
+  /** Translates the conjuncts that were deferred because they use a variable that a later conjunct assigns. */
+  private List<Step> resolveDeferred(Step step) {
+    if (step.deferred.isEmpty()) {
       return List.of(step);
     }
-    return conjoined(step.waiting, step.waitingFor(List.of())).stream().flatMap(at -> {
-      if (at.waiting.size() >= step.waiting.size()) {
-        throw new Untranslatable("gives no value to a variable that it uses").at(at.waiting.get(0).expression().at());
+    return conjoined(step.deferred, step.deferring(List.of())).stream().flatMap(at -> {
+      if (at.deferred.size() >= step.deferred.size()) {
+        throw new Untranslatable("gives no value to a variable that it uses").at(at.deferred.get(0).expression().at());
       }
-      return finished(at).stream();
+      return resolveDeferred(at).stream();
     }).toList();
   }
 
-  private List<Step> conjoined(List<Put> formulas, Step step) {
+  private List<Step> conjoined(List<Substitution> formulas, Step step) {
     return conjoined(formulas, step, (formula, at) -> steps(formula.expression(), formula.scope(), at));
   }
 
-  /** Returns the ways to go on from a step so that all conjuncts are true, given the ways for one. */
-  private static <T> List<Step> conjoined(List<T> conjuncts, Step step, BiFunction<T, Step, List<Step>> ways) {
+  /** Extends a step by each conjunct in turn, and returns all resulting branches. */
+  private static <T> List<Step> conjoined(List<T> conjuncts, Step step, BiFunction<T, Step, List<Step>> branches) {
     List<Step> steps = List.of(step);
     for (T conjunct : conjuncts) {
-      steps = steps.stream().flatMap(at -> ways.apply(conjunct, at).stream()).toList();
+      steps = steps.stream().flatMap(at -> branches.apply(conjunct, at).stream()).toList();
     }
     return steps;
   }
 
-  private Moment moment(Step step) {
-    Moment after = new Moment(step.values, null);
-    return former == null ? after : new Moment(former, after);
+  private Valuation valuation(Step step) {
+    Valuation after = new Valuation(step.values, null);
+    return before == null ? after : new Valuation(before, after);
   }
 
   private List<Step> steps(Expression formula, Scope scope, Step step) {
     try {
       if (!next.in(formula, scope) && !asserts.in(formula, scope)) {
-        return when(translator.truth(formula, scope, moment(step)), step);
+        return when(translator.bool(formula, scope, valuation(step)), step);
       } else if (formula instanceof Instance instance) {
         instance.substitutes().values().forEach(substitute -> withoutAssert(substitute, scope));
         return steps(instance.body(), Scope.with(scope, instance.substitutes()), step);
@@ -177,8 +177,8 @@ final class Steps {
         return List.of();
       }
       throw e.at(formula.at());
-    } catch (NoValueYet e) {
-      return List.of(step.waitingFor(Step.with(step.waiting, new Put(formula, scope))));
+    } catch (Unassigned e) {
+      return List.of(step.deferring(Step.with(step.deferred, new Substitution(formula, scope))));
     }
   }
 
@@ -190,11 +190,11 @@ final class Steps {
     Symbol symbol = use.symbol();
     use.args().forEach(arg -> withoutAssert(arg, scope));
     Scope home = scope;
-    while (Scope.find(home, symbol) instanceof Put put) {
+    while (Scope.find(home, symbol) instanceof Substitution put) {
       if (use.args().isEmpty()) {
         return steps(put.expression(), put.scope(), step);
       }
-      // An operator that was given as an argument is applied to arguments of here.
+      // An operator argument is resolved in the scope that passed it, and applied to arguments from this scope.
       symbol = ((Use) put.expression()).symbol();
       home = put.scope();
     }
@@ -202,31 +202,31 @@ final class Steps {
       return when(truth(use, scope, step), step);
     }
     Step named = step;
-    if (step.action == null && !isChoice(symbol.body())) {
-      named = step.named(symbol, use.args().stream().map(arg -> shown(arg, scope, step)).toList());
+    if (step.action == null && !isDispatch(symbol.body())) {
+      named = step.named(symbol, use.args().stream().map(arg -> displayed(arg, scope, step)).toList());
     }
     return steps(symbol.body(), Scope.with(home, symbol.params(), use.args(), scope),
         scope == null && use.args().isEmpty() ? named.taking(symbol) : named);
   }
 
-  /** Returns an argument of an action for a counterexample. An operator or an action has no value to show. */
-  private Term shown(Expression arg, Scope scope, Step step) {
+  /** Translates an action's argument for display in a counterexample. Operators and actions are shown by name. */
+  private Term displayed(Expression arg, Scope scope, Step step) {
     try {
-      return translator.value(arg, scope, moment(step));
-    } catch (Untranslatable | NoValueYet e) {
-      return new Term.Word(arg instanceof Use use ? use.symbol().name() : "...");
+      return translator.value(arg, scope, valuation(step));
+    } catch (Untranslatable | Unassigned e) {
+      return new Term.NameLiteral(arg instanceof Use use ? use.symbol().name() : "...");
     }
   }
 
   private BoolExpr truth(Expression formula, Scope scope, Step step) {
-    return translator.truth(withoutAssert(formula, scope), scope, moment(step));
+    return translator.bool(withoutAssert(formula, scope), scope, valuation(step));
   }
 
   private Term value(Expression expression, Scope scope, Step step) {
-    return translator.value(withoutAssert(expression, scope), scope, moment(step));
+    return translator.value(withoutAssert(expression, scope), scope, valuation(step));
   }
 
-  /** Within an expression it is not known when TLC evaluates an Assert. */
+  /** Rejects an Assert nested in an expression, because the conditions under which TLC evaluates it are unknown. */
   private Expression withoutAssert(Expression expression, Scope scope) {
     if (asserts.in(expression, scope)) {
       throw new Untranslatable("uses Assert within an expression: make it a conjunct of the action, or an invariant");
@@ -238,13 +238,13 @@ final class Steps {
     return formula instanceof Apply apply && apply.operator().equals("Assert");
   }
 
-  /** Returns whether a definition only chooses between others: then these are the actions. */
-  private boolean isChoice(Expression formula) {
+  /** Returns whether a formula only dispatches to other definitions, which then count as the actions. */
+  private boolean isDispatch(Expression formula) {
     if (formula instanceof Use use) {
       return use.symbol().kind() == Kind.DEFINITION;
     }
     return formula instanceof Apply apply && switch (apply.operator()) {
-      case "\\lor", "$BoundedExists" -> apply.args().stream().anyMatch(this::isChoice);
+      case "\\lor", "$BoundedExists" -> apply.args().stream().anyMatch(this::isDispatch);
       default -> false;
     };
   }
@@ -277,19 +277,19 @@ final class Steps {
       case "=" -> {
         Symbol variable = assigned(args.get(0), scope, step);
         if (variable != null) {
-          return List.of(step.setting(variable, shaped(variable, value(args.get(1), scope, step))));
+          return List.of(step.setting(variable, widened(variable, value(args.get(1), scope, step))));
         }
       }
       case "\\in" -> {
         Symbol variable = assigned(args.get(0), scope, step);
         if (variable != null) {
-          Container set = logic.sets.container(value(args.get(1), scope, step));
+          SetTerm set = logic.sets.asSet(value(args.get(1), scope, step));
           Element element = set.some().apply(variable.name() + "'");
-          return List.of(step.when(element.condition()).setting(variable, shaped(variable, element.value())));
+          return List.of(step.when(element.condition()).setting(variable, widened(variable, element.value())));
         }
       }
       case "Assert" -> {
-        assertions.add(new Assertion(truth(args.get(0), scope, step), step.conditions, former == null, formula.at(),
+        assertions.add(new Assertion(truth(args.get(0), scope, step), step.conditions, before == null, formula.at(),
             "has an Assert that does not follow from the invariants: correct it, or add an invariant that implies it"));
         return List.of(step);
       }
@@ -298,9 +298,9 @@ final class Steps {
     return when(truth(formula, scope, step), step);
   }
 
-  /** A variable in {@code Nat \cup {None}} has some number even where it is None: {@code busy => x > 0} needs one. */
-  private Term shaped(Symbol variable, Term value) {
-    return former != null && former.get(variable) instanceof Term.Union union && value.isName()
+  /** Gives None an unspecified number in {@code Nat \cup {None}}, so that {@code busy => x > 0} is translatable. */
+  private Term widened(Symbol variable, Term value) {
+    return before != null && before.get(variable) instanceof Term.Union union && value.isName()
         ? new Term.Union(logic.yes, value, logic.unspecified(logic.typeOf(union.other()))) : value;
   }
 
@@ -316,7 +316,7 @@ final class Steps {
       }
       others = others.when(logic.not(condition));
     }
-    assertions.add(new Assertion(logic.no, others.conditions, former == null, formula.at(),
+    assertions.add(new Assertion(logic.no, others.conditions, before == null, formula.at(),
         "has a CASE of which no arm may be true: add OTHER, or an invariant or ASSUME that implies a condition"));
     return steps;
   }
@@ -328,7 +328,7 @@ final class Steps {
       if (bound.set() == null) {
         throw new Untranslatable("has an unbounded quantifier");
       }
-      Container set = logic.sets.container(value(bound.set(), scope, step));
+      SetTerm set = logic.sets.asSet(value(bound.set(), scope, step));
       if (set.element() == Type.Basic.ANY) {
         return List.of();
       }
@@ -348,38 +348,36 @@ final class Steps {
     }
     Symbol variable = variable(state, scope);
     if (variable != null && !step.values.containsKey(variable)) {
-      return List.of(step.setting(variable, former.get(variable)));
+      return List.of(step.setting(variable, before.get(variable)));
     } else if (state instanceof Use use && use.symbol().kind() == Kind.DEFINITION && use.args().isEmpty()
         && Scope.find(scope, use.symbol()) == null) {
       return unchanged(use.symbol().body(), scope, step);
-    } else if (state instanceof Use use && use.args().isEmpty() && Scope.find(scope, use.symbol()) instanceof Put put) {
+    } else if (state instanceof Use use && use.args().isEmpty() && Scope.find(scope, use.symbol()) instanceof Substitution put) {
       return unchanged(put.expression(), put.scope(), step);
     } else if (state instanceof Instance instance) {
       return unchanged(instance.body(), Scope.with(scope, instance.substitutes()), step);
     }
-    return when(logic.equal(value(state, scope, step), translator.value(state, scope, moment(step).primed())), step);
+    return when(logic.equal(value(state, scope, step), translator.value(state, scope, valuation(step).primed())), step);
   }
 
-  /** Returns the variable to which a conjunct gives its value here; null if it gives none. */
+  /** Returns the variable that the left-hand side of a conjunct assigns, or null if the conjunct is a guard. */
   private Symbol assigned(Expression left, Scope scope, Step step) {
-    if (left instanceof Use use && use.args().isEmpty() && Scope.find(scope, use.symbol()) instanceof Put put) {
+    if (left instanceof Use use && use.args().isEmpty() && Scope.find(scope, use.symbol()) instanceof Substitution put) {
       return assigned(put.expression(), put.scope(), step);
     }
-    Expression next = former == null ? left
+    Expression next = before == null ? left
         : left instanceof Apply primed && primed.operator().equals("'") ? primed.args().get(0) : null;
     Symbol variable = variable(next, scope);
     return variable == null || step.values.containsKey(variable) ? null : variable;
   }
 
-  /**
-   * Returns the variable that an expression is, maybe under another name in an instantiated module; null if it is none.
-   */
+  /** Resolves an expression to a variable, following INSTANCE substitutions. Returns null if it is not a variable. */
   private static Symbol variable(Expression expression, Scope scope) {
     if (!(expression instanceof Use use)) {
       return null;
     }
     Meaning meaning = Scope.find(scope, use.symbol());
-    return meaning instanceof Put put ? variable(put.expression(), put.scope())
+    return meaning instanceof Substitution put ? variable(put.expression(), put.scope())
         : meaning == null && use.symbol().kind() == Kind.VARIABLE ? use.symbol() : null;
   }
 }

@@ -1,7 +1,7 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
-import dev.rollcall.conformance.prove.Term.Container;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
 import dev.rollcall.conformance.tlc.Expression.Bound;
@@ -11,43 +11,43 @@ import dev.rollcall.conformance.tlc.Expression.Use;
 import java.util.List;
 
 /**
- * Strengthens a formula about a step: what it claims to exist is something that the step chose. That spares Z3 the
- * search for it. Not thread-safe.
+ * Strengthens an action property by instantiating its existential quantifiers with the values that the step chose, so
+ * that Z3 does not have to search for them. Not thread-safe.
  */
-final class Witnesses {
+final class ExistentialHints {
   private final Translator translator;
   private final Logic logic;
-  private final Moment moment;
+  private final Valuation state;
   private final List<Term> choices;
 
-  private Witnesses(Translator translator, Moment moment, List<Term> choices) {
+  private ExistentialHints(Translator translator, Valuation state, List<Term> choices) {
     this.translator = translator;
     this.logic = translator.logic;
-    this.moment = moment;
+    this.state = state;
     this.choices = choices;
   }
 
-  /** Returns null if nothing has to exist. */
-  static BoolExpr strengthen(Translator translator, Expression formula, Moment moment, List<Term> choices) {
+  /** Returns the strengthened formula, or null if it has no existential quantifier that can be instantiated. */
+  static BoolExpr strengthen(Translator translator, Expression formula, Valuation state, List<Term> choices) {
     try {
-      return claims(formula, null) ? new Witnesses(translator, moment, choices).stronger(formula, null) : null;
+      return hasExistential(formula, null) ? new ExistentialHints(translator, state, choices).stronger(formula, null) : null;
     } catch (Untranslatable e) {
       return null;
     }
   }
 
-  /** Returns whether {@link #stronger} gets to an \E. */
-  private static boolean claims(Expression formula, Scope scope) {
+  /** Returns whether the formula has an existential quantifier that {@link #stronger} can instantiate. */
+  private static boolean hasExistential(Expression formula, Scope scope) {
     if (formula instanceof Use use) {
       return use.symbol().kind() == Symbol.Kind.DEFINITION && Scope.find(scope, use.symbol()) == null
-          && claims(use.symbol().body(), scope);
+          && hasExistential(use.symbol().body(), scope);
     } else if (formula instanceof Instance instance) {
-      return claims(instance.body(), Scope.with(scope, instance.substitutes()));
+      return hasExistential(instance.body(), Scope.with(scope, instance.substitutes()));
     }
     return formula instanceof Apply apply && switch (apply.operator()) {
-      case "\\land", "\\lor" -> apply.args().stream().anyMatch(part -> claims(part, scope));
-      case "=>" -> claims(apply.args().get(1), scope);
-      case "$BoundedForall" -> bindsOne(apply) && claims(apply.args().get(0), scope);
+      case "\\land", "\\lor" -> apply.args().stream().anyMatch(part -> hasExistential(part, scope));
+      case "=>" -> hasExistential(apply.args().get(1), scope);
+      case "$BoundedForall" -> bindsOne(apply) && hasExistential(apply.args().get(0), scope);
       case "$BoundedExists" -> bindsOne(apply);
       default -> false;
     };
@@ -58,8 +58,8 @@ final class Witnesses {
   }
 
   private BoolExpr stronger(Expression formula, Scope scope) {
-    if (!claims(formula, scope)) {
-      return translator.truth(formula, scope, moment);
+    if (!hasExistential(formula, scope)) {
+      return translator.bool(formula, scope, state);
     } else if (formula instanceof Use use) {
       return stronger(use.symbol().body(), Scope.with(scope, use.symbol().params(), use.args(), scope));
     } else if (formula instanceof Instance instance) {
@@ -70,7 +70,7 @@ final class Witnesses {
     return switch (apply.operator()) {
       case "\\land" -> logic.and(args.stream().map(part -> stronger(part, scope)));
       case "\\lor" -> logic.or(args.stream().map(part -> stronger(part, scope)));
-      case "=>" -> logic.implies(translator.truth(args.get(0), scope, moment), stronger(args.get(1), scope));
+      case "=>" -> logic.implies(translator.bool(args.get(0), scope, state), stronger(args.get(1), scope));
       default -> quantified(apply, scope);
     };
   }
@@ -78,7 +78,7 @@ final class Witnesses {
   private BoolExpr quantified(Apply quantifier, Scope scope) {
     Bound bound = quantifier.bounds().get(0);
     Expression body = quantifier.args().get(0);
-    Container set = logic.sets.container(translator.value(bound.set(), scope, moment));
+    SetTerm set = logic.sets.asSet(translator.value(bound.set(), scope, state));
     if (quantifier.operator().equals("$BoundedForall")) {
       return set.each().apply(element -> stronger(body, translator.bind(scope, bound, element)));
     }

@@ -1,8 +1,8 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
-import dev.rollcall.conformance.prove.Term.Container;
-import dev.rollcall.conformance.prove.Term.Truth;
+import dev.rollcall.conformance.prove.Term.SetTerm;
+import dev.rollcall.conformance.prove.Term.BoolTerm;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Bound;
 import dev.rollcall.conformance.tlc.Expression.Spec;
@@ -23,25 +23,25 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What lemmas are made of: the sets that they quantify over, and atoms that both Z3 and TLC can evaluate. */
-final class Vocabulary {
-  private static final int MOST_PARAMS = 3;
-  private static final int MOST_RANGES = 8;
-  private static final int MOST_ELEMENTS = 8;
+/** The building blocks of lemmas: the sets to quantify over, and the atoms that both Z3 and TLC can evaluate. */
+final class LemmaVocabulary {
+  private static final int MAX_PARAMS = 3;
+  private static final int MAX_RANGES = 8;
+  private static final int MAX_ELEMENTS = 8;
 
-  /** Names and numbers count once. A string counts twice, so that a named set of strings is preferred to it. */
-  private static final Pattern WEIGHTY = Pattern.compile("(?<![\\w\\\\])\\w+|\"(?=\\w)");
+  /** Matches the tokens that add to an atom's weight. A string counts twice, so that a named set is preferred. */
+  private static final Pattern WEIGHTED_TOKEN = Pattern.compile("(?<![\\w\\\\])\\w+|\"(?=\\w)");
 
   final List<Range> ranges = new ArrayList<>();
   final List<Atom> atoms = new ArrayList<>();
   private final Set<String> names;
-  private final Formulas formulas;
+  private final AtomCollector formulas;
 
   /**
-   * A constant set.
+   * A constant set that lemmas can quantify over.
    *
-   * @param size in the configuration
-   * @param variables what the specification calls its elements, the shortest first
+   * @param size the set's size in the configuration
+   * @param variables the names of the specification's variables that are bound to this set, the shortest first
    */
   record Range(Expression set, String text, Type element, int size, List<String> variables) {
     boolean has(Type type) {
@@ -52,38 +52,38 @@ final class Vocabulary {
   /**
    * An atomic formula.
    *
-   * @param ranges for each parameter, the index of its set
-   * @param text with placeholders for the parameters, like its negation
+   * @param ranges for each parameter, the index of the set that it ranges over
+   * @param text the formula in TLA+, with placeholders for the parameters
    */
   record Atom(Expression formula, List<Symbol> params, List<Integer> ranges, String text, String negation) {
-    /** Returns how hard it is to read. */
+    /** Returns the atom's textual complexity, which is used to prefer readable lemmas. */
     int weight() {
-      return (int) WEIGHTY.matcher(text).results().count();
+      return (int) WEIGHTED_TOKEN.matcher(text).results().count();
     }
 
     String text(boolean isPositive, List<String> args) {
       String written = isPositive ? text : negation;
       for (int i = 0; i < args.size(); i++) {
-        written = written.replace(Notation.placeholder(i), args.get(i));
+        written = written.replace(TlaPrinter.placeholder(i), args.get(i));
       }
       return written;
     }
   }
 
-  Vocabulary(TlcRun run, Spec spec, Encoding encoding) {
+  LemmaVocabulary(TlcRun run, Spec spec, Encoding encoding) {
     this.names = spec.names();
-    this.formulas = new Formulas(spec, encoding);
+    this.formulas = new AtomCollector(spec, encoding);
     addRanges(run);
     Set<BoolExpr> seen = new HashSet<>(List.of(encoding.logic.yes, encoding.logic.no));
     Stream<Expression> equalities = ranges.stream()
-        .map(range -> Formulas.apply("=", formulas.any(range.element), formulas.any(range.element)));
+        .map(range -> AtomCollector.apply("=", formulas.any(range.element), formulas.any(range.element)));
     Stream.concat(formulas.all.stream(), equalities).forEach(formula -> {
       List<Symbol> params = formulas.params(formula);
       Optional<String> text = text(formula, params);
-      if (params.size() <= MOST_PARAMS && text.isPresent()
-          && formulas.value(formula).orElse(null) instanceof Truth truth && seen.add(truth.value())) {
-        seen.add(encoding.logic.not(truth.value()));
-        String negation = new Notation(names, params).negated(formula);
+      if (params.size() <= MAX_PARAMS && text.isPresent()
+          && formulas.value(formula).orElse(null) instanceof BoolTerm bool && seen.add(bool.value())) {
+        seen.add(encoding.logic.not(bool.value()));
+        String negation = new TlaPrinter(names, params).negated(formula);
         product(params.stream().map(param -> indices(ranges, range -> range.has(formulas.typeOf(param))))
             .toList()).forEach(sets -> atoms.add(new Atom(formula, params, sets, text.get(), negation)));
       }
@@ -92,17 +92,17 @@ final class Vocabulary {
 
   private void addRanges(TlcRun run) {
     Map<String, List<Bound>> bounds = new LinkedHashMap<>();
-    Search variables = Search.forVariables();
+    ExpressionFinder variables = ExpressionFinder.forVariables();
     formulas.bounds.forEach(bound -> text(bound.set(), List.of()).filter(text -> !variables.in(bound.set(), null))
         .ifPresent(text -> bounds.computeIfAbsent(text, key -> new ArrayList<>()).add(bound)));
     Map<String, Value> values = Tlc.evaluate(run.withSets(bounds.keySet()), tlc -> tlc.spec().constants());
     Set<Term> seen = new HashSet<>();
     bounds.forEach((text, all) -> {
       Expression set = all.get(0).set();
-      Type element = ((Container) formulas.value(set).orElseThrow()).element();
-      if (ranges.size() < MOST_RANGES && values.get(text) instanceof Value.Set value && !value.elements().isEmpty()
-          && value.elements().size() <= MOST_ELEMENTS && isSimple(element)
-          && formulas.value(Formulas.apply("\\in", formulas.any(element), set)).filter(seen::add).isPresent()) {
+      Type element = ((SetTerm) formulas.value(set).orElseThrow()).element();
+      if (ranges.size() < MAX_RANGES && values.get(text) instanceof Value.Set value && !value.elements().isEmpty()
+          && value.elements().size() <= MAX_ELEMENTS && isSimple(element)
+          && formulas.value(AtomCollector.apply("\\in", formulas.any(element), set)).filter(seen::add).isPresent()) {
         ranges.add(new Range(set, text, element, value.elements().size(),
             all.stream().flatMap(bound -> bound.names().stream()).map(Symbol::name).distinct()
                 .sorted(Comparator.comparingInt(String::length)).toList()));
@@ -110,7 +110,7 @@ final class Vocabulary {
     });
   }
 
-  /** A tuple is a variable for each of its parts. Z3 cannot quantify over functions. */
+  /** Excludes tuples, which get one variable per component, and functions, which Z3 cannot quantify over. */
   private static boolean isSimple(Type element) {
     return !(element instanceof Type.Tuple)
         && !element.contains(part -> part instanceof Type.Function || part instanceof Type.Sequence);
@@ -118,13 +118,13 @@ final class Vocabulary {
 
   private Optional<String> text(Expression expression, List<Symbol> params) {
     try {
-      return Optional.of(new Notation(names, params).of(expression));
+      return Optional.of(new TlaPrinter(names, params).of(expression));
     } catch (Untranslatable e) {
       return Optional.empty();
     }
   }
 
-  /** Returns different names for variables over these ranges: those of the specification, as far as they are free. */
+  /** Returns distinct names for variables over the ranges, preferring the names that the specification uses. */
   List<String> variables(List<Integer> sets) {
     List<String> chosen = new ArrayList<>();
     for (int set : sets) {
@@ -135,7 +135,7 @@ final class Vocabulary {
     return chosen;
   }
 
-  /** Returns the names of this stem and a number that the root module does not use. */
+  /** Returns the names stem1, stem2 and so on, skipping those that the root module uses. */
   Stream<String> numbered(String stem) {
     return Stream.iterate(1, i -> i + 1).map(i -> stem + i).filter(this::isFree);
   }
