@@ -109,7 +109,7 @@ final class BoundedSearch {
   }
 
   private static Solver solver(Encoding encoding, List<BoolExpr> formulas) {
-    Solver solver = encoding.solver(MAX_WORK);
+    Solver solver = Solvers.general(encoding.z3, MAX_WORK);
     solver.add(formulas.toArray(BoolExpr[]::new));
     return solver;
   }
@@ -140,7 +140,7 @@ final class BoundedSearch {
         .forEach(constant -> shown.put(constant.name(), constants.get(constant)));
     // Omits uninformative entries such as None = None.
     shown.entrySet().removeIf(constant -> constant.getValue().equals(Value.of(constant.getKey())));
-    if (encoding.isInitial(step)) {
+    if (step.isInitial()) {
       return new GivenStep(constants, modelValues(),
           List.of(new TraceState(0, TraceState.INIT, shown, values.of(step.values()))));
     }

@@ -41,7 +41,7 @@ final class CounterexampleSearch {
 
   /** Returns the name of a step's action. A step written inline is named after the next-state relation. */
   static String action(Spec spec, Encoding encoding, Step step) {
-    if (encoding.isInitial(step)) {
+    if (step.isInitial()) {
       return TraceState.INIT;
     } else if (step.action() != null) {
       return step.name();

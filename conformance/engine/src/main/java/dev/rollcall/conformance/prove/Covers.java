@@ -7,6 +7,7 @@ import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.tlc.GeneratedModule;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
@@ -92,10 +93,10 @@ public final class Covers {
   private Optional<String> assumptions(
       Manifest.Proof proof, Spec general, Manifest.Configured model, CoveredConstants constants) throws IOException {
     Path overlay = Files.createDirectories(workDir.resolve(model.name()));
-    Files.writeString(overlay.resolve(BOTH + ".tla"), String.join("\n", "---- MODULE " + BOTH + " ----",
-        "EXTENDS " + model.module() + (model.module().equals(proof.module()) ? "" : ", " + proof.module()),
+    Files.writeString(overlay.resolve(BOTH + ".tla"), GeneratedModule.text(BOTH,
+        model.module() + (model.module().equals(proof.module()) ? "" : ", " + proof.module()),
         // TLC refuses a constraint that is the constant FALSE.
-        "RollcallNoStates == ENABLED FALSE", "====\n"));
+        "RollcallNoStates == ENABLED FALSE"));
     Path config = Files.writeString(overlay.resolve(BOTH + ".cfg"), model.config(specDir).checkingNothing()
         + constants.undeclared().stream().map(line -> "CONSTANT " + line + "\n").collect(Collectors.joining())
         + "CONSTRAINT RollcallNoStates\n");

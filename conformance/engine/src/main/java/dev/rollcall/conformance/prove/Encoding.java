@@ -2,7 +2,6 @@ package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
-import com.microsoft.z3.Solver;
 import dev.rollcall.conformance.prove.ProofGoal.Kind;
 import dev.rollcall.conformance.prove.Scope.Substitution;
 import dev.rollcall.conformance.prove.StepTranslator.Assertion;
@@ -137,14 +136,6 @@ final class Encoding implements AutoCloseable {
     return Stream.concat(initial.stream(), steps.stream()).toList();
   }
 
-  boolean isInitial(Step step) {
-    return step.isInitial();
-  }
-
-  Solver solver(int rlimit) {
-    return Solvers.general(z3, rlimit);
-  }
-
   List<Obligation> obligations(Step step) {
     return obligations(step, goal -> true);
   }
@@ -153,7 +144,7 @@ final class Encoding implements AutoCloseable {
     Valuation after = new Valuation(step.values(), null);
     translator.assume(step.taken());
     return goals.stream().filter(wanted)
-        .filter(goal -> goal.kind() == Kind.INVARIANT || goal.kind() == (isInitial(step) ? Kind.INIT : Kind.STEP))
+        .filter(goal -> goal.kind() == Kind.INVARIANT || goal.kind() == (step.isInitial() ? Kind.INIT : Kind.STEP))
         .flatMap(goal -> {
           Valuation both = new Valuation(before, after);
           int uses = logic.subsets.uses();
@@ -201,12 +192,12 @@ final class Encoding implements AutoCloseable {
 
   /** Returns whether an obligation needs no solver: it is TRUE, or an assumed invariant that the step leaves alone. */
   boolean isTrivial(Step step, Obligation obligation) {
-    return obligation.formula.equals(logic.yes) || !isInitial(step) && hypotheses.contains(obligation.formula);
+    return obligation.formula.equals(logic.yes) || !step.isInitial() && hypotheses.contains(obligation.formula);
   }
 
   /** Returns the premises for a step. Call this after creating the step's obligations, which may add literals. */
   List<BoolExpr> premises(Step step) {
-    return premises(isInitial(step), step.conditions());
+    return premises(step.isInitial(), step.conditions());
   }
 
   /** Returns the facts about the constants, the conditions and, except for an initial state, the invariants. */

@@ -1,15 +1,13 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
-import com.microsoft.z3.BoolSort;
-import com.microsoft.z3.Expr;
 import com.microsoft.z3.Model;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Encoding.Obligation;
-import dev.rollcall.conformance.prove.Term.SetTerm;
-import dev.rollcall.conformance.prove.Term.Element;
 import dev.rollcall.conformance.prove.LemmaVocabulary.Range;
+import dev.rollcall.conformance.prove.Term.Element;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -78,7 +76,7 @@ final class InductionCheck implements AutoCloseable {
           .filter(obligation -> obligation.unknown().isEmpty()).map(Obligation::formula));
       Solver solver = solver();
       solver.add(Stream.concat(encoding.premises(step).stream(), bounds.stream()).toArray(BoolExpr[]::new));
-      return new Check(solver, encoding.isInitial(step), after, goals, new ArrayList<>());
+      return new Check(solver, step.isInitial(), after, goals, new ArrayList<>());
     }).collect(Collectors.toCollection(ArrayList::new));
   }
 
@@ -129,7 +127,7 @@ final class InductionCheck implements AutoCloseable {
     }
     check.solver.push();
     try {
-      check.solver.add(new BoolExpr[] {logic.not(logic.and(wanted.stream()))});
+      Solvers.add(check.solver, logic.not(logic.and(wanted.stream())));
       Status status = check.solver.check(assumed.toArray(BoolExpr[]::new));
       if (status != Status.SATISFIABLE) {
         // If Z3 gives up, the implication is assumed here, and the final proof checks it.
@@ -146,9 +144,7 @@ final class InductionCheck implements AutoCloseable {
   }
 
   private boolean isTrue(BoolExpr formula, Model model) {
-    Expr<BoolSort> value = model.eval(formula, true);
-    return value.isTrue()
-        || (!value.isFalse() && Solvers.checkOnce(solver(), List.of((BoolExpr) value)) == Status.SATISFIABLE);
+    return Solvers.evaluate(model, formula, this::solver) == Status.SATISFIABLE;
   }
 
   private Solver solver() {

@@ -6,15 +6,15 @@ import com.microsoft.z3.IntNum;
 import com.microsoft.z3.Model;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Term.Atom;
-import dev.rollcall.conformance.prove.Term.SetTerm;
-import dev.rollcall.conformance.prove.Term.Field;
-import dev.rollcall.conformance.prove.Term.RecordTerm;
-import dev.rollcall.conformance.prove.Term.FunctionTerm;
-import dev.rollcall.conformance.prove.Term.Sequence;
 import dev.rollcall.conformance.prove.Term.BoolTerm;
-import dev.rollcall.conformance.prove.Term.Tuple;
+import dev.rollcall.conformance.prove.Term.Field;
+import dev.rollcall.conformance.prove.Term.FunctionTerm;
 import dev.rollcall.conformance.prove.Term.IntTerm;
 import dev.rollcall.conformance.prove.Term.NameLiteral;
+import dev.rollcall.conformance.prove.Term.RecordTerm;
+import dev.rollcall.conformance.prove.Term.Sequence;
+import dev.rollcall.conformance.prove.Term.SetTerm;
+import dev.rollcall.conformance.prove.Term.Tuple;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.trace.Value;
 import java.math.BigInteger;
@@ -63,11 +63,7 @@ final class ModelReader {
   }
 
   private boolean isTrue(BoolExpr formula) {
-    BoolExpr closed = (BoolExpr) model.eval(formula, true);
-    if (closed.isTrue() || closed.isFalse()) {
-      return closed.isTrue();
-    }
-    Status status = Solvers.checkOnce(Solvers.general(logic.z3, MAX_WORK), List.of(closed));
+    Status status = Solvers.evaluate(model, formula, () -> Solvers.general(logic.z3, MAX_WORK));
     if (status == Status.UNKNOWN) {
       throw new Untranslatable("cannot be evaluated");
     }

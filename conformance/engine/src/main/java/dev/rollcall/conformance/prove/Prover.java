@@ -1,12 +1,12 @@
 package dev.rollcall.conformance.prove;
 
 import dev.rollcall.conformance.prove.Encoding.Obligation;
-import dev.rollcall.conformance.prove.Valuation.Unassigned;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Property;
 import dev.rollcall.conformance.prove.StepTranslator.Assertion;
 import dev.rollcall.conformance.prove.StepTranslator.Step;
 import dev.rollcall.conformance.prove.Untranslatable.SortsOverlap;
+import dev.rollcall.conformance.prove.Valuation.Unassigned;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Expression.Instance;
 import dev.rollcall.conformance.tlc.Expression.Spec;
@@ -191,8 +191,7 @@ public final class Prover {
       try {
         return work.get();
       } catch (SortsOverlap e) {
-        sorts.replaceAll((set, sort) -> sort.equals(e.first) ? e.second : sort);
-        sorts.put(e.first, e.second);
+        e.mergeIn(sorts);
       } catch (Untranslatable | Unassigned e) {
         throw new UnprovableException(e.getMessage());
       }

@@ -2,6 +2,7 @@ package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
+import com.microsoft.z3.Model;
 import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
@@ -12,6 +13,7 @@ import java.lang.reflect.InaccessibleObjectException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Creates all Z3 contexts and solvers, so that their resource use is limited and reproducible. */
 final class Solvers {
@@ -88,5 +90,16 @@ final class Solvers {
     Status status = solver.check();
     solver.reset();
     return status;
+  }
+
+  static void add(Solver solver, BoolExpr formula) {
+    solver.add(new BoolExpr[] {formula});
+  }
+
+  /** Returns SATISFIABLE if the formula is true in the model. The solver decides quantifiers over integers. */
+  static Status evaluate(Model model, BoolExpr formula, Supplier<Solver> solver) {
+    BoolExpr value = (BoolExpr) model.eval(formula, true);
+    return value.isTrue() ? Status.SATISFIABLE
+        : value.isFalse() ? Status.UNSATISFIABLE : checkOnce(solver.get(), List.of(value));
   }
 }

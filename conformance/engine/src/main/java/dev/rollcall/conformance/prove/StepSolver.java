@@ -51,7 +51,7 @@ final class StepSolver implements AutoCloseable {
     this.encoding = encoding;
     this.subsets = encoding.logic.subsets;
     this.premises = premises;
-    this.shared = encoding.solver(ATTEMPT_WORK);
+    this.shared = Solvers.general(encoding.z3, ATTEMPT_WORK);
     shared.add(premises.toArray(BoolExpr[]::new));
   }
 
@@ -118,9 +118,9 @@ final class StepSolver implements AutoCloseable {
   private Status canBeFalse(BoolExpr formula) {
     Logic logic = encoding.logic;
     BoolExpr isAsked = (BoolExpr) logic.symbols.fresh("asked", encoding.z3.mkBoolSort());
-    shared.add(new BoolExpr[] {logic.implies(isAsked, logic.not(formula))});
+    Solvers.add(shared, logic.implies(isAsked, logic.not(formula)));
     Status status = shared.check(new BoolExpr[] {isAsked});
-    shared.add(new BoolExpr[] {logic.not(isAsked)});
+    Solvers.add(shared, logic.not(isAsked));
     return status;
   }
 

@@ -1,5 +1,6 @@
 package dev.rollcall.conformance.prove;
 
+import dev.rollcall.conformance.tlc.GeneratedModule;
 import dev.rollcall.conformance.tlc.TlcRun;
 import dev.rollcall.conformance.trace.TextFile;
 import java.io.IOException;
@@ -39,8 +40,7 @@ final class TemporaryModule {
       }
       Path config = directory.resolve(run.model() + ".cfg");
       files.put(config, edit.apply(TextFile.read(run.configFile())));
-      files.put(directory.resolve(name + ".tla"),
-          "---- MODULE " + name + " ----\nEXTENDS " + run.rootModule() + "\n" + definitions + "\n====\n");
+      files.put(directory.resolve(name + ".tla"), GeneratedModule.text(name, run.rootModule(), definitions));
       // Cleans up after Ctrl-C. The JVM deletes in reverse order, so the directory is registered first.
       Stream.concat(Stream.of(directory), files.keySet().stream()).forEach(path -> path.toFile().deleteOnExit());
       try {

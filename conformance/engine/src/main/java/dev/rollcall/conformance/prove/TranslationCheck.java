@@ -52,12 +52,12 @@ final class TranslationCheck {
     this.encoding = encoding;
     this.names = names(Stream.concat(spec.constants().values().stream().filter(Objects::nonNull), literals(spec)));
     this.encoder = new ValueEncoder(encoding.logic, spec.constants());
-    this.solver = encoding.solver(MAX_WORK);
+    this.solver = Solvers.general(encoding.z3, MAX_WORK);
     solver.add(encoding.premises(true, List.of()).toArray(BoolExpr[]::new));
     spec.constants().forEach((constant, value) -> {
       // A constant without a finite value, such as an operator, is constrained only by the facts.
       if (value != null && encoding.translator.constant(constant) != null && isComparable(value)) {
-        ValueEncoder.add(solver, encoder.hasValue(encoding.translator.constant(constant), value));
+        Solvers.add(solver, encoder.hasValue(encoding.translator.constant(constant), value));
       }
     });
   }
@@ -215,7 +215,7 @@ final class TranslationCheck {
   private Status check(Supplier<BoolExpr> formula) {
     solver.push();
     try {
-      ValueEncoder.add(solver, formula.get());
+      Solvers.add(solver, formula.get());
       return solver.check();
     } catch (Untranslatable e) {
       return Status.UNKNOWN;

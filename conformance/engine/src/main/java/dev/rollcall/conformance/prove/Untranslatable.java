@@ -1,6 +1,7 @@
 package dev.rollcall.conformance.prove;
 
 import dev.rollcall.conformance.tlc.Expression.Place;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 /** Thrown for an expression that cannot be translated for Z3. */
@@ -21,13 +22,18 @@ class Untranslatable extends RuntimeException {
   static final class SortsOverlap extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    final String first;
-    final String second;
+    private final String first;
+    private final String second;
 
     SortsOverlap(String first, String second) {
       super("compares an element of " + first + " with one of " + second, null, false, false);
       this.first = first;
       this.second = second;
+    }
+
+    void mergeIn(Map<String, String> sorts) {
+      sorts.replaceAll((set, sort) -> sort.equals(first) ? second : sort);
+      sorts.put(first, second);
     }
   }
 }

@@ -86,6 +86,6 @@ final class VacuityCheck {
   }
 
   private Status check(List<BoolExpr> conditions) {
-    return Solvers.checkOnce(encoding.solver(MAX_WORK), encoding.premises(true, conditions));
+    return Solvers.checkOnce(Solvers.general(encoding.z3, MAX_WORK), encoding.premises(true, conditions));
   }
 }

@@ -1,16 +1,15 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
-import com.microsoft.z3.Solver;
-import dev.rollcall.conformance.prove.Term.SetTerm;
-import dev.rollcall.conformance.prove.Term.Element;
-import dev.rollcall.conformance.prove.Term.RecordTerm;
-import dev.rollcall.conformance.prove.Term.FunctionTerm;
-import dev.rollcall.conformance.prove.Term.Sequence;
 import dev.rollcall.conformance.prove.Term.BoolTerm;
-import dev.rollcall.conformance.prove.Term.Tuple;
+import dev.rollcall.conformance.prove.Term.Element;
+import dev.rollcall.conformance.prove.Term.FunctionTerm;
 import dev.rollcall.conformance.prove.Term.IntTerm;
 import dev.rollcall.conformance.prove.Term.NameLiteral;
+import dev.rollcall.conformance.prove.Term.RecordTerm;
+import dev.rollcall.conformance.prove.Term.Sequence;
+import dev.rollcall.conformance.prove.Term.SetTerm;
+import dev.rollcall.conformance.prove.Term.Tuple;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
 import dev.rollcall.conformance.trace.Value;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ final class ValueEncoder {
         set.elements().forEach(element -> elements.put(element.toString(), constant.name()));
       }
     });
-    this.sets = new SetOps(logic);
+    this.sets = logic.sets;
   }
 
   /** Returns the formula that the term equals the value. Compares by element, not with the translated set equality. */
@@ -186,9 +185,5 @@ final class ValueEncoder {
       }
       return result == null ? logic.named("none", type.to(), List.of()) : result;
     });
-  }
-
-  static void add(Solver solver, BoolExpr formula) {
-    solver.add(new BoolExpr[] {formula});
   }
 }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
-import com.microsoft.z3.Params;
 import com.microsoft.z3.Solver;
 import com.microsoft.z3.Status;
 import dev.rollcall.conformance.prove.Untranslatable.SortsOverlap;
@@ -116,8 +115,7 @@ class ExpressionsTest {
           verdict = translation.trial(expression, text, step.after.get("value"));
           verdicts.add(verdict);
         } catch (SortsOverlap e) {
-          sorts.replaceAll((set, sort) -> sort.equals(e.first) ? e.second : sort);
-          sorts.put(e.first, e.second);
+          e.mergeIn(sorts);
           translation = null;
         }
       }
@@ -191,19 +189,19 @@ class ExpressionsTest {
       encoder = new ValueEncoder(logic, spec.constants());
       solver = z3.mkSolver();
       spec.constants()
-          .forEach((constant, value) -> ValueEncoder.add(solver, encoder.hasValue(translator.constant(constant), value)));
+          .forEach((constant, value) -> Solvers.add(solver, encoder.hasValue(translator.constant(constant), value)));
       Map<Symbol, Term> before = new HashMap<>();
       theory.declaredTypes(ProofGoal.conjuncts(spec.invariants().get(0).body(), null)).forEach((variable, type) -> before
           .put(variable, logic.named(variable.name(), type.withFiniteSets(true), List.of())));
       Map<Symbol, Term> after = new HashMap<>();
       before.forEach((variable, term) -> {
-        ValueEncoder.add(solver, encoder.hasValue(term, step.before.get(variable.name())));
+        Solvers.add(solver, encoder.hasValue(term, step.before.get(variable.name())));
         if (!variable.name().equals("value")) {
           after.put(variable, encoder.term(step.after.get(variable.name()), logic.typeOf(term)));
         }
       });
       state = new Valuation(before, new Valuation(after, null));
-      theory.facts().forEach(formula -> ValueEncoder.add(solver, formula));
+      theory.facts().forEach(formula -> Solvers.add(solver, formula));
       assertThat(solver.check()).isEqualTo(Status.SATISFIABLE);
     }
 
@@ -221,12 +219,9 @@ class ExpressionsTest {
     }
 
     private boolean isRefuted(List<BoolExpr> facts, BoolExpr formula) {
-      Solver limited = logic.z3.mkSolver();
-      Params params = logic.z3.mkParams();
-      params.add("rlimit", MAX_WORK);
-      limited.setParameters(params);
+      Solver limited = Solvers.general(logic.z3, MAX_WORK);
       Stream.of(List.of(solver.getAssertions()), facts, List.of(formula)).flatMap(List::stream)
-          .forEach(known -> ValueEncoder.add(limited, known));
+          .forEach(known -> Solvers.add(limited, known));
       return limited.check() == Status.UNSATISFIABLE;
     }
 
@@ -237,13 +232,13 @@ class ExpressionsTest {
       try {
         BoolExpr isSame = encoder.hasValue(translator.value(expression, null, state), value);
         Optional<String> open = translator.takeUnknown().values().stream().findFirst();
-        logic.facts().forEach(fact -> ValueEncoder.add(solver, fact));
+        logic.facts().forEach(fact -> Solvers.add(solver, fact));
         if (open.isEmpty() && logic.subsets.uses() > uses && Connectives.applications(List.of(isSame)).stream()
             .anyMatch(part -> part.getFuncDecl().getName().toString().matches("set\\d+!.*"))) {
           return withLaws(isSame, text, value);
         }
         // An over-approximated expression only has to allow TLC's value. An exact one must have no other value.
-        ValueEncoder.add(solver, open.isPresent() ? isSame : logic.not(isSame));
+        Solvers.add(solver, open.isPresent() ? isSame : logic.not(isSame));
         Status status = solver.check();
         if (open.isPresent()) {
           return status == Status.UNSATISFIABLE ? new Verdict(text, Verdict.Kind.DIFFERENT, "cannot be " + value)

@@ -31,11 +31,11 @@ class SetSortTest {
         Expr<?> set = z3.mkConst("subset" + bits, sort.sort);
         subsets.add(set);
         for (int i = 0; i < nodes.size(); i++) {
-          ValueEncoder.add(solver, logic.iff(sort.contains(set, nodes.get(i)), z3.mkBool((bits & (1 << i)) != 0)));
+          Solvers.add(solver, logic.iff(sort.contains(set, nodes.get(i)), z3.mkBool((bits & (1 << i)) != 0)));
         }
-        ValueEncoder.add(solver, logic.equal(sort.asArgument(set), set));
-        ValueEncoder.add(solver, logic.equal(sort.size(set, true), z3.mkInt(Integer.bitCount(bits))));
-        ValueEncoder.add(solver, logic.equal(sort.size(set, false), z3.mkInt(Integer.bitCount(bits))));
+        Solvers.add(solver, logic.equal(sort.asArgument(set), set));
+        Solvers.add(solver, logic.equal(sort.size(set, true), z3.mkInt(Integer.bitCount(bits))));
+        Solvers.add(solver, logic.equal(sort.size(set, false), z3.mkInt(Integer.bitCount(bits))));
       }
 
       List<BoolExpr> laws =
@@ -49,7 +49,7 @@ class SetSortTest {
 
   private static void addInstances(Solver solver, Quantifier law, List<Expr<?>> subsets, List<Expr<?>> chosen) {
     if (chosen.size() == law.getNumBound()) {
-      ValueEncoder.add(solver, (BoolExpr) law.getBody().substituteVars(chosen.toArray(Expr<?>[]::new)));
+      Solvers.add(solver, (BoolExpr) law.getBody().substituteVars(chosen.toArray(Expr<?>[]::new)));
     } else {
       subsets
           .forEach(set -> addInstances(solver, law, subsets, Stream.concat(chosen.stream(), Stream.of(set)).toList()));

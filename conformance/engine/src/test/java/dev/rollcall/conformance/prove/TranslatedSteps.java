@@ -113,7 +113,7 @@ public final class TranslatedSteps {
     Result result = new Result(new TreeSet<>(), new LinkedHashSet<>(), new LinkedHashSet<>(), new TreeSet<>(),
         new TreeSet<>());
     spec.constants().keySet().stream().filter(constant -> operators.get(constant.name()) != null)
-        .forEach(constant -> ValueEncoder.add(check.solver,
+        .forEach(constant -> Solvers.add(check.solver,
             check.encoder.hasValue(check.encoding.translator.constant(constant), operators.get(constant.name()))));
     check.assumeInvariants();
     Map<String, List<Sample>> taken = new TreeMap<>();
@@ -159,13 +159,13 @@ public final class TranslatedSteps {
   private void findOthers(TranslationCheck check, State state, Result result) {
     Solver solver = check.solver;
     solver.push();
-    ValueEncoder.add(solver, check.haveValues(check.encoding.before, state.values));
+    Solvers.add(solver, check.haveValues(check.encoding.before, state.values));
     for (Step step : check.encoding.steps) {
       solver.push();
       List<BoolExpr> others = state.steps.stream().filter(next -> next.action.equals(action(step)))
           .map(next -> check.encoding.logic.not(check.haveValues(step.values(), next.values))).toList();
-      others.forEach(formula -> ValueEncoder.add(solver, formula));
-      step.conditions().forEach(formula -> ValueEncoder.add(solver, formula));
+      others.forEach(formula -> Solvers.add(solver, formula));
+      step.conditions().forEach(formula -> Solvers.add(solver, formula));
       if (solver.check() != Status.UNSATISFIABLE) {
         String formulas = step.conditions().toString() + others;
         (formulas.contains("unknown#") || formulas.contains("size#") ? result.open : result.additional)

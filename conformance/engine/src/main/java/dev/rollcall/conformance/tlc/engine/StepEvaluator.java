@@ -3,6 +3,7 @@ package dev.rollcall.conformance.tlc.engine;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.tlc.GeneratedModule;
 import dev.rollcall.conformance.tlc.GivenStep;
 import dev.rollcall.conformance.tlc.GivenStep.Formula;
 import dev.rollcall.conformance.tlc.GivenStep.Role;
@@ -51,8 +52,8 @@ final class StepEvaluator {
   /** Writes the module and its configuration, and returns the run that loads them. */
   TlcRun write(TlcRun run, Path scratch) {
     // Named instances cannot clash with the definitions of the spec.
-    List<String> module = new ArrayList<>(List.of("---- MODULE " + MODULE + " ----", "EXTENDS " + run.rootModule(),
-        "RollcallIntegers == INSTANCE Integers", "RollcallTLC == INSTANCE TLC"));
+    List<String> module = new ArrayList<>(
+        List.of("RollcallIntegers == INSTANCE Integers", "RollcallTLC == INSTANCE TLC"));
     try {
       ConfigFile original = ConfigFile.read(run.configFile());
       List<String> config = new ArrayList<>(original.checkingNothing().lines()
@@ -73,7 +74,8 @@ final class StepEvaluator {
       });
       step.states().forEach(state -> state.vars()
           .forEach((variable, value) -> module.add(valueName(state.index(), variable) + " == " + text(value))));
-      Files.writeString(scratch.resolve(MODULE + ".tla"), String.join("\n", module) + "\n====\n");
+      Files.writeString(scratch.resolve(MODULE + ".tla"),
+          GeneratedModule.text(MODULE, run.rootModule(), String.join("\n", module)));
       return TlcRun.of(run.overlayDir().orElse(run.specDir()), MODULE,
           Files.write(scratch.resolve(MODULE + ".cfg"), config)).withOverlay(scratch)
           .withLibrary(Stream.concat(Stream.of(run.specDir()), run.libraries().stream()).toArray(Path[]::new));
