@@ -150,7 +150,7 @@ final class BoundedSearch {
     }
     return new GivenStep(constants, modelValues(),
         List.of(new TraceState(0, TraceState.INIT, shown, values.of(encoding.before)),
-            new TraceState(1, CounterexampleSearch.action(spec, encoding, step), args, values.of(step.values()))));
+            new TraceState(1, encoding.actionName(step), args, values.of(step.values()))));
   }
 
   /** Returns the configured model values, and the elements that {@link #universe} adds to sets of model values. */

@@ -5,9 +5,7 @@ import dev.rollcall.conformance.prove.Proof.Verdict;
 import dev.rollcall.conformance.prove.StepTranslator.Step;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;
-import dev.rollcall.conformance.tlc.Expression.Use;
 import dev.rollcall.conformance.tlc.TlcRun;
-import dev.rollcall.conformance.trace.TraceState;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -39,18 +37,6 @@ final class CounterexampleSearch {
     this.check = new CounterexampleCheck(run, left);
   }
 
-  /** Returns the name of a step's action. A step written inline is named after the next-state relation. */
-  static String action(Spec spec, Encoding encoding, Step step) {
-    if (step.isInitial()) {
-      return TraceState.INIT;
-    } else if (step.action() != null) {
-      return step.name();
-    }
-    return spec.next() != null ? spec.next().name() : ProofGoal.ofBehavior(spec.behavior()).stream()
-        .filter(goal -> goal.kind() == ProofGoal.Kind.STEP && goal.formula() instanceof Use)
-        .map(goal -> ((Use) goal.formula()).symbol()).findFirst().orElse(spec.behavior()).name();
-  }
-
   /** Returns a counterexample to induction for each distinct failure, those that TLC confirms first. */
   List<Gap> of(List<Failure> failures) {
     if (failures.isEmpty()) {
@@ -76,7 +62,7 @@ final class CounterexampleSearch {
   }
 
   private List<Step> steps(Encoding encoding, Failure failure) {
-    return encoding.initialAndSteps().stream().filter(step -> action(spec, encoding, step).equals(failure.action))
+    return encoding.initialAndSteps().stream().filter(step -> encoding.actionName(step).equals(failure.action))
         .toList();
   }
 

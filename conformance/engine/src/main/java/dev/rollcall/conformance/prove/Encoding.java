@@ -3,19 +3,25 @@ package dev.rollcall.conformance.prove;
 import com.microsoft.z3.BoolExpr;
 import com.microsoft.z3.Context;
 import dev.rollcall.conformance.prove.ProofGoal.Kind;
+import dev.rollcall.conformance.prove.Prover.UnprovableException;
 import dev.rollcall.conformance.prove.Scope.Substitution;
 import dev.rollcall.conformance.prove.StepTranslator.Assertion;
 import dev.rollcall.conformance.prove.StepTranslator.Step;
+import dev.rollcall.conformance.prove.Untranslatable.SortsOverlap;
+import dev.rollcall.conformance.prove.Valuation.Unassigned;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Apply;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;
 import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.tlc.Expression.Use;
+import dev.rollcall.conformance.trace.TraceState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** A specification in Z3: an arbitrary state that satisfies the invariants, its steps, and the proof obligations. */
@@ -30,6 +36,7 @@ final class Encoding implements AutoCloseable {
   /** An arbitrary state that satisfies the invariants. */
   final Map<Symbol, Term> before;
   final Theory theory;
+  private final Spec spec;
   private final Set<ProofGoal> unproved;
   /** Whether an invariant declares the type of each variable, and none is a union. */
   private final boolean hasPlainTypes;
@@ -57,12 +64,13 @@ final class Encoding implements AutoCloseable {
 
   /** @param unproved goals that are left to TLC in every step, and so are not assumed */
   Encoding(Spec spec, Map<String, String> sorts, Map<String, List<String>> universe, Set<ProofGoal> unproved) {
+    this.spec = spec;
     this.unproved = Set.copyOf(unproved);
     this.logic = new Logic(z3, sorts, universe);
     this.theory = new Theory(logic, spec);
     this.translator = theory.translator;
     this.goals = ProofGoal.of(spec);
-    this.initial = steps(null, behavior(spec, Kind.INIT, spec.init()), spec);
+    this.initial = steps(null, behavior(spec, Kind.INIT, spec.init()));
     List<Substitution> next = behavior(spec, Kind.STEP, spec.next());
     Map<Symbol, Type> declared =
         theory.declaredTypes(goals.stream().filter(goal -> goal.kind() == Kind.INVARIANT).map(ProofGoal::formula));
@@ -82,13 +90,30 @@ final class Encoding implements AutoCloseable {
       }
     }
     if (spec.behavior() != null) {
-      requireNoOtherSteps(spec);
+      requireNoOtherSteps();
     }
-    this.steps = steps(before, next, spec);
+    this.steps = steps(before, next);
     translator.takeUnknown();
   }
 
-  private List<Step> steps(Map<Symbol, Term> from, List<Substitution> formulas, Spec spec) {
+  /**
+   * Runs a translation, and repeats it with merged sorts whenever two constant sets turn out to overlap.
+   *
+   * @throws UnprovableException if the specification cannot be translated for Z3
+   */
+  static <T> T mergingSorts(Map<String, String> sorts, Supplier<T> work) {
+    while (true) {
+      try {
+        return work.get();
+      } catch (SortsOverlap e) {
+        e.mergeIn(sorts);
+      } catch (Untranslatable | Unassigned e) {
+        throw new UnprovableException(e.getMessage());
+      }
+    }
+  }
+
+  private List<Step> steps(Map<Symbol, Term> from, List<Substitution> formulas) {
     StepTranslator splitter = new StepTranslator(translator, from);
     List<Step> all = splitter.of(formulas, spec.variables());
     assertions.addAll(splitter.assertions());
@@ -96,7 +121,7 @@ final class Encoding implements AutoCloseable {
   }
 
   /** Requires the v of {@code [][Next]_v} to include all variables, since any other could change at any time. */
-  private void requireNoOtherSteps(Spec spec) {
+  private void requireNoOtherSteps() {
     parts(spec, Kind.STEP).forEach(goal -> {
       Expression unchanged = new Apply("UNCHANGED", List.of(goal.unchanged()), List.of(), goal.formula().at());
       List<Step> stuttering = new StepTranslator(translator, before).of(List.of(new Substitution(unchanged, null)), Set.of());
@@ -129,6 +154,18 @@ final class Encoding implements AutoCloseable {
   /** Returns whether the goal is part of the induction hypothesis. */
   boolean isAssumed(ProofGoal goal) {
     return assumed.contains(goal);
+  }
+
+  /** Returns the name of a step's action. A step written inline is named after the next-state relation. */
+  String actionName(Step step) {
+    if (step.isInitial()) {
+      return TraceState.INIT;
+    } else if (step.action() != null) {
+      return step.name();
+    }
+    return spec.next() != null ? spec.next().name() : ProofGoal.ofBehavior(spec.behavior()).stream()
+        .filter(goal -> goal.kind() == ProofGoal.Kind.STEP && goal.formula() instanceof Use)
+        .map(goal -> ((Use) goal.formula()).symbol()).findFirst().orElse(spec.behavior()).name();
   }
 
   /** Returns the branches of the initial predicate, followed by the steps from {@link #before}. */

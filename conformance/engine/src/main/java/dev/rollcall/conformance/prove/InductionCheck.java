@@ -194,7 +194,7 @@ final class InductionCheck implements AutoCloseable {
           elements.stream().map(all -> LemmaVocabulary.indices(all, element -> isTrue.test(element.condition()))).toList();
       return new StateSample(members.stream().map(List::size).toList(), IntStream.range(0, tables.size()).mapToObj(i -> {
         List<Integer> ranges = vocabulary.atoms.get(i).ranges();
-        return LemmaVocabulary.product(ranges.stream().map(members::get).toList()).stream()
+        return Cartesian.product(ranges.stream().map(members::get).toList()).stream()
             .map(args -> Optional.of(isTrue.test(tables.get(i).get(Prefix.position(ranges, sizes, args::get)))))
             .toList();
       }).toList());

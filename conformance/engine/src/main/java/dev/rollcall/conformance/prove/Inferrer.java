@@ -76,7 +76,7 @@ public final class Inferrer {
     Map<String, String> sorts = new HashMap<>();
     SearchBudget budget = new SearchBudget(limit, progress);
     try {
-      return Prover.mergingSorts(sorts, () -> search(proof, sorts, budget));
+      return Encoding.mergingSorts(sorts, () -> search(proof, sorts, budget));
     } catch (SearchBudget.Spent e) {
       return notFound(proof, "the time limit was reached while " + budget.activity() + "; a longer one may help");
     }
@@ -88,7 +88,7 @@ public final class Inferrer {
     Proof proof =
         Prover.prove(model, workers, (done, all) -> progress.accept(activity + ", " + done + " of " + all + " steps"));
     progress.accept("cross-checking with TLC");
-    return CrossCheck.always(proof, model, CrossCheck.Effort.FULL);
+    return CrossChecker.check(proof, model, CrossCheck.Effort.FULL);
   }
 
   private Inference search(Proof failed, Map<String, String> sorts, SearchBudget budget) {

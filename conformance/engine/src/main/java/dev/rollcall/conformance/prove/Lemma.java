@@ -33,7 +33,7 @@ record Lemma(Shape shape, BitSet literals) implements Comparable<Lemma> {
       List<Boolean> isPartial = IntStream.range(0, vocabulary.atoms.size())
           .mapToObj(atom -> !reachable.stream().allMatch(state -> state.defines(atom))).toList();
       return IntStream.rangeClosed(0, MAX_VARIABLES).boxed()
-          .flatMap(variables -> LemmaVocabulary.product(Collections.nCopies(variables, sets)).stream())
+          .flatMap(variables -> Cartesian.product(Collections.nCopies(variables, sets)).stream())
           .filter(ranges -> ranges.equals(ranges.stream().sorted().toList()) && ranges.stream()
               .mapToInt(set -> vocabulary.ranges.get(set).size()).reduce(1, (a, b) -> a * b) <= MAX_ASSIGNMENTS)
           .map(ranges -> new Prefix(ranges, vocabulary.atoms, isPartial::get))

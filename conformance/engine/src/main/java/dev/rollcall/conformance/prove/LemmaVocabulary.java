@@ -1,8 +1,8 @@
 package dev.rollcall.conformance.prove;
 
 import com.microsoft.z3.BoolExpr;
-import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.prove.Term.BoolTerm;
+import dev.rollcall.conformance.prove.Term.SetTerm;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Bound;
 import dev.rollcall.conformance.tlc.Expression.Spec;
@@ -84,7 +84,7 @@ final class LemmaVocabulary {
           && formulas.value(formula).orElse(null) instanceof BoolTerm bool && seen.add(bool.value())) {
         seen.add(encoding.logic.not(bool.value()));
         String negation = new TlaPrinter(names, params).negated(formula);
-        product(params.stream().map(param -> indices(ranges, range -> range.has(formulas.typeOf(param))))
+        Cartesian.product(params.stream().map(param -> indices(ranges, range -> range.has(formulas.typeOf(param))))
             .toList()).forEach(sets -> atoms.add(new Atom(formula, params, sets, text.get(), negation)));
       }
     });
@@ -146,15 +146,5 @@ final class LemmaVocabulary {
 
   static <T> List<Integer> indices(List<T> all, Predicate<T> wanted) {
     return IntStream.range(0, all.size()).filter(i -> wanted.test(all.get(i))).boxed().toList();
-  }
-
-  /** Returns the Cartesian product, in lexicographic order. */
-  static <T> List<List<T>> product(List<List<T>> factors) {
-    List<List<T>> tuples = List.of(List.of());
-    for (List<T> factor : factors) {
-      tuples = tuples.stream().flatMap(first -> factor.stream()
-          .map(last -> Stream.concat(first.stream(), Stream.of(last)).toList())).toList();
-    }
-    return tuples;
   }
 }

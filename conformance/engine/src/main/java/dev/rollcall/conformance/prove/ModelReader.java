@@ -237,6 +237,6 @@ final class ModelReader {
       }
       size *= part.get().size();
     }
-    return Optional.of(LemmaVocabulary.product(parts.stream().map(Optional::orElseThrow).toList()));
+    return Optional.of(Cartesian.product(parts.stream().map(Optional::orElseThrow).toList()));
   }
 }

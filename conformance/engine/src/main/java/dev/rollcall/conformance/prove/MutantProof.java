@@ -84,7 +84,7 @@ public final class MutantProof {
 
   private static <T> T encoding(Spec spec, Set<ProofGoal> unproved, Function<Encoding, T> work) {
     Map<String, String> sorts = new HashMap<>();
-    return Prover.mergingSorts(sorts, () -> {
+    return Encoding.mergingSorts(sorts, () -> {
       try (Encoding encoding = new Encoding(spec, sorts, Map.of(), unproved)) {
         return work.apply(encoding);
       }
@@ -133,7 +133,7 @@ public final class MutantProof {
           Predicate<ProofGoal> wanted =
               turn.and(goal -> isEverywhere || uses.in(step.action()) || properties.contains(goal.property()));
           Optional<Gap> gap =
-              encoding.logic.scoped(() -> gap(mutant, encoding, step, encoding.obligations(step, wanted).stream()
+              encoding.logic.scoped(() -> gap(encoding, step, encoding.obligations(step, wanted).stream()
                   .filter(obligation -> obligation.unknown().isEmpty() || !unproved.contains(obligation.goal())).toList(),
                   likely));
           if (gap.isPresent()) {
@@ -147,7 +147,7 @@ public final class MutantProof {
     });
   }
 
-  private Optional<Gap> gap(Spec mutant, Encoding encoding, Step step, List<Obligation> obligations, String likely) {
+  private Optional<Gap> gap(Encoding encoding, Step step, List<Obligation> obligations, String likely) {
     List<Obligation> open = obligations.stream().filter(obligation -> !encoding.isTrivial(step, obligation)
         && !(isLeft(encoding, step, obligation) && left.contains(obligation.goal().formula().at())))
         .sorted(Comparator.comparing(obligation -> !obligation.goal().property().equals(likely))).toList();
@@ -158,7 +158,7 @@ public final class MutantProof {
       return open.stream()
           .filter(obligation -> isLeft(encoding, step, obligation) || !solver.proves(obligation))
           .findFirst()
-          .map(obligation -> new Gap(CounterexampleSearch.action(mutant, encoding, step), obligation.goal().property(),
+          .map(obligation -> new Gap(encoding.actionName(step), obligation.goal().property(),
               obligation.goal().formula().at(), List.of()));
     }
   }

@@ -40,7 +40,7 @@ final class Prefix {
   Prefix(List<Integer> ranges, List<Atom> atoms, IntPredicate isPartial) {
     this.ranges = ranges;
     for (int i = 0; i < atoms.size(); i++) {
-      for (List<Integer> variables : LemmaVocabulary
+      for (List<Integer> variables : Cartesian
           .product(atoms.get(i).ranges().stream().map(set -> LemmaVocabulary.indices(ranges, set::equals)).toList())) {
         applications.add(new Application(atoms.get(i), i, variables, isPartial.test(i)));
       }
@@ -57,7 +57,7 @@ final class Prefix {
 
   /** Returns all ways to choose one element from each of some ranges, in lexicographic order. */
   static List<List<Integer>> assignments(List<Integer> ranges, List<Integer> sizes) {
-    return LemmaVocabulary.product(ranges.stream().map(set -> IntStream.range(0, sizes.get(set)).boxed().toList()).toList());
+    return Cartesian.product(ranges.stream().map(set -> IntStream.range(0, sizes.get(set)).boxed().toList()).toList());
   }
 
   /** Returns the index of an assignment in {@link #assignments}. */

@@ -5,8 +5,6 @@ import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Property;
 import dev.rollcall.conformance.prove.StepTranslator.Assertion;
 import dev.rollcall.conformance.prove.StepTranslator.Step;
-import dev.rollcall.conformance.prove.Untranslatable.SortsOverlap;
-import dev.rollcall.conformance.prove.Valuation.Unassigned;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Expression.Instance;
 import dev.rollcall.conformance.tlc.Expression.Spec;
@@ -29,7 +27,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -108,7 +105,7 @@ public final class Prover {
 
   private Proof prove(TlcRun run, List<Property> otherChecks) {
     long start = System.nanoTime();
-    return mergingSorts(sorts, () -> {
+    return Encoding.mergingSorts(sorts, () -> {
       List<Result> first = firstResults();
       Set<ProofGoal> optional = optional(first);
       List<Result> last = withoutOpen(optional, first);
@@ -123,7 +120,7 @@ public final class Prover {
 
   static Fallback fallback(Spec spec) {
     Prover prover = new Prover(spec, 1, (done, all) -> {});
-    return mergingSorts(prover.sorts, () -> {
+    return Encoding.mergingSorts(prover.sorts, () -> {
       List<Result> first = prover.firstResults();
       Set<ProofGoal> optional = optional(first);
       boolean fails = prover.withoutOpen(optional, first).stream().anyMatch(Result::isOpen);
@@ -181,23 +178,6 @@ public final class Prover {
     return unproved.addAll(left.stream().map(Result::goal).toList());
   }
 
-  /**
-   * Runs a translation, and repeats it with merged sorts whenever two constant sets turn out to overlap.
-   *
-   * @throws UnprovableException if the specification cannot be translated for Z3
-   */
-  static <T> T mergingSorts(Map<String, String> sorts, Supplier<T> work) {
-    while (true) {
-      try {
-        return work.get();
-      } catch (SortsOverlap e) {
-        e.mergeIn(sorts);
-      } catch (Untranslatable | Unassigned e) {
-        throw new UnprovableException(e.getMessage());
-      }
-    }
-  }
-
   /** The result of proving one goal for one step. */
   private record Result(int step, String action, ProofGoal goal, boolean counts, boolean isOptional, boolean isAssumed,
       Proof.Status status, String reason) {
@@ -249,7 +229,7 @@ public final class Prover {
   }
 
   private List<Result> prove(Encoding encoding, Step step, int index) {
-    String action = CounterexampleSearch.action(spec, encoding, step);
+    String action = encoding.actionName(step);
     List<Obligation> obligations = encoding.obligations(step);
     List<Result> results = new ArrayList<>();
     try (StepSolver solver = new StepSolver(encoding, encoding.premises(step))) {

@@ -77,7 +77,7 @@ final class TranslationCheck {
     Set<String> names = names(Stream.of(spec.constants().values().stream().filter(Objects::nonNull), literals(spec),
         states.stream().flatMap(state -> state.values().stream())).flatMap(values -> values));
     Map<String, String> sorts = new HashMap<>();
-    return Prover.mergingSorts(sorts, () -> {
+    return Encoding.mergingSorts(sorts, () -> {
       Map<String, Set<String>> universe = universe(spec, sorts, names);
       try {
         return using(spec, sorts, universe, work);

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -57,7 +58,7 @@ final class Variations {
     this.proved = proved;
     this.modelValues = new LinkedHashSet<>(spec.modelValues());
     Map<String, String> sorts = new HashMap<>();
-    this.kinds = changed(Prover.mergingSorts(sorts, () -> signed(sorts)), spec.modelValues());
+    this.kinds = changed(Encoding.mergingSorts(sorts, () -> signed(sorts)), spec.modelValues());
   }
 
   /**
@@ -77,10 +78,10 @@ final class Variations {
       Duration time = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()) / Math.min(2, all.size() - i));
       Optional<String> excluded = excluded(changes);
       if (excluded.isPresent()) {
-        instances.add(Instance.skipped(name, excluded.get()));
+        instances.add(skipped(name, excluded.get()));
         continue;
       }
-      Function<TlcRun, CrossCheck> search = varied -> CrossCheck.run(varied.withTimeLimit(time), bound);
+      Function<TlcRun, CrossCheck> search = varied -> CrossChecker.run(varied.withTimeLimit(time), bound);
       CrossCheck found = with(changes, true, search);
       if (found.failed()
           && !(found.outcome() instanceof Outcome.Violated || found.outcome() instanceof Outcome.TimedOut)) {
@@ -102,15 +103,24 @@ final class Variations {
 
   private Instance instance(String name, Map<Symbol, Value> changes, CrossCheck found) {
     if (found.outcome() instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.ASSUMPTION) {
-      return Instance.skipped(name, "the assumption (" + violated.property() + ") is false");
+      return skipped(name, "the assumption (" + violated.property() + ") is false");
     } else if (found.outcome() instanceof Outcome.Violated) {
-      return with(changes, false, this::excluded).map(why -> Instance.skipped(name, why))
-          .orElseGet(() -> Instance.of(name, found));
+      return with(changes, false, this::excluded).map(why -> skipped(name, why))
+          .orElseGet(() -> checked(name, found));
     } else if (found.outcome() instanceof Outcome.SpecError) {
-      return Instance.skipped(name, "TLC reports an error: " + CounterexampleCheck.brief(ModelCheck.describe(found.outcome())));
+      return skipped(name, "TLC reports an error: " + CounterexampleCheck.brief(ModelCheck.describe(found.outcome())));
     }
     return found.failed() && !(found.outcome() instanceof Outcome.TimedOut)
-        ? Instance.skipped(name, "there is no initial state") : Instance.of(name, found);
+        ? skipped(name, "there is no initial state") : checked(name, found);
+  }
+
+  private static Instance skipped(String constants, String reason) {
+    return new Instance(constants, "skipped", "skipped, because " + reason);
+  }
+
+  private static Instance checked(String constants, CrossCheck run) {
+    CrossCheck.Result result = run.outcome() instanceof Outcome.TimedOut ? CrossCheck.Result.TIMED_OUT : run.result();
+    return new Instance(constants, result.name().toLowerCase(Locale.ROOT), CrossChecker.progress(run, result));
   }
 
   /** Returns the hypothesis of the proof that these values violate. */
@@ -160,9 +170,9 @@ final class Variations {
       } else if (value instanceof Value.Set set) {
         smaller(set).ifPresent(all::add);
         larger(constant, set).ifPresentOrElse(all::add,
-            () -> instances.add(Instance.skipped("a larger " + constant, "no further element is known")));
+            () -> instances.add(skipped("a larger " + constant, "no further element is known")));
       } else if (!(value instanceof Value.Str)) {
-        instances.add(Instance.skipped("another " + constant, "only sets, numbers and Booleans are varied"));
+        instances.add(skipped("another " + constant, "only sets, numbers and Booleans are varied"));
       }
     }
     return all.stream().sorted(Comparator.comparing(changes -> changes.entrySet().stream()

@@ -24,6 +24,6 @@ class CrossCheckBoundTest {
         ====
         """);
     TlcRun run = TlcRun.of(module, Files.writeString(temp.resolve("Grow.cfg"), "INIT Init NEXT Next"));
-    assertThat(CrossCheck.run(run, 20).result()).isEqualTo(CrossCheck.Result.BOUNDED);
+    assertThat(CrossChecker.run(run, 20).result()).isEqualTo(CrossCheck.Result.BOUNDED);
   }
 }

@@ -71,24 +71,24 @@ class CrossCheckTest {
 
   @Test
   void initial_states_count_towards_the_bound_of_the_cross_check() throws IOException {
-    CrossCheck check = CrossCheck.run(run("Init == x \\in 0..999999\nNext == x' = x\nSafe == x < 200", SAFE), 100);
+    CrossCheck check = CrossChecker.run(run("Init == x \\in 0..999999\nNext == x' = x\nSafe == x < 200", SAFE), 100);
     assertThat(check.result()).isEqualTo(Result.BOUNDED);
     assertThat(check.states()).isEqualTo(100);
   }
 
   @Test
   void an_error_in_the_last_step_before_the_bound_fails_the_cross_check() throws IOException {
-    assertThat(CrossCheck.run(run(COUNTER + "Safe == Assert(x < 99, \"high\")", SAFE), 100).failed()).isTrue();
+    assertThat(CrossChecker.run(run(COUNTER + "Safe == Assert(x < 99, \"high\")", SAFE), 100).failed()).isTrue();
   }
 
   @Test
   void a_cross_check_that_times_out_after_some_states_reports_the_timeout() throws IOException {
     TlcRun run = run(COUNTER + "Safe == x >= 0", SAFE);
     Duration limit = Duration.ofSeconds(1);
-    CrossCheck check = CrossCheck.run(run.withTimeLimit(limit), Long.MAX_VALUE);
+    CrossCheck check = CrossChecker.run(run.withTimeLimit(limit), Long.MAX_VALUE);
     // On a loaded machine, TLC may need longer to start.
     for (int retry = 1; retry <= 6 && check.states() == 0; retry++) {
-      check = CrossCheck.run(run.withTimeLimit(limit.multipliedBy(1L << retry)), Long.MAX_VALUE);
+      check = CrossChecker.run(run.withTimeLimit(limit.multipliedBy(1L << retry)), Long.MAX_VALUE);
     }
     assertThat(check.result()).isEqualTo(Result.TIMED_OUT);
     assertThat(check.text()).contains("before the time limit; further states and temporal properties are not checked");
@@ -97,7 +97,7 @@ class CrossCheckTest {
   @Test
   void a_cross_check_that_times_out_before_the_first_state_fails() throws IOException {
     TlcRun run = run("Init == x \\in 0..999999 /\\ x < 0\nNext == x' = x\nSafe == TRUE", SAFE);
-    assertThat(CrossCheck.run(run.withTimeLimit(Duration.ZERO), 100).problem(ENTRY).orElseThrow())
+    assertThat(CrossChecker.run(run.withTimeLimit(Duration.ZERO), 100).problem(ENTRY).orElseThrow())
         .contains("no initial state");
   }
 

@@ -108,7 +108,7 @@ class TranslationCheckTest {
     Proof claimed = new Proof(List.of(), List.of(new Property("Safe", Status.PROVED, "")), List.of(), 1, 0);
     Spec wrong = Tlc.read(run(MODULE.replace("x = Max", "x > Max")));
 
-    Proof proof = CrossCheck.always(claimed, run(MODULE), () -> wrong, CrossCheck.Effort.QUICK);
+    Proof proof = CrossChecker.check(claimed, run(MODULE), () -> wrong, CrossCheck.Effort.QUICK);
 
     assertThat(proof.holds()).isFalse();
     assertThat(proof.text()).startsWith("0 of 1 properties proved").endsWith("\ntranslation check: failed");
