@@ -103,7 +103,7 @@
   <!-- Chance spreads load here, or draws a sample that a seed repeats; it keeps no secret. -->
   <Match>
     <Bug pattern="PREDICTABLE_RANDOM"/>
-    <Class name="~dev\.rollcall\.(runtime\.(MemberBuilder|observer\.RunningObserver)|store\.Retries|conformance\.(verify\.CoveringJob|prove\.Sample)|tools\.bench\.(LoadThreads|LoadMember|Growth))"/>
+    <Class name="~dev\.rollcall\.(runtime\.(MemberBuilder|observer\.RunningObserver)|store\.Retries|conformance\.(verify\.CoveringJob|prove\.infer\.StateSample)|tools\.bench\.(LoadThreads|LoadMember|Growth))"/>
   </Match>
   <!-- It is this JVM's own command, and no shell reads it. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.conformance\.tlc\.(LocalWorkers|UnpatchedTlc)"/></Match>

@@ -23,23 +23,39 @@ class ArchitectureTest {
       .should().dependOnClassesThat().resideInAnyPackage(TLC);
 
   @ArchTest
-  static final ArchRule onlyOnePackageKnowsZ3 = noClasses()
+  static final ArchRule only_the_prover_depends_on_z3 = noClasses()
       .that().resideOutsideOfPackage("..conformance.prove..")
       .should().dependOnClassesThat().resideInAPackage("com.microsoft..");
 
   @ArchTest
-  static final ArchRule onlyOneTableDeclaresSymbolsOfZ3 = noClasses()
-      .that().doNotHaveFullyQualifiedName("dev.rollcall.conformance.prove.Symbols")
+  static final ArchRule only_the_symbol_table_declares_z3_symbols = noClasses()
+      .that().doNotHaveFullyQualifiedName("dev.rollcall.conformance.prove.smt.Symbols")
       .should()
       .accessTargetWhere(ofZ3("mk(\\w*Const\\w*|\\w*FuncDecl|(Uninterpreted|Enum|Tuple|List|Datatype)Sorts?)"));
 
   @ArchTest
-  static final ArchRule onlyOneClassSetsUpZ3 = noClasses()
-      .that().doNotHaveFullyQualifiedName("dev.rollcall.conformance.prove.Solvers")
+  static final ArchRule only_one_class_creates_z3_contexts_and_solvers = noClasses()
+      .that().doNotHaveFullyQualifiedName("dev.rollcall.conformance.prove.smt.Solvers")
       .should().accessTargetWhere(ofZ3("<init>|mk\\w*Solver|mkOptimize"));
 
+  /** The exception is nested in Prover because it is released under that name. */
+  @ArchTest
+  static final ArchRule the_trusted_translation_depends_on_no_other_part_of_the_prover = noClasses()
+      .that().resideInAnyPackage("..prove.smt..", "..prove.translate..", "..prove.cover..")
+      .should().dependOnClassesThat()
+      .haveNameMatching(".*\\.prove\\.(?!(smt|translate|cover)\\.|Prover\\$UnprovableException).*");
+
+  @ArchTest
+  static final ArchRule proving_does_not_depend_on_inference_or_reporting = noClasses()
+      .that().resideInAnyPackage("..conformance.prove", "..prove.search..", "..prove.crosscheck..")
+      .should().dependOnClassesThat().resideInAnyPackage("..prove.infer..", "..prove.report..");
+
+  @ArchTest
+  static final ArchRule the_subpackages_of_the_prover_form_no_cycle =
+      slices().matching("..conformance.prove.(*)..").should().beFreeOfCycles();
+
   private static DescribedPredicate<JavaAccess<?>> ofZ3(String methods) {
-    return DescribedPredicate.describe("Z3's context is asked for " + methods,
+    return DescribedPredicate.describe("the target is a method of Z3's Context that matches " + methods,
         access -> access.getTargetOwner().getName().equals("com.microsoft.z3.Context")
             && access.getName().matches(methods));
   }

@@ -1,9 +1,12 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Encoding.Obligation;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Prover.UnprovableException;
-import dev.rollcall.conformance.prove.StepTranslator.Step;
+import dev.rollcall.conformance.prove.translate.Encoding;
+import dev.rollcall.conformance.prove.translate.Encoding.Obligation;
+import dev.rollcall.conformance.prove.translate.ProofGoal;
+import dev.rollcall.conformance.prove.translate.StepSolver;
+import dev.rollcall.conformance.prove.translate.StepTranslator.Step;
 import dev.rollcall.conformance.tlc.Expression;
 import dev.rollcall.conformance.tlc.Expression.Place;
 import dev.rollcall.conformance.tlc.Expression.Spec;

@@ -1,10 +1,17 @@
 package dev.rollcall.conformance.prove;
 
-import dev.rollcall.conformance.prove.Encoding.Obligation;
 import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Property;
-import dev.rollcall.conformance.prove.StepTranslator.Assertion;
-import dev.rollcall.conformance.prove.StepTranslator.Step;
+import dev.rollcall.conformance.prove.search.CounterexampleSearch;
+import dev.rollcall.conformance.prove.search.VacuityCheck;
+import dev.rollcall.conformance.prove.smt.Untranslatable;
+import dev.rollcall.conformance.prove.translate.Encoding;
+import dev.rollcall.conformance.prove.translate.Encoding.Obligation;
+import dev.rollcall.conformance.prove.translate.Hypotheses;
+import dev.rollcall.conformance.prove.translate.ProofGoal;
+import dev.rollcall.conformance.prove.translate.StepSolver;
+import dev.rollcall.conformance.prove.translate.StepTranslator.Assertion;
+import dev.rollcall.conformance.prove.translate.StepTranslator.Step;
 import dev.rollcall.conformance.tlc.ConfigFile;
 import dev.rollcall.conformance.tlc.Expression.Instance;
 import dev.rollcall.conformance.tlc.Expression.Spec;
@@ -67,7 +74,7 @@ public final class Prover {
   public static final class UnprovableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    UnprovableException(String message) {
+    public UnprovableException(String message) {
       super(message);
     }
   }

@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.verify;
 
-import dev.rollcall.conformance.prove.GapReport;
+import dev.rollcall.conformance.prove.report.GapReport;
 import dev.rollcall.conformance.verify.Problem.Kind;
 import java.util.ArrayList;
 import java.util.Collection;

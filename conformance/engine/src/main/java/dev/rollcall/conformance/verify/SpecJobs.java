@@ -24,7 +24,7 @@ import dev.rollcall.conformance.model.ModelSet;
 import dev.rollcall.conformance.model.Witnesses;
 import dev.rollcall.conformance.mutate.SpecMutants;
 import dev.rollcall.conformance.mutate.StoredCounterexamples;
-import dev.rollcall.conformance.prove.Covers;
+import dev.rollcall.conformance.prove.cover.Covers;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Outcome;

@@ -8,6 +8,7 @@ import dev.rollcall.conformance.prove.Proof.Gap;
 import dev.rollcall.conformance.prove.Proof.Property;
 import dev.rollcall.conformance.prove.Proof.Status;
 import dev.rollcall.conformance.prove.Proof.Verdict;
+import dev.rollcall.conformance.prove.translate.ProofGoal;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.conformance.tlc.TlcRun;
 import java.io.IOException;

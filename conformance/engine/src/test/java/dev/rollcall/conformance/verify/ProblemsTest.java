@@ -2,7 +2,7 @@ package dev.rollcall.conformance.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.rollcall.conformance.prove.GapReport;
+import dev.rollcall.conformance.prove.report.GapReport;
 import dev.rollcall.conformance.verify.Problem.Kind;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,114 @@
+package dev.rollcall.conformance.prove.cover;
+
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.ModuleFiles;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.Expression;
+import dev.rollcall.conformance.tlc.Expression.Spec;
+import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.tlc.GeneratedModule;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/**
+ * Checks that a proof covers a model, so that TLC may skip the proved properties. The behavior and those properties
+ * must have the same definitions after the overrides of both configurations, and the model's constants must have the
+ * proof's types and satisfy its assumptions. Thread-safe.
+ */
+public final class Covers {
+  private static final String BOTH = "RollcallCovers";
+
+  private final Path specDir;
+  private final Path workDir;
+  private final Map<Manifest.Proof, Spec> proofs = new ConcurrentHashMap<>();
+
+  /** @param workDir the directory for generated modules */
+  public Covers(Path specDir, Path workDir) {
+    this.specDir = specDir;
+    this.workDir = workDir;
+  }
+
+  /**
+   * Returns why the model is not an instance of the proof; empty if it is one. The model's own assumptions are not
+   * evaluated here: TLC does that when it checks the model.
+   *
+   * @param proved the names of the properties that are proved
+   */
+  public Optional<String> mismatch(Manifest.Proof proof, Set<String> proved, Manifest.Configured model)
+      throws IOException {
+    for (Path module : ModuleFiles.of(specDir, proof.module())) {
+      if (ModuleFiles.outline(module).hasAxiom()) {
+        return Optional.of(module.getFileName() + " has an AXIOM, which TLC does not evaluate; write ASSUME instead");
+      }
+    }
+    try {
+      Spec general = proofs.computeIfAbsent(proof, entry -> Tlc.read(entry.runIn(specDir)));
+      Spec instance = Tlc.read(model.runIn(specDir));
+      CoveredConstants constants = new CoveredConstants(general, instance);
+      SameDefinitions same = new SameDefinitions(constants.takenAsEmpty());
+      Optional<String> mismatch = constants.mismatch().or(() -> variables(general, instance))
+          .or(() -> same.behavior(general, instance)).or(() -> properties(general, instance, proved, same));
+      return mismatch.isPresent() || same.firstMissing(general.assumptions(), instance.assumptions()).isEmpty()
+          ? mismatch : assumptions(proof, general, model, constants);
+    } catch (SpecErrorException e) {
+      return Optional.of("they cannot be compared: " + ModelCheck.describe(e.error()));
+    }
+  }
+
+  private static Optional<String> variables(Spec general, Spec instance) {
+    List<String> proved = general.variables().stream().map(Symbol::name).sorted().toList();
+    List<String> checked = instance.variables().stream().map(Symbol::name).sorted().toList();
+    return proved.equals(checked) ? Optional.empty()
+        : Optional.of("its variables are " + checked + ", those of the proof " + proved);
+  }
+
+  private static Optional<String> properties(Spec general, Spec instance, Set<String> proved, SameDefinitions same) {
+    return properties("INVARIANT", general.invariants(), instance.invariants(), proved, same)
+        .or(() -> properties("PROPERTY", general.properties(), instance.properties(), proved, same));
+  }
+
+  /** Compares the properties of one section. Under PROPERTY, a state predicate constrains only the initial states. */
+  private static Optional<String> properties(
+      String section, List<Symbol> general, List<Symbol> instance, Set<String> proved, SameDefinitions same) {
+    return instance.stream().filter(property -> proved.contains(property.name()))
+        .flatMap(property -> general.stream().filter(other -> other.name().equals(property.name())).findFirst()
+            .map(other -> same.definition(other, property))
+            .orElseGet(() -> Optional.of(property + " is under " + section + " in the model, but not in the proof"))
+            .stream())
+        .findFirst();
+  }
+
+  /** Evaluates the proof's additional assumptions with TLC, in a module that extends both proof and model. */
+  private Optional<String> assumptions(
+      Manifest.Proof proof, Spec general, Manifest.Configured model, CoveredConstants constants) throws IOException {
+    Path overlay = Files.createDirectories(workDir.resolve(model.name()));
+    Files.writeString(overlay.resolve(BOTH + ".tla"), GeneratedModule.text(BOTH,
+        model.module() + (model.module().equals(proof.module()) ? "" : ", " + proof.module()),
+        // TLC refuses a constraint that is the constant FALSE.
+        "RollcallNoStates == ENABLED FALSE"));
+    Path config = Files.writeString(overlay.resolve(BOTH + ".cfg"), model.config(specDir).checkingNothing()
+        + constants.undeclared().stream().map(line -> "CONSTANT " + line + "\n").collect(Collectors.joining())
+        + "CONSTRAINT RollcallNoStates\n");
+    TlcRun run = TlcRun.of(specDir, BOTH, config).withOverlay(overlay);
+    Outcome outcome = Tlc.check(run).outcome();
+    if (!(outcome instanceof Outcome.Passed)) {
+      return Optional.of((outcome instanceof Outcome.Violated ? ""
+          : "the proof's assumptions cannot be evaluated in a module that extends both modules: ")
+          + ModelCheck.describe(outcome));
+    }
+    // The model's overrides may have changed the meaning of an assumption.
+    return new SameDefinitions(Set.of()).firstMissing(general.assumptions(), Tlc.read(run).assumptions())
+        .map(Expression::at).map(at -> "its configuration changes the meaning of an assumption (" + at + ")");
+  }
+}

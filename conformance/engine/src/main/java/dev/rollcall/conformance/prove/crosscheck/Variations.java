@@ -1,0 +1,296 @@
+package dev.rollcall.conformance.prove.crosscheck;
+
+import com.microsoft.z3.Context;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.prove.CrossCheck;
+import dev.rollcall.conformance.prove.CrossCheck.Instance;
+import dev.rollcall.conformance.prove.cover.CoveredConstants;
+import dev.rollcall.conformance.prove.search.CounterexampleCheck;
+import dev.rollcall.conformance.prove.smt.Logic;
+import dev.rollcall.conformance.prove.smt.Solvers;
+import dev.rollcall.conformance.prove.translate.Encoding;
+import dev.rollcall.conformance.prove.translate.ExpressionFinder;
+import dev.rollcall.conformance.prove.translate.Hypotheses;
+import dev.rollcall.conformance.prove.translate.ProofGoal;
+import dev.rollcall.conformance.prove.translate.Theory;
+import dev.rollcall.conformance.tlc.ConfigFile;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.Expression;
+import dev.rollcall.conformance.tlc.Expression.Apply;
+import dev.rollcall.conformance.tlc.Expression.Literal;
+import dev.rollcall.conformance.tlc.Expression.Spec;
+import dev.rollcall.conformance.tlc.Expression.Symbol;
+import dev.rollcall.conformance.tlc.Expression.Use;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.Tlc;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.Value;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Checks the proved properties with TLC for constant values close to the configured ones, which the proof claims to
+ * cover too. Only a violation fails the proof. An evaluation error does not, because a definition may fit only the
+ * configured values. Single-use.
+ */
+final class Variations {
+  /** The name prefix of a generated state predicate that wraps a constant-level property. */
+  private static final String IN_STATE = "RollcallInState";
+
+  private final TlcRun run;
+  private final Spec spec;
+  /** The specification with constant values that are representative of the types the proof assumes. */
+  private final Spec kinds;
+  private final Set<String> proved;
+  private final Set<String> modelValues;
+  private final List<Instance> instances;
+
+  /** @param instances receives an entry for each variation that is tried or skipped */
+  Variations(TlcRun run, Spec spec, Set<String> proved, List<Instance> instances) {
+    this.instances = instances;
+    this.run = run;
+    this.spec = spec;
+    this.proved = proved;
+    this.modelValues = new LinkedHashSet<>(spec.modelValues());
+    Map<String, String> sorts = new HashMap<>();
+    this.kinds = changed(Encoding.mergingSorts(sorts, () -> signed(sorts)), spec.modelValues());
+  }
+
+  /**
+   * Returns the first run that finds a violation.
+   *
+   * @param budget the transitions that the instances share; each gets at least {@link CrossCheck#QUICK_BOUND}
+   */
+  Optional<CrossCheck> check(long budget, Duration limit) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    List<Map<Symbol, Value>> all = candidates();
+    long left = budget;
+    for (int i = 0; i < all.size(); i++) {
+      Map<Symbol, Value> changes = all.get(i);
+      String name = changes.entrySet().stream().map(change -> change.getKey() + " = " + change.getValue())
+          .collect(Collectors.joining(", "));
+      long bound = Math.max(CrossCheck.QUICK_BOUND, left / (all.size() - i));
+      Duration time = Duration.ofNanos(Math.max(0, deadline - System.nanoTime()) / Math.min(2, all.size() - i));
+      Optional<String> excluded = excluded(changes);
+      if (excluded.isPresent()) {
+        instances.add(skipped(name, excluded.get()));
+        continue;
+      }
+      Function<TlcRun, CrossCheck> search = varied -> CrossChecker.run(varied.withTimeLimit(time), bound);
+      CrossCheck found = with(changes, true, search);
+      if (found.failed()
+          && !(found.outcome() instanceof Outcome.Violated || found.outcome() instanceof Outcome.TimedOut)) {
+        // A CONSTRAINT or VIEW may refer to a removed element. The proof does not need them, so retry without.
+        found = with(changes, false, search);
+      }
+      left -= found.transitions();
+      Instance instance = instance(name, changes, found);
+      instances.add(instance);
+      if (instance.result().equals("failed") && found.outcome() instanceof Outcome.Violated violated) {
+        return Optional.of(new CrossCheck(found.result(), found.states(), found.transitions(), found.seconds(),
+            found.spec(),
+            new Outcome.Violated(violated.kind(), violated.property().replace(IN_STATE, ""),
+                violated.counterexample())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Instance instance(String name, Map<Symbol, Value> changes, CrossCheck found) {
+    if (found.outcome() instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.ASSUMPTION) {
+      return skipped(name, "the assumption (" + violated.property() + ") is false");
+    } else if (found.outcome() instanceof Outcome.Violated) {
+      return with(changes, false, this::excluded).map(why -> skipped(name, why))
+          .orElseGet(() -> checked(name, found));
+    } else if (found.outcome() instanceof Outcome.SpecError) {
+      return skipped(name, "TLC reports an error: " + CounterexampleCheck.brief(ModelCheck.describe(found.outcome())));
+    }
+    return found.failed() && !(found.outcome() instanceof Outcome.TimedOut)
+        ? skipped(name, "there is no initial state") : checked(name, found);
+  }
+
+  private static Instance skipped(String constants, String reason) {
+    return new Instance(constants, "skipped", "skipped, because " + reason);
+  }
+
+  private static Instance checked(String constants, CrossCheck run) {
+    CrossCheck.Result result = run.outcome() instanceof Outcome.TimedOut ? CrossCheck.Result.TIMED_OUT : run.result();
+    return new Instance(constants, result.name().toLowerCase(Locale.ROOT), CrossChecker.progress(run, result));
+  }
+
+  /** Returns the hypothesis of the proof that these values violate. */
+  private Optional<String> excluded(Map<Symbol, Value> changes) {
+    return new CoveredConstants(kinds, changed(changes, modelValues)).mismatch();
+  }
+
+  private Spec changed(Map<Symbol, Value> changes, Set<String> names) {
+    Map<Symbol, Value> constants = new LinkedHashMap<>(spec.constants());
+    constants.putAll(changes);
+    return new Spec(constants, names, spec.variables(), spec.assumptions(), spec.behavior(), spec.init(), spec.next(),
+        spec.invariants(), spec.properties(), spec.names(), spec.overrides());
+  }
+
+  /** Maps to -1 each integer constant whose type comes from an ASSUME, so that negative values count as covered. */
+  private Map<Symbol, Value> signed(Map<String, String> sorts) {
+    try (Context z3 = Solvers.context()) {
+      Hypotheses stated = new Theory(new Logic(z3, sorts, Map.of()), spec).hypotheses;
+      return spec.constants().keySet().stream()
+          .filter(constant -> spec.constants().get(constant) instanceof Value.Int
+              && stated.of(constant).equals(Hypotheses.NONE))
+          .collect(Collectors.toMap(constant -> constant, constant -> Value.of(-1)));
+    }
+  }
+
+  /** Loads the varied run, and returns the hypothesis or axiom that it violates. This covers derived constants. */
+  private Optional<String> excluded(TlcRun varied) {
+    try {
+      return new CoveredConstants(kinds, Tlc.read(varied)).mismatch();
+    } catch (SpecErrorException e) {
+      return Optional.of(CounterexampleCheck.brief(e.error().message()));
+    }
+  }
+
+  /** Returns the variations to try. Small ones come first, so that their unused budget goes to the larger ones. */
+  private List<Map<Symbol, Value>> candidates() {
+    Set<Map<Symbol, Value>> all = new LinkedHashSet<>();
+    for (Symbol constant : spec.constantsInUse()) {
+      Value value = spec.constants().get(constant);
+      if (value instanceof Value.Int number) {
+        // A change of sign often exposes errors, so -1 is tried unless a hypothesis excludes it.
+        Stream.of(number.value().subtract(BigInteger.ONE), number.value().add(BigInteger.ONE), BigInteger.valueOf(-1))
+            .map(other -> Map.of(constant, Value.of(other))).filter(change -> !change.containsValue(value))
+            .filter(change -> !change.containsValue(Value.of(-1)) || excluded(change).isEmpty()).forEach(all::add);
+      } else if (value instanceof Value.Bool bool) {
+        all.add(Map.of(constant, Value.of(!bool.value())));
+      } else if (value instanceof Value.Set set) {
+        smaller(set).ifPresent(all::add);
+        larger(constant, set).ifPresentOrElse(all::add,
+            () -> instances.add(skipped("a larger " + constant, "no further element is known")));
+      } else if (!(value instanceof Value.Str)) {
+        instances.add(skipped("another " + constant, "only sets, numbers and Booleans are varied"));
+      }
+    }
+    return all.stream().sorted(Comparator.comparing(changes -> changes.entrySet().stream()
+        .anyMatch(change -> size(change.getValue()) > size(spec.constants().get(change.getKey()))))).toList();
+  }
+
+  private static long size(Value value) {
+    return value instanceof Value.Int number ? number.value().longValue() : value.parts().size();
+  }
+
+  /** Removes an element from the set and its subsets; if possible one that no other constant names. */
+  private Optional<Map<Symbol, Value>> smaller(Value.Set set) {
+    return set.elements().stream().reduce((kept, next) -> spec.constants().containsValue(next) ? kept : next)
+        .map(removed -> change(other -> other.contains(removed) && set.elements().containsAll(other.elements()),
+            other -> other.elements().stream().filter(element -> !element.equals(removed))));
+  }
+
+  /** Adds an element from a superset named in an ASSUME, or else adds a new element to the set and its supersets. */
+  private Optional<Map<Symbol, Value>> larger(Symbol constant, Value.Set set) {
+    return spec.assumptions().stream().flatMap(assumption -> ProofGoal.conjuncts(assumption, null))
+        .flatMap(assumption -> assumption instanceof Apply apply && apply.operator().equals("\\subseteq")
+            && apply.args().get(0) instanceof Use use && use.symbol().equals(constant)
+                ? elements(apply.args().get(1)) : Stream.empty())
+        .filter(element -> !set.contains(element)).findFirst()
+        .map(added -> Map.of(constant, Value.setOf(Stream.concat(set.elements().stream(), Stream.of(added)).toList())))
+        .or(() -> set.elements().stream().reduce((first, last) -> last).flatMap(this::successor)
+            .map(added -> change(other -> other.elements().containsAll(set.elements()),
+                other -> Stream.concat(other.elements().stream(), Stream.of(added)))));
+  }
+
+  private Stream<Value> elements(Expression set) {
+    return set instanceof Use use && spec.constants().get(use.symbol()) instanceof Value.Set value
+        ? value.elements().stream()
+        : set instanceof Apply apply && apply.operator().equals("$SetEnumerate")
+            ? apply.args().stream().filter(Literal.class::isInstance).map(part -> ((Literal) part).value())
+            : Stream.empty();
+  }
+
+  /** Returns the next integer, or an unused name with the same stem. */
+  private Optional<Value> successor(Value last) {
+    if (!(last instanceof Value.Str name)) {
+      return Optional.of(last).filter(Value.Int.class::isInstance).map(number -> Value.of(size(number) + 1));
+    }
+    String fresh = IntStream.iterate(1, i -> i + 1).mapToObj(i -> name.value().replaceAll("\"|[0-9]+$", "") + i)
+        .filter(other -> !spec.modelValues().contains(other) && spec.constants().values().stream()
+            .noneMatch(value -> value != null && value.parts().contains(Value.of(other))))
+        .findFirst().orElseThrow();
+    if (spec.modelValues().contains(name.value())) {
+      modelValues.add(fresh);
+    }
+    return Optional.of(Value.of(fresh));
+  }
+
+  private Map<Symbol, Value> change(Predicate<Value.Set> isAffected, Function<Value.Set, Stream<Value>> elements) {
+    Map<Symbol, Value> changes = new LinkedHashMap<>();
+    spec.constants().forEach((constant, value) -> {
+      if (value instanceof Value.Set set && isAffected.test(set)) {
+        changes.put(constant, Value.setOf(elements.apply(set).toList()));
+      }
+    });
+    return changes;
+  }
+
+  /** Runs the work with the changed constants. SYMMETRY is omitted, since it may be invalid for them. */
+  private <T> T with(Map<Symbol, Value> changes, boolean isConstrained, Function<TlcRun, T> work) {
+    List<String> module = new ArrayList<>(List.of("RollcallIntegers == INSTANCE Integers"));
+    List<String> entries = new ArrayList<>();
+    changes.forEach((constant, value) -> {
+      String text = text(value, module, entries);
+      // M!C stands for the definition C of module M.
+      entries.add("CONSTANT " + (constant + " <- ").replaceFirst("(.*)!(.*)", "$2[$1] ") + "Rollcall" + module.size());
+      module.add("Rollcall" + module.size() + " == " + text);
+    });
+    for (Symbol property : Stream.concat(spec.invariants().stream(), spec.properties().stream()).toList()) {
+      if (proved.contains(property.name())) {
+        // TLC refuses to load a property that is false for the constants alone, before it checks the assumptions.
+        boolean isConstant = !ExpressionFinder.forVariables().in(property.body(), null);
+        if (isConstant) {
+          module.add(IN_STATE + property + " == " + property + " /\\ ENABLED TRUE");
+        }
+        entries.add((spec.invariants().contains(property) ? "INVARIANT " : "PROPERTY ") + (isConstant ? IN_STATE : "")
+            + property);
+      }
+    }
+    return TemporaryModule.apply(run.withDeadlockCheck(false), String.join("\n", module), text -> {
+      return Stream.concat(ConfigFile.of(text).withoutSymmetry().lines()
+          .filter(line -> isConstrained || !line.matches("((ACTION_)?CONSTRAINTS?|VIEW) .*")), entries.stream())
+          .collect(Collectors.joining("\n", "", "\n"));
+    }, work);
+  }
+
+  /** Formats a value as TLA+, and declares a constant for each model value, which a module cannot name directly. */
+  private String text(Value value, List<String> module, List<String> entries) {
+    if (value instanceof Value.Str name && modelValues.contains(name.value())) {
+      String constant = "Rollcall" + module.size();
+      module.add("CONSTANT " + constant);
+      entries.add("CONSTANT " + constant + " = " + name);
+      return constant;
+    } else if (value instanceof Value.Str name) {
+      return '"' + name.value().replaceFirst("(?s)^\"(.*)\"$", "$1").replaceAll("[\\\\\"]", "\\\\$0") + '"';
+    } else if (value instanceof Value.Set || value instanceof Value.Seq) {
+      String parts = value.parts().stream().map(part -> text(part, module, entries)).collect(Collectors.joining(", "));
+      return value instanceof Value.Set ? "{" + parts + "}" : "<<" + parts + ">>";
+    } else if (value instanceof Value.Rec record) {
+      return record.fields().entrySet().stream()
+          .map(field -> field.getKey() + " |-> " + text(field.getValue(), module, entries))
+          .collect(Collectors.joining(", ", "[", "]"));
+    }
+    return value.toString().replaceFirst("^-(.*)", "RollcallIntegers!-(0, $1)");
+  }
+}

@@ -1,0 +1,108 @@
+package dev.rollcall.conformance.prove.translate;
+
+import dev.rollcall.conformance.prove.smt.Logic;
+import dev.rollcall.conformance.prove.smt.Term;
+import dev.rollcall.conformance.prove.smt.Term.SetTerm;
+import dev.rollcall.conformance.prove.smt.Type;
+import dev.rollcall.conformance.prove.smt.Untranslatable;
+import dev.rollcall.conformance.prove.translate.StepTranslator.Step;
+import dev.rollcall.conformance.tlc.Expression.Symbol;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Infers the types of the variables that no invariant declares. The inferred type is the least fixed point that
+ * includes the initial values and the values after every step, so it holds in all reachable states by induction.
+ * Whether a variable's sets are finite is inferred in the same way. Not thread-safe.
+ */
+final class TypeInference {
+  /** The rounds allowed beyond one per variable. Each round propagates a type to another variable or widens one. */
+  private static final int SPARE_ROUNDS = 10;
+
+  private final Logic logic;
+  private final Set<Symbol> variables;
+  private final Map<Symbol, Type> declared;
+  private final Map<Symbol, Type> types = new LinkedHashMap<>();
+  /** The function domains of initial values. Only these are certain not to depend on a variable. */
+  private final List<SetTerm> initialDomains = new ArrayList<>();
+
+  TypeInference(Logic logic, Set<Symbol> variables, Map<Symbol, Type> declared) {
+    this.logic = logic;
+    this.variables = variables;
+    this.declared = declared;
+  }
+
+  /**
+   * Returns an arbitrary state, constrained only by the types of the variables.
+   *
+   * @param steps returns the steps from a state, skipping those that are untranslatable with the current types
+   */
+  Map<Symbol, Term> anyState(List<Step> initial, Function<Map<Symbol, Term>, List<Step>> steps) {
+    // Without an initial state any type will do: the proof is rejected as vacuous.
+    Type least = initial.isEmpty() ? Type.Basic.BOOLEAN : Type.Basic.ANY;
+    variables.forEach(variable -> types.put(variable, declared.getOrDefault(variable, least).withFiniteSets(true)));
+    widen(initial, true);
+    if (variables.stream().anyMatch(variable -> !declared.containsKey(variable)
+        && types.get(variable).contains(Type.Basic.LITERAL::equals))) {
+      // Starts from an initial state: IF x = None THEN 0 ELSE x + 1 is well-typed for None, but not for any string.
+      logic.scoped(() -> widen(steps.apply(initial.get(0).values()), false));
+    }
+    for (int round = 0; variables.stream().anyMatch(this::mayGrow); round++) {
+      List<Symbol> grown = logic.scoped(() -> widen(steps.apply(state()), false));
+      if (grown.isEmpty()) {
+        break;
+      } else if (round > variables.size() + SPARE_ROUNDS) {
+        throw new Untranslatable("nests the value of " + grown.get(0)
+            + " more deeply with each step, so it has no type: use a sequence or a set instead");
+      }
+    }
+    return state();
+  }
+
+  private boolean mayGrow(Symbol variable) {
+    return !declared.containsKey(variable) || !types.get(variable).withFiniteSets(false).equals(types.get(variable));
+  }
+
+  private Map<Symbol, Term> state() {
+    Map<Symbol, Term> state = new HashMap<>();
+    types.forEach((variable, type) -> state.put(variable, logic.named(variable, type)));
+    return state;
+  }
+
+  /** Returns the variables whose types have grown to include their values after the steps. */
+  private List<Symbol> widen(List<Step> steps, boolean areInitial) {
+    Map<Symbol, Type> former = Map.copyOf(types);
+    for (Symbol variable : variables.stream().filter(this::mayGrow).toList()) {
+      for (Step step : steps) {
+        Term value = step.values().get(variable);
+        types.compute(variable, (any, type) -> declared.containsKey(variable)
+            ? hasFiniteSets(value) ? type : type.withFiniteSets(false) : widened(variable, type, value, areInitial));
+      }
+    }
+    return variables.stream().filter(variable -> !types.get(variable).equals(former.get(variable))).toList();
+  }
+
+  private boolean hasFiniteSets(Term value) {
+    try {
+      return !logic.typeOf(value).contains(part -> part instanceof Type.SetOf set && !set.areFinite());
+    } catch (Untranslatable e) {
+      return false;
+    }
+  }
+
+  private Type widened(Symbol variable, Type type, Term value, boolean isInitial) {
+    try {
+      // A domain that depends on the argument of an outer function differs between two samples, and is dropped.
+      return type.or(logic.typeOf(value).or(logic.typeOf(value)).keepingDomains(
+          domain -> isInitial ? initialDomains.add(domain) : initialDomains.stream().anyMatch(domain::isSame)));
+    } catch (Untranslatable e) {
+      throw new Untranslatable("cannot infer the type of " + variable + ", whose value " + e.getMessage()
+          + ": give it values of one type, plus strings or model values");
+    }
+  }
+}

@@ -1,0 +1,30 @@
+package dev.rollcall.conformance.prove.crosscheck;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.prove.CrossCheck;
+import dev.rollcall.conformance.tlc.TlcRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CrossCheckBoundTest {
+  /** TLC evaluates the last state again to explain why it was stopped, and fails on this form of action. */
+  @Test
+  void reaching_the_bound_is_not_an_error_when_an_action_quantifies_over_a_variable(@TempDir Path temp)
+      throws IOException {
+    Path module = Files.writeString(temp.resolve("Grow.tla"), """
+        ---- MODULE Grow ----
+        EXTENDS Naturals
+        VARIABLE s
+        Init == s = {0}
+        Add(n) == s' = s \\cup {n + 1}
+        Next == \\E n \\in s : Add(n)
+        ====
+        """);
+    TlcRun run = TlcRun.of(module, Files.writeString(temp.resolve("Grow.cfg"), "INIT Init NEXT Next"));
+    assertThat(CrossChecker.run(run, 20).result()).isEqualTo(CrossCheck.Result.BOUNDED);
+  }
+}
