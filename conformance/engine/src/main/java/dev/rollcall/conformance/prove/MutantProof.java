@@ -118,7 +118,8 @@ public final class MutantProof {
 
   private Optional<Gap> firstGap(Spec mutant, String definition, String likely, Set<GoalId> skipped) {
     List<ProofGoal> all = ProofGoal.of(mutant);
-    Set<ProofGoal> unproved = all.stream().filter(goal -> skipped.contains(GoalId.of(goal, all))).collect(Collectors.toSet());
+    Set<ProofGoal> unproved = all.stream().filter(goal -> skipped.contains(GoalId.of(goal, all)))
+        .collect(Collectors.toSet());
     return encoding(mutant, unproved, encoding -> {
       Uses uses = new Uses(definition, Set.of());
       Uses aroundActions = new Uses(definition,
@@ -137,7 +138,8 @@ public final class MutantProof {
               turn.and(goal -> isEverywhere || uses.in(step.action()) || properties.contains(goal.property()));
           Optional<Gap> gap =
               encoding.logic.scoped(() -> gap(encoding, step, encoding.obligations(step, wanted).stream()
-                  .filter(obligation -> obligation.unknown().isEmpty() || !unproved.contains(obligation.goal())).toList(),
+                  .filter(obligation -> obligation.unknown().isEmpty() || !unproved.contains(obligation.goal()))
+                      .toList(),
                   likely));
           if (gap.isPresent()) {
             return gap;

@@ -282,10 +282,12 @@ public final class Prover {
 
   private List<Gap> gaps(TlcRun run, List<Result> results) {
     Map<String, String> left = new TreeMap<>();
-    results.stream().filter(result -> result.status == Proof.Status.LEFT && result.goal.kind() == ProofGoal.Kind.INVARIANT)
+    results.stream().filter(result -> result.status == Proof.Status.LEFT
+        && result.goal.kind() == ProofGoal.Kind.INVARIANT)
         .forEach(result -> left.putIfAbsent(result.goal.property(), result.reason));
     return new CounterexampleSearch(run, spec, sorts, left).of(results.stream().filter(Result::isOpen)
-        .map(open -> new CounterexampleSearch.Failure(open.action, open.goal.property(), open.goal.formula().at())).toList());
+        .map(open -> new CounterexampleSearch.Failure(open.action, open.goal.property(), open.goal.formula().at()))
+            .toList());
   }
 
   /** Returns whether the property has a liveness part, in which case proving its other parts is not enough. */

@@ -90,8 +90,9 @@ public final class CoveredConstants {
     List<Requirement> requirements =
         example instanceof Value.Set set && !set.elements().isEmpty() ? setRequirements(set, source) : List.of();
     // A record reads as a function only if its fields are a constant set, which may differ between the two specs.
-    return !requirements.isEmpty() ? requirements : Theory.configuredType(constant, proof).map(type -> new Requirement("an element of " + type,
-        value -> Stream.of(source, proof).flatMap(spec -> Theory.configuredType(value, spec).stream()).anyMatch(type::includes)))
+    return !requirements.isEmpty() ? requirements : Theory.configuredType(constant, proof)
+        .map(type -> new Requirement("an element of " + type, value -> Stream.of(source, proof)
+            .flatMap(spec -> Theory.configuredType(value, spec).stream()).anyMatch(type::includes)))
         .stream().toList();
   }
 
@@ -111,11 +112,13 @@ public final class CoveredConstants {
       // The proof assumes that a standalone model value, such as None, is in no set of model values.
       List<Value> apart = source.modelValues().stream().sorted().map(Value::of)
           .filter(name -> isModelValue(name, proof) && setsOfNames(set -> set.contains(name)).isEmpty()).toList();
-      return List.of(new Requirement("a set of model values" + (apart.isEmpty() ? "" : " other than " + Value.setOf(apart)),
+      return List.of(new Requirement("a set of model values"
+          + (apart.isEmpty() ? "" : " other than " + Value.setOf(apart)),
           value -> isSetOf(value, element -> isModelValue(element, source) && !apart.contains(element))));
     } else if (isSetOf(example, Value.Str.class::isInstance)) {
       return List
-          .of(new Requirement("a set of strings or model values", value -> isSetOf(value, Value.Str.class::isInstance)));
+          .of(new Requirement("a set of strings or model values",
+              value -> isSetOf(value, Value.Str.class::isInstance)));
     } else if (isSetOf(example, Value.Int.class::isInstance)) {
       return List.of(new Requirement("a set of integers", value -> isSetOf(value, Value.Int.class::isInstance)));
     }

@@ -72,7 +72,8 @@ public final class CrossChecker {
     // Hides the helper constants that a varied run declares for its model values.
     Map<String, Value> constants = new TreeMap<>(shown.spec().constants());
     constants.keySet().retainAll(configured.spec().constants().keySet());
-    SpecInfo loaded = new SpecInfo(constants, shown.spec().variables(), shown.spec().actions(), shown.spec().properties(),
+    SpecInfo loaded = new SpecInfo(constants, shown.spec().variables(), shown.spec().actions(),
+        shown.spec().properties(),
         shown.spec().constraints(), shown.spec().symmetry(), shown.spec().lacksStates());
     return new CrossCheck(translation.dropped().isEmpty() ? shown.result() : Result.FAILED, configured.states(),
         configured.transitions(), (System.nanoTime() - start) / 1e9, loaded, shown.outcome(), translation,

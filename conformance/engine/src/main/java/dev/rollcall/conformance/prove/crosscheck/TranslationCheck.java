@@ -215,7 +215,8 @@ final class TranslationCheck {
         .filter(variable -> variable.getValue().equals(step.values().get(variable.getKey())))
         .map(variable -> variable.getKey().name()).anyMatch(name -> !from.get(name).equals(to.get(name)));
     return changesOthers ? Status.UNSATISFIABLE : check(() -> encoding.logic.and(
-        Stream.concat(Stream.of(haveValues(encoding.before, from), haveValues(step.values(), to)), step.conditions().stream())));
+        Stream.concat(Stream.of(haveValues(encoding.before, from), haveValues(step.values(), to)),
+            step.conditions().stream())));
   }
 
   private Status check(Supplier<BoolExpr> formula) {

@@ -199,8 +199,10 @@ final class InductionCheck implements AutoCloseable {
     StateSample in(Model model) {
       Predicate<BoolExpr> isTrue = formula -> isTrue(formula, model);
       List<List<Integer>> members =
-          elements.stream().map(all -> LemmaVocabulary.indices(all, element -> isTrue.test(element.condition()))).toList();
-      return new StateSample(members.stream().map(List::size).toList(), IntStream.range(0, tables.size()).mapToObj(i -> {
+          elements.stream().map(all -> LemmaVocabulary.indices(all, element -> isTrue.test(element.condition())))
+              .toList();
+      List<Integer> counts = members.stream().map(List::size).toList();
+      return new StateSample(counts, IntStream.range(0, tables.size()).mapToObj(i -> {
         List<Integer> ranges = vocabulary.atoms.get(i).ranges();
         return Cartesian.product(ranges.stream().map(members::get).toList()).stream()
             .map(args -> Optional.of(isTrue.test(tables.get(i).get(Prefix.position(ranges, sizes, args::get)))))

@@ -31,7 +31,8 @@ final class LemmaSearch implements AutoCloseable {
   /** The counterexamples found so far. Most also refute later attempts, which saves calls to Z3. */
   private final List<Counterexample> counterexamples = new ArrayList<>();
 
-  LemmaSearch(IntFunction<InductionCheck> inductionOfSize, List<Shape> shapes, List<StateSample> reachable, SearchBudget budget) {
+  LemmaSearch(IntFunction<InductionCheck> inductionOfSize, List<Shape> shapes, List<StateSample> reachable,
+      SearchBudget budget) {
     this.inductionOfSize = inductionOfSize;
     this.shapes = shapes;
     this.reachable = reachable;

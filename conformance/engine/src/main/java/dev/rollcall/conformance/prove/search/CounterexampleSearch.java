@@ -52,12 +52,16 @@ public final class CounterexampleSearch {
       failures.stream().flatMap(failure -> steps(general, failure).stream()).distinct().forEach(general::obligations);
       small = new BoundedSearch(spec, sorts, general.logic.literals());
     }
-    for (int size = 1; size <= BoundedSearch.MAX_SIZE && !gaps.values().stream().allMatch(CounterexampleSearch::isConfirmed); size++) {
+    for (int size = 1; size <= BoundedSearch.MAX_SIZE && !areAllConfirmed(); size++) {
       if (size == 1 || !small.universe(size).equals(small.universe(size - 1))) {
         search(small, size);
       }
     }
     return gaps.values().stream().sorted(Comparator.comparing(gap -> !isConfirmed(gap))).toList();
+  }
+
+  private boolean areAllConfirmed() {
+    return gaps.values().stream().allMatch(CounterexampleSearch::isConfirmed);
   }
 
   private static boolean isConfirmed(Gap gap) {
@@ -90,7 +94,8 @@ public final class CounterexampleSearch {
   }
 
   private Optional<Gap> search(BoundedSearch small, Encoding bounded, Step step, Failure failure) {
-    return bounded.obligations(step, failure::isAbout).stream().flatMap(obligation -> small.find(bounded, step, obligation).stream())
+    return bounded.obligations(step, failure::isAbout).stream()
+        .flatMap(obligation -> small.find(bounded, step, obligation).stream())
         .map(found -> check.of(failure, found,
             name -> abstractions(bounded, step, goal -> goal.property().equals(name))))
         .reduce((first, next) -> better(first, Optional.of(next)));

@@ -128,7 +128,8 @@ final class ModelReader {
 
   /** Returns the value of a constant. An operator is returned as a table of its results. */
   Value ofConstant(Term term, boolean isOperator) {
-    return isOperator && term instanceof FunctionTerm operator ? all(operator.domain().element(), range(MIN_ARGUMENT, MAX_ARGUMENT))
+    return isOperator && term instanceof FunctionTerm operator
+        ? all(operator.domain().element(), range(MIN_ARGUMENT, MAX_ARGUMENT))
         .map(args -> function(operator, args)).orElseGet(() -> new Value.Unserializable("an operator")) : of(term);
   }
 

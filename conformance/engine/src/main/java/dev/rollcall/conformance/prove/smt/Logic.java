@@ -351,7 +351,8 @@ public final class Logic extends Connectives {
   /** Returns the formula that the literal strings and model values of each sort are distinct. */
   public BoolExpr distinctLiterals() {
     return and(literals.entrySet().stream().filter(entry -> entry.getValue().size() > 1).map(entry -> z3.mkDistinct(
-        entry.getValue().stream().map(literal -> atom(new NameLiteral(literal), entry.getKey())).toArray(Expr[]::new))));
+        entry.getValue().stream().map(literal -> atom(new NameLiteral(literal),
+            entry.getKey())).toArray(Expr[]::new))));
   }
 
   /** Returns the literal strings and model values translated so far, by sort. */

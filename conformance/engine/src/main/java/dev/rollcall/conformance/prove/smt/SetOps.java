@@ -42,7 +42,8 @@ public final class SetOps {
     } else if (term instanceof Union union && union.other() instanceof SetTerm set) {
       // Membership in None is unspecified. An unspecified set would imply too much, such as being a subset of Int.
       UnaryOperator<BoolExpr> unlessName =
-          formula -> logic.choose(union.hasName(), ((BoolTerm) logic.any("unspecified", Basic.BOOLEAN)).value(), formula);
+          formula -> logic.choose(union.hasName(), ((BoolTerm) logic.any("unspecified", Basic.BOOLEAN)).value(),
+              formula);
       return new SetTerm(set.element(), Extent.of(set.isFinite()), set.contains().andThen(unlessName),
           set.each().andThen(unlessName),
           set.some().andThen(element -> new Element(element.value(), unlessName.apply(element.condition()))));
@@ -237,7 +238,8 @@ public final class SetOps {
       logic.noteMixedUse();
     }
     Sequence sequence = logic.sequences.of(term);
-    return new FunctionTerm(sequence.element() == Basic.ANY ? of(List.of()) : interval(logic.z3.mkInt(1), sequence.length()),
+    return new FunctionTerm(sequence.element() == Basic.ANY ? of(List.of())
+        : interval(logic.z3.mkInt(1), sequence.length()),
         sequence.at());
   }
 
@@ -248,7 +250,8 @@ public final class SetOps {
 
   /** Returns the function that equals a for arguments that satisfy the condition, and b for all others. */
   FunctionTerm piecewise(SetTerm domain, Function<Term, BoolExpr> condition, FunctionTerm a, FunctionTerm b) {
-    return new FunctionTerm(domain, a.domain().element() == Basic.ANY ? b.at() : b.domain().element() == Basic.ANY ? a.at()
+    return new FunctionTerm(domain, a.domain().element() == Basic.ANY ? b.at() : b.domain().element() == Basic.ANY
+        ? a.at()
         : arg -> logic.ite(condition.apply(arg), a.at().apply(arg), b.at().apply(arg)));
   }
 

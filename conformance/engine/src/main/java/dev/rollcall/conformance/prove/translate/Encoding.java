@@ -56,8 +56,8 @@ public final class Encoding implements AutoCloseable {
    * @param counts whether the goal uses Cardinality or quantifies over sets
    * @param isOptional whether the goal may fall back to TLC if it is not proved; existing proofs rely on this
    */
-  public record Obligation(ProofGoal goal, BoolExpr formula, BoolExpr stronger, Map<Place, String> unknown, boolean counts,
-      boolean isOptional) {}
+  public record Obligation(ProofGoal goal, BoolExpr formula, BoolExpr stronger, Map<Place, String> unknown,
+      boolean counts, boolean isOptional) {}
 
   /**
    * @param sorts maps overlapping constant sets to the sort that they share
@@ -129,7 +129,8 @@ public final class Encoding implements AutoCloseable {
   private void requireNoOtherSteps() {
     parts(spec, Kind.STEP).forEach(goal -> {
       Expression unchanged = new Apply("UNCHANGED", List.of(goal.unchanged()), List.of(), goal.formula().at());
-      List<Step> stuttering = new StepTranslator(translator, before).of(List.of(new Substitution(unchanged, null)), Set.of());
+      List<Step> stuttering = new StepTranslator(translator, before)
+          .of(List.of(new Substitution(unchanged, null)), Set.of());
       spec.variables().stream().filter(variable -> !stuttering.get(0).values().containsKey(variable)).findFirst()
           .ifPresent(variable -> {
             throw new Untranslatable("lets " + variable + " change at any time: it is missing in the v of [][Next]_v")
@@ -144,7 +145,8 @@ public final class Encoding implements AutoCloseable {
       return List.of(new Substitution(named.body(), null));
     }
     List<Substitution> parts =
-        spec.behavior() == null ? List.of() : parts(spec, kind).map(goal -> new Substitution(goal.formula(), null)).toList();
+        spec.behavior() == null ? List.of() : parts(spec, kind).map(goal -> new Substitution(goal.formula(), null))
+            .toList();
     if (parts.isEmpty()) {
       throw new Untranslatable("needs INIT and NEXT, or a SPECIFICATION of the form Init /\\ [][Next]_vars");
     }
@@ -201,7 +203,8 @@ public final class Encoding implements AutoCloseable {
           boolean counts = logic.subsets.uses() > uses;
           boolean isOptional = counts || goal.isNested() || (hasPlainTypes
               && (logic.mixedUses() > mixedUses || (goal.kind() == Kind.INVARIANT && !isAssumed(goal))));
-          Obligation obligation = new Obligation(goal, formula, goal.kind() == Kind.STEP ? strengthened(goal, both, step) : null,
+          Obligation obligation = new Obligation(goal, formula, goal.kind() == Kind.STEP
+              ? strengthened(goal, both, step) : null,
               unknown, counts, isOptional);
           Symbol variable = (obligation.unknown.isEmpty() && !obligation.counts) || goal.kind() != Kind.INVARIANT ? null
               : Theory.typedVariable(goal.formula());

@@ -33,7 +33,8 @@ final class ExistentialHints {
   /** Returns the strengthened formula, or null if it has no existential quantifier that can be instantiated. */
   static BoolExpr strengthen(Translator translator, Expression formula, Valuation state, List<Term> choices) {
     try {
-      return hasExistential(formula, null) ? new ExistentialHints(translator, state, choices).stronger(formula, null) : null;
+      return hasExistential(formula, null) ? new ExistentialHints(translator, state, choices).stronger(formula, null)
+          : null;
     } catch (Untranslatable e) {
       return null;
     }

@@ -22,8 +22,8 @@ public final class ExpressionFinder {
   }
 
   public boolean in(Expression formula, Scope scope) {
-    if (formula instanceof Use use && Scope.find(scope, use.symbol()) instanceof Substitution put
-        && in(put.expression(), put.scope())) {
+    if (formula instanceof Use use && Scope.find(scope, use.symbol()) instanceof Substitution alias
+        && in(alias.expression(), alias.scope())) {
       return true;
     }
     return wanted.test(formula) || formula instanceof Use use && in(use.symbol())

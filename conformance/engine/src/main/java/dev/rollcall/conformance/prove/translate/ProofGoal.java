@@ -38,7 +38,8 @@ public record ProofGoal(String property, Kind kind, Expression formula, Expressi
   }
 
   static List<ProofGoal> ofInvariant(Symbol name) {
-    return conjuncts(name.body(), null).map(part -> new ProofGoal(name.name(), Kind.INVARIANT, part, null, false)).toList();
+    return conjuncts(name.body(), null).map(part -> new ProofGoal(name.name(), Kind.INVARIANT, part, null, false))
+        .toList();
   }
 
   /** Splits a temporal formula, such as {@code Init /\ [][Next]_vars}, into goals. */
@@ -58,7 +59,8 @@ public record ProofGoal(String property, Kind kind, Expression formula, Expressi
   private static Stream<ProofGoal> parts(String property, Expression formula, Scope scope) {
     if (formula instanceof Instance instance) {
       return parts(property, instance.body(), Scope.with(scope, instance.substitutes()))
-          .map(goal -> new ProofGoal(property, goal.kind, within(instance, goal.formula), within(instance, goal.unchanged),
+          .map(goal -> new ProofGoal(property, goal.kind, within(instance, goal.formula),
+              within(instance, goal.unchanged),
               goal.isNested));
     } else if (formula instanceof Apply and && isConjunction(and)) {
       return and.args().stream().flatMap(part -> parts(property, part, scope));

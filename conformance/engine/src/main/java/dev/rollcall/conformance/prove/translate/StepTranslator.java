@@ -194,13 +194,13 @@ public final class StepTranslator {
     Symbol symbol = use.symbol();
     use.args().forEach(arg -> withoutAssert(arg, scope));
     Scope home = scope;
-    while (Scope.find(home, symbol) instanceof Substitution put) {
+    while (Scope.find(home, symbol) instanceof Substitution alias) {
       if (use.args().isEmpty()) {
-        return steps(put.expression(), put.scope(), step);
+        return steps(alias.expression(), alias.scope(), step);
       }
       // An operator argument is resolved in the scope that passed it, and applied to arguments from this scope.
-      symbol = ((Use) put.expression()).symbol();
-      home = put.scope();
+      symbol = ((Use) alias.expression()).symbol();
+      home = alias.scope();
     }
     if (symbol.kind() != Kind.DEFINITION) {
       return when(truth(use, scope, step), step);
@@ -356,8 +356,9 @@ public final class StepTranslator {
     } else if (state instanceof Use use && use.symbol().kind() == Kind.DEFINITION && use.args().isEmpty()
         && Scope.find(scope, use.symbol()) == null) {
       return unchanged(use.symbol().body(), scope, step);
-    } else if (state instanceof Use use && use.args().isEmpty() && Scope.find(scope, use.symbol()) instanceof Substitution put) {
-      return unchanged(put.expression(), put.scope(), step);
+    } else if (state instanceof Use use && use.args().isEmpty()
+        && Scope.find(scope, use.symbol()) instanceof Substitution alias) {
+      return unchanged(alias.expression(), alias.scope(), step);
     } else if (state instanceof Instance instance) {
       return unchanged(instance.body(), Scope.with(scope, instance.substitutes()), step);
     }
@@ -366,8 +367,9 @@ public final class StepTranslator {
 
   /** Returns the variable that the left-hand side of a conjunct assigns, or null if the conjunct is a guard. */
   private Symbol assigned(Expression left, Scope scope, Step step) {
-    if (left instanceof Use use && use.args().isEmpty() && Scope.find(scope, use.symbol()) instanceof Substitution put) {
-      return assigned(put.expression(), put.scope(), step);
+    if (left instanceof Use use && use.args().isEmpty()
+        && Scope.find(scope, use.symbol()) instanceof Substitution alias) {
+      return assigned(alias.expression(), alias.scope(), step);
     }
     Expression next = before == null ? left
         : left instanceof Apply primed && primed.operator().equals("'") ? primed.args().get(0) : null;
@@ -381,7 +383,7 @@ public final class StepTranslator {
       return null;
     }
     Meaning meaning = Scope.find(scope, use.symbol());
-    return meaning instanceof Substitution put ? variable(put.expression(), put.scope())
+    return meaning instanceof Substitution alias ? variable(alias.expression(), alias.scope())
         : meaning == null && use.symbol().kind() == Kind.VARIABLE ? use.symbol() : null;
   }
 }

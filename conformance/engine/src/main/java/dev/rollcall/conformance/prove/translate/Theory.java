@@ -106,7 +106,8 @@ public final class Theory {
 
   /** Returns whether the value is a model value named after the constant, or an element of a constant set. */
   private boolean isNamedElement(Symbol constant, Value value) {
-    return value instanceof Value.Str literal && (literal.value().equals(constant.name()) || setOf(literal).isPresent());
+    return value instanceof Value.Str literal && (literal.value().equals(constant.name())
+        || setOf(literal).isPresent());
   }
 
   private Optional<Symbol> setOf(Value.Str literal) {
@@ -198,7 +199,8 @@ public final class Theory {
   /** Returns the type of a constant's value in the configuration, unless an ASSUME names a set for the constant. */
   public static Optional<Type> configuredType(Symbol constant, Spec spec) {
     return hasAssumedType(constant, spec) ? Optional.empty()
-        : configuredType(spec.constants().get(constant), spec).filter(type -> !type.contains(part -> part == Basic.ANY));
+        : configuredType(spec.constants().get(constant), spec)
+            .filter(type -> !type.contains(part -> part == Basic.ANY));
   }
 
   private static boolean hasAssumedType(Symbol constant, Spec spec) {

@@ -143,10 +143,10 @@ public final class Translator {
     Meaning meaning = Scope.find(scope, symbol);
     if (meaning instanceof BoundTerm known) {
       return known.value();
-    } else if (meaning instanceof Substitution put) {
+    } else if (meaning instanceof Substitution alias) {
       // An operator argument is resolved in the scope that passed it, and applied to the caller's arguments.
-      return args.isEmpty() ? value(put.expression(), put.scope(), state)
-          : applied(((Use) put.expression()).symbol(), args, put.scope(), callers, state);
+      return args.isEmpty() ? value(alias.expression(), alias.scope(), state)
+          : applied(((Use) alias.expression()).symbol(), args, alias.scope(), callers, state);
     } else if (symbol.kind() == Symbol.Kind.VARIABLE && state != null) {
       return state.of(symbol);
     } else if (symbol.kind() == Symbol.Kind.CONSTANT) {

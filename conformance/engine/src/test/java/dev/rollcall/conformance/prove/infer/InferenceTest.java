@@ -138,7 +138,8 @@ class InferenceTest {
 
   @Test
   void lemmas_do_not_quantify_over_functions() throws IOException {
-    assertThat(verifiedLemmas(BATON.replace("Init ==", "Init == \\E any \\in [Runners -> BOOLEAN] :"), RUNNERS)).hasSize(4);
+    assertThat(verifiedLemmas(BATON.replace("Init ==", "Init == \\E any \\in [Runners -> BOOLEAN] :"),
+        RUNNERS)).hasSize(4);
   }
 
   @Test

@@ -198,7 +198,8 @@ class ExpressionsTest {
       spec.constants()
           .forEach((constant, value) -> Solvers.add(solver, encoder.hasValue(translator.constant(constant), value)));
       Map<Symbol, Term> before = new HashMap<>();
-      theory.declaredTypes(ProofGoal.conjuncts(spec.invariants().get(0).body(), null)).forEach((variable, type) -> before
+      theory.declaredTypes(ProofGoal.conjuncts(spec.invariants().get(0).body(), null))
+          .forEach((variable, type) -> before
           .put(variable, logic.named(variable.name(), type.withFiniteSets(true), List.of())));
       Map<Symbol, Term> after = new HashMap<>();
       before.forEach((variable, term) -> {
