@@ -118,7 +118,7 @@
   <!-- The user names the implementation to check, and no shell reads the command. -->
   <Match><Bug pattern="COMMAND_INJECTION"/><Class name="dev.rollcall.conformance.exec.Connection"/></Match>
   <!-- The user names a revision for git, and no shell reads it. -->
-  <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.tools\.cli\.DiffCommand.*"/></Match>
+  <Match><Bug pattern="COMMAND_INJECTION"/><Class name="~dev\.rollcall\.tools\.verify\.DiffCommand.*"/></Match>
   <!-- docs/guides/distributed-checking.md, "Network and security", explains the risks of these connections. -->
   <Match>
     <Bug pattern="UNENCRYPTED_SOCKET,UNENCRYPTED_SERVER_SOCKET"/>

@@ -6,6 +6,8 @@ import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.protocol.journal.JournalEntry;
 import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.store.Versionstamp;
+import dev.rollcall.tools.operate.JournalLines;
+import dev.rollcall.tools.operate.JournalSnapshot;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -7,6 +7,7 @@ import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.validate.TraceValidator;
 import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.tools.operate.JournalSnapshot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -6,6 +6,7 @@ import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.tools.journal.JournalValidator.Result;
+import dev.rollcall.tools.operate.JournalSnapshot;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

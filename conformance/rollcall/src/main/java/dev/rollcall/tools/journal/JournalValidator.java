@@ -6,6 +6,7 @@ import dev.rollcall.conformance.validate.TraceValidator;
 import dev.rollcall.conformance.validate.Validation;
 import dev.rollcall.protocol.schema.Change;
 import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.tools.operate.JournalSnapshot;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collection;

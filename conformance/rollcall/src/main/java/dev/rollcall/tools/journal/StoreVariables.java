@@ -11,6 +11,7 @@ import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.PrimaryRecord.Holder;
 import dev.rollcall.protocol.schema.Suspicion;
+import dev.rollcall.tools.operate.JournalSnapshot;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;

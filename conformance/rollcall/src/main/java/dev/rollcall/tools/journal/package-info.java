@@ -1,2 +1,4 @@
-/** The journal of a real run, as text that other programs read. */
+/**
+ * Checks that the journal of a real run is a behaviour of the specification. Start with {@code ValidateCommand}.
+ */
 package dev.rollcall.tools.journal;

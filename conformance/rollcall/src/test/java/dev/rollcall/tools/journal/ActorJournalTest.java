@@ -12,6 +12,7 @@ import dev.rollcall.protocol.schema.JournalEvent;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.tools.journal.Forgeries.Forgery;
 import dev.rollcall.tools.journal.JournalValidator.Result;
+import dev.rollcall.tools.operate.JournalSnapshot;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

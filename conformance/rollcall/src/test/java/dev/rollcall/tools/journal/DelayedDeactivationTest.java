@@ -21,6 +21,7 @@ import dev.rollcall.protocol.StepOutcome;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.operate.JournalSnapshot;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Set;

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Journals with one thing changed. */
-final class Forgeries {
+public final class Forgeries {
   private static final ActorId OTHER = ActorId.of("another");
 
   private final List<JournalEvent> journal;
@@ -33,16 +33,16 @@ final class Forgeries {
    * @param what was done
    * @param at the place of the first event that differs
    */
-  record Forgery(String what, int at, List<JournalEvent> journal) {}
+  public record Forgery(String what, int at, List<JournalEvent> journal) {}
 
-  Forgeries(List<JournalEvent> journal, Set<String> actions) {
+  public Forgeries(List<JournalEvent> journal, Set<String> actions) {
     this.journal = journal;
     this.actions = actions;
     this.nodes = journal.stream().map(JournalEvent::node).distinct().toList();
   }
 
   /** Returns what the store holds after a journal: the last change of each of its keys, and the floor of epochs. */
-  static Map<Object, Object> end(List<JournalEvent> journal) {
+  public static Map<Object, Object> end(List<JournalEvent> journal) {
     Map<Object, Object> last = new HashMap<>();
     journal.stream().flatMap(event -> event.changes().stream()).forEach(change -> {
       last.put(EventNumbers.key(change), change);
@@ -54,7 +54,7 @@ final class Forgeries {
   }
 
   /** Returns all that can be done to one event. */
-  List<Forgery> at(int place) {
+  public List<Forgery> at(int place) {
     JournalEvent event = journal.get(place);
     List<Forgery> all = new ArrayList<>();
     all.add(replaced("drop", place, 1, List.of()));

@@ -19,6 +19,7 @@ import dev.rollcall.tools.membership.ProductionMutants;
 import dev.rollcall.tools.membership.SharedStore;
 import dev.rollcall.tools.migration.MigrationFactory;
 import dev.rollcall.tools.migration.MigrationMutants;
+import dev.rollcall.tools.operate.JournalSnapshot;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

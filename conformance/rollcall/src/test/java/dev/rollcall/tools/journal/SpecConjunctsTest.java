@@ -16,6 +16,7 @@ import dev.rollcall.migration.ActorActions;
 import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Protocol;
 import dev.rollcall.tools.journal.Conjuncts.Conjunct;
+import dev.rollcall.tools.operate.JournalSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

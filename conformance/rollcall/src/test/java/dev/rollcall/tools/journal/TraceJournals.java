@@ -2,7 +2,6 @@ package dev.rollcall.tools.journal;
 
 import dev.rollcall.conformance.explore.ExplorableSystem;
 import dev.rollcall.conformance.trace.ItfReader;
-import dev.rollcall.conformance.trace.ItfWriter;
 import dev.rollcall.conformance.trace.Trace;
 import dev.rollcall.conformance.trace.TraceState;
 import dev.rollcall.migration.ActorActions;
@@ -20,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The journals that production leaves when it follows committed traces. */
 final class TraceJournals {

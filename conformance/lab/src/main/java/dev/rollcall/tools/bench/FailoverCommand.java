@@ -1,0 +1,132 @@
+package dev.rollcall.tools.bench;
+
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Table;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.memory.MemoryStore;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
+import dev.rollcall.tools.cli.Range;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.function.IntConsumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "failover",
+    description = {
+        "Measures the time from a primary's crash to its successor.",
+        "",
+        "Runs a cluster on the embedded store and repeatedly kills its primary. Measures the time until the store "
+            + "accepts the first write of the next primary.",
+        "",
+        "Prints the bound that the settings imply, and checks that 99 %% of the times are within that bound plus "
+            + "one heartbeat interval. In virtual time, steps take no time, so all times must be within the bound "
+            + "itself."},
+    footer = {
+        "", "Machine-readable results: failover.json in the output directory.",
+        Rollcall.EXIT_CODES + " Here 1 means that the times exceeded this limit.",
+        "", "Example:",
+        "  scripts/rollcall failover --virtual --rounds 10000"})
+public final class FailoverCommand implements Callable<Integer> {
+  @Option(names = "--nodes", paramLabel = "N", defaultValue = "5",
+      description = "Number of members, including the primary (default: ${DEFAULT-VALUE}).")
+  @Range("3..1000")
+  private int nodes;
+
+  @Option(names = "--rounds", paramLabel = "N", defaultValue = "50",
+      description = "Number of times to kill the primary (default: ${DEFAULT-VALUE}).")
+  @Range("1..1000000")
+  private int rounds;
+
+  @Option(names = "--lease", paramLabel = "TIME", defaultValue = "1s",
+      description = "Lease duration (default: ${DEFAULT-VALUE}).")
+  @Range(Range.LEASE)
+  private Duration lease;
+
+  @Option(names = "--failure-timeout", paramLabel = "TIME", defaultValue = "1500ms",
+      description = "Time without a heartbeat after which a member is considered dead (default: ${DEFAULT-VALUE}).")
+  @Range(Range.FAILURE_TIMEOUT)
+  private Duration failureTimeout;
+
+  @Mixin
+  private Options.Votes votes;
+
+  @Option(names = "--virtual",
+      description = "Use virtual time, which allows thousands of rounds and has no measurement noise.")
+  private boolean virtual;
+
+  @Mixin
+  private Options.Seed random;
+
+  @Mixin
+  private Options.Results out;
+
+  record Report(
+      boolean virtual, int nodes, int rounds, long leaseMillis, long failureTimeoutMillis, int votes, int processors,
+      long seed, double boundMillis, double p50Millis, double p99Millis, double maxMillis, List<Double> allMillis) {}
+
+  @Override
+  public Integer call() throws IOException {
+    Failover.Options options = options();
+    MemberSettings settings = options.settings();
+    System.out.printf(Locale.ROOT, "%d nodes on the embedded store, %s time; lease %s ms, failure timeout %s ms, a "
+        + "heartbeat each %s ms, a poll each %s ms, slots of %s ms, votes %d, seed %d%n", nodes,
+        virtual ? "virtual" : "real", millis(options.config().leaseDuration()),
+        millis(options.config().failureTimeout()), millis(settings.heartbeatInterval()),
+        millis(settings.pollInterval()), millis(settings.electionSlot()), votes.votes, random.seed);
+    return report(options, measure(options));
+  }
+
+  private Failover.Options options() {
+    return BadInputException.parsed(reason -> reason + "; see --lease, --failure-timeout and --votes", () -> {
+      MembershipConfig config = MembershipConfig.builder().leaseDuration(lease).failureTimeout(failureTimeout)
+          .votes(votes.votes).build();
+      return new Failover.Options(config, MemberSettings.of(config), nodes, rounds, random.seed);
+    });
+  }
+
+  private MeasuredTimes measure(Failover.Options options) {
+    try (Progress progress = Workspace.progress("failover", 1); Store store = new MemoryStore()) {
+      String job = nodes + " nodes";
+      IntConsumer round = i -> progress.at(job, "round " + (i + 1) + " of " + rounds);
+      MeasuredTimes result = (virtual ? Failover.virtual(options) : Failover.real(store, options)).run(round);
+      progress.done(job);
+      return result;
+    }
+  }
+
+  private int report(Failover.Options options, MeasuredTimes result) throws IOException {
+    Duration bound = options.bound();
+    Duration limit = virtual ? bound.plus(Failover.TICK) : bound.plus(options.settings().heartbeatInterval());
+    Duration judged = virtual ? result.max() : result.percentile(0.99);
+    boolean within = judged.compareTo(limit) <= 0;
+    System.out.printf(Locale.ROOT, "%,d times from kill to the next primary's write, in ms: p50 %s, p99 %s, max %s%n",
+        result.sorted().size(), millis(result.percentile(0.5)), millis(result.percentile(0.99)), millis(result.max()));
+    System.out.printf(Locale.ROOT,
+        "bound %s ms: the end of the lease, a poll interval, four slots; %d of %d took longer%n",
+        millis(bound), result.beyond(virtual ? limit : bound), result.sorted().size());
+    System.out.printf(Locale.ROOT, "%s %s is %s %s ms, the bound and %s%n", within ? "ok  " : "FAIL",
+        virtual ? "max" : "p99", within ? "within" : "beyond", millis(limit),
+        virtual ? "one tick of the clock" : "one heartbeat interval");
+    out.write("failover.json", new Report(
+        virtual, nodes, rounds, lease.toMillis(), failureTimeout.toMillis(), votes.votes,
+        Runtime.getRuntime().availableProcessors(),
+        random.seed, MeasuredTimes.millis(bound), result.millis(0.5), result.millis(0.99), result.millis(1),
+        result.sorted().stream().map(MeasuredTimes::millis).toList()));
+    return Rollcall.exitCode(within);
+  }
+
+  private static String millis(Duration time) {
+    return Table.decimal(MeasuredTimes.millis(time), 0);
+  }
+}

@@ -1,0 +1,162 @@
+package dev.rollcall.tools.bench;
+
+import static dev.rollcall.conformance.report.Table.decimal;
+
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Table;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.fdb.ClientMissingException;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
+import dev.rollcall.tools.cli.Range;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.verify.StoreOptions;
+import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "load",
+    description = {
+        "Measures the load that a cluster puts on the store.",
+        "",
+        "Runs clusters on a store and counts their reads and writes, for capacity planning. The nodes join, read "
+            + "the view, and then run as idle members; the row 'poll' has all but their heartbeats. With --unpaced "
+            + "they do so without pauses, to find how many members the store can serve.",
+        "",
+        "Heartbeats of different nodes must not conflict. For comparison, all nodes then do the same with one "
+            + "shared key."},
+    footer = {
+        "", "Machine-readable results: load.json in the output directory.",
+        Rollcall.EXIT_CODES + " Here 1 means that a heartbeat conflicted.",
+        "", "Example:",
+        "  scripts/rollcall load --store fdb --nodes 10,100"})
+public final class LoadCommand implements Callable<Integer> {
+  @Option(names = "--nodes", paramLabel = "N", split = ",", defaultValue = "10,100",
+      description = "Cluster sizes, measured in turn (default: ${DEFAULT-VALUE}).")
+  @Range("1..10000")
+  private List<Integer> nodes;
+
+  @Mixin
+  private StoreOptions store;
+
+  @Option(names = "--threads", paramLabel = "N", defaultValue = "64",
+      description = "Number of threads, each of which drives its own members (default: ${DEFAULT-VALUE}).")
+  @Range("1..1024")
+  private int threads;
+
+  @Option(names = "--seconds", paramLabel = "N", defaultValue = "10",
+      description = "Duration of each measurement (default: ${DEFAULT-VALUE}). Every node runs at least once in "
+          + "that time.")
+  @Range("4..86400")
+  private int seconds;
+
+  @Option(names = "--unpaced",
+      description = "Run the members without pauses, to find the capacity. Requires --store fdb.")
+  private boolean unpaced;
+
+  @Mixin
+  private Options.Seed random;
+
+  @Mixin
+  private Options.Results out;
+
+  record Report(
+      String store, boolean paced, double intervalSeconds, int secondsEach, int threads, int processors, long seed,
+      List<Load.Result> clusters) {}
+
+  @Override
+  public Integer call() throws IOException {
+    if (unpaced && store.isEmbedded()) {
+      // Then a thread that waits for a processor conflicts with no other, but is too old; see MemoryStore.
+      throw new BadInputException("--unpaced needs --store fdb: at full speed the embedded store forgets, while a "
+          + "thread waits for a processor, what it would check for conflicts");
+    }
+    Load.Options options =
+        new Load.Options(MembershipConfig.DEFAULT, threads, Duration.ofSeconds(seconds), !unpaced, random.seed);
+    try (Load.Place place = open(store)) {
+      System.out.printf(Locale.ROOT, "On %s; %d processors, %d threads, %d s each, %s, seed %d%n", place.name(),
+          Runtime.getRuntime().availableProcessors(), threads, seconds,
+          unpaced ? "unpaced" : "a heartbeat each " + options.interval().toMillis() + " ms", random.seed);
+      return report(place, options);
+    } catch (StoreUnavailableException e) {
+      throw new BadInputException("the store became unavailable: " + e.getMessage());
+    }
+  }
+
+  /** Opens the store that these options name, for a run that keeps nothing there. */
+  static Load.Place open(StoreOptions store) {
+    Optional<Path> clusterFile = store.clusterFile();
+    if (clusterFile.isEmpty()) {
+      return Load.Place.embedded();
+    }
+    try {
+      return Load.Place.fdb(clusterFile.get());
+    } catch (ClientMissingException | IllegalArgumentException e) {
+      throw new BadInputException(e.getMessage());
+    } catch (StoreUnavailableException e) {
+      throw new BadInputException("the cluster of " + clusterFile.get() + " does not answer: " + e.getMessage());
+    }
+  }
+
+  private int report(Load.Place place, Load.Options options) throws IOException {
+    List<Load.Result> results = new ArrayList<>();
+    try (Progress progress = Workspace.progress("load", nodes.size())) {
+      for (int size : nodes) {
+        String job = size + " nodes";
+        results.add(new Load(place.store(), options, what -> progress.at(job, what)).run(size));
+        progress.done(job);
+        place.store().clear();
+      }
+    }
+    results.forEach(LoadCommand::print);
+    out.write("load.json", new Report(
+        place.name(), options.paced(), options.interval().toNanos() / 1e9, seconds, threads,
+        Runtime.getRuntime().availableProcessors(), random.seed, results));
+    return Rollcall.exitCode(results.stream().noneMatch(Load.Result::heartbeatsConflicted));
+  }
+
+  private static void print(Load.Result result) {
+    Table table = new Table().texts(String.format(Locale.ROOT, "%,d nodes", result.nodes())).numbers("steps/s",
+        "trans/s", "commits/s", "conflicts", "keys rd/s", "KiB rd/s", "keys w/s", "KiB w/s", "p50 ms", "p99 ms");
+    result.rows().forEach(row -> add(table, row));
+    System.out.println();
+    table.lines().forEach(System.out::println);
+    Load.Row heartbeats = result.heartbeats();
+    if (result.heartbeatsDuePerSecond() > 0) {
+      System.out.printf(Locale.ROOT,
+          "     %,.1f heartbeats due per second, %,.1f sent; %,d sent after the lease had expired%n",
+          result.heartbeatsDuePerSecond(), heartbeats.perSecond(heartbeats.steps()), result.leasesLapsed());
+    } else {
+      System.out.printf(Locale.ROOT, "     capacity: %,.0f idle members%n", result.membersServed());
+    }
+    result.rows().stream().filter(row -> row.failed() > 0).forEach(row -> System.out.printf(Locale.ROOT,
+        "     %,d of %,d steps '%s' failed%n", row.failed(), row.steps(), row.name()));
+    System.out.printf(Locale.ROOT, "%s conflicts for each commit: heartbeats %.3f, one key for all %.3f%n",
+        result.heartbeatsConflicted() ? "FAIL" : "ok  ", heartbeats.conflictsPerCommit(),
+        result.sharedKey().conflictsPerCommit());
+    if (result.heartbeatsConflicted()) {
+      System.out.printf(Locale.ROOT, "     %,d heartbeats conflicted, though each node has a key of its own and nobody "
+          + "joined or died%n", heartbeats.counts().conflicts());
+    }
+  }
+
+  private static void add(Table table, Load.Row row) {
+    StoreTraffic.Counts counts = row.counts();
+    table.row(row.name(), decimal(row.perSecond(row.steps()), 1), decimal(row.perSecond(counts.transactions()), 1),
+        decimal(row.perSecond(counts.commits()), 1), counts.conflicts(), decimal(row.perSecond(counts.keysRead()), 0),
+        decimal(row.perSecond(counts.bytesRead()) / 1024, 1), decimal(row.perSecond(counts.keysWritten()), 1),
+        decimal(row.perSecond(counts.bytesWritten()) / 1024, 2), decimal(row.medianMillis(), 2),
+        decimal(row.p99Millis(), 2));
+  }
+}

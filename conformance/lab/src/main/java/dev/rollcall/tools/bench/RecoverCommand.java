@@ -1,0 +1,224 @@
+package dev.rollcall.tools.bench;
+
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Table;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.ClusterSizes;
+import dev.rollcall.tools.cli.Options;
+import dev.rollcall.tools.cli.Range;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.simulate.FailedSchedules;
+import dev.rollcall.tools.simulate.LinkOptions;
+import dev.rollcall.tools.simulate.MemberActions;
+import dev.rollcall.tools.simulate.Schedule;
+import dev.rollcall.tools.simulate.Simulation;
+import dev.rollcall.tools.simulate.SimulationResult;
+import dev.rollcall.tools.simulate.SimulationRuns;
+import dev.rollcall.tools.simulate.Violation;
+import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "recover",
+    description = {
+        "Measures recovery time after random faults.",
+        "",
+        "Runs clusters through random fault histories in virtual time: crashes, restarts with old and new ids, lost "
+            + "store connections, store outages, partitions, suspended machines and graceful leaves.",
+        "",
+        "Then all faults end, but crashed nodes stay down, however many there are. The command measures the time "
+            + "until there is one primary, every running process is a member, no dead node is a member, and every "
+            + "actor runs.",
+        "",
+        "No recovery may exceed the bound that the settings imply, and all safety properties must hold throughout."},
+    footer = {
+        "", "Machine-readable results: recover.json in the output directory.",
+        Rollcall.EXIT_CODES + " Here 1 means that a history exceeded the bound or violated safety.",
+        "", "Example:",
+        "  scripts/rollcall recover --histories 10000 --nodes 3..40"})
+public final class RecoverCommand implements Callable<Integer> {
+  private static final int EXPLAINED = 3;
+
+  /** Clusters whose members probe each other, those whose members do not, or both. */
+  enum Probes { ON, OFF, BOTH }
+
+  @Option(names = "--histories", paramLabel = "N", defaultValue = "1000",
+      description = "Number of histories, divided among the cluster configurations (default: ${DEFAULT-VALUE}).")
+  @Range("1..1000000")
+  private int histories;
+
+  @Option(names = "--nodes", paramLabel = "N", split = ",", defaultValue = "3,5,7,9,20,40",
+      description = "Cluster sizes, as numbers or as ranges such as 3..40 (default: ${DEFAULT-VALUE}).")
+  @Range("2..1000")
+  private List<ClusterSizes> nodes;
+
+  @Option(names = "--probes", paramLabel = "WHICH", defaultValue = "both",
+      description = "Whether members probe each other: on, off or both (default: ${DEFAULT-VALUE}).")
+  private Probes probes;
+
+  @Option(names = "--votes", paramLabel = "N", split = ",", defaultValue = "1,2",
+      description = "Failure votes needed to mark a node as failed. At least that many processes survive (default: "
+          + "${DEFAULT-VALUE}).")
+  @Range(Range.VOTES)
+  private List<Integer> votes;
+
+  @Mixin
+  private Options.Lease times;
+
+  @Option(names = "--limit", paramLabel = "TIME",
+      description = "Maximum recovery time (default: the bound that follows from the settings, the use of probes "
+          + "and the number of dead nodes).")
+  @Range("1ms..24h")
+  private Duration limit;
+
+  @Mixin
+  private Options.Seed random;
+
+  @Option(names = "--timeline", description = "Print the timeline of every history, not only of those that fail.")
+  private boolean timeline;
+
+  @Mixin
+  private LinkOptions latency;
+
+  @Mixin
+  private Options.Threads threads;
+
+  @Mixin
+  private Options.Results out;
+
+  private final List<SimulationResult> failed = new ArrayList<>();
+
+  /** A history that took too long, or was not safe; {@code tookMillis} is null if it was never whole. */
+  record Failure(
+      long seed, int nodes, boolean probing, int votes, Double tookMillis, String lacked, List<String> violations,
+      String repeat) {}
+
+  record Report(
+      int histories, long seed, long leaseMillis, long failureTimeoutMillis, long above, long unsafe,
+      List<RecoveryRow> rows, List<Failure> failures) {}
+
+  @Override
+  public Integer call() throws IOException {
+    RecoveryOptions options = options();
+    System.out.printf(Locale.ROOT, "%,d histories on the embedded store, virtual time; nodes %s, probes %s, votes %s; "
+        + "lease %,d ms, failure timeout %,d ms, a poll each %,d ms, slots of %,d ms, seed %d%n", histories,
+        join(nodes), probes.name().toLowerCase(Locale.ROOT), join(votes), times.lease.toMillis(),
+        times.failureTimeout.toMillis(), options.settings().pollInterval().toMillis(),
+        options.settings().electionSlot().toMillis(), random.seed);
+    return report(options, measure(options));
+  }
+
+  private RecoveryOptions options() {
+    List<Integer> sizes = nodes.stream().flatMapToInt(ClusterSizes::each).boxed().toList();
+    int least = Collections.max(votes);
+    if (sizes.stream().anyMatch(n -> n < least)) {
+      throw new BadInputException("--nodes must be at least " + least + ", not " + join(nodes)
+          + ": at least as many processes survive as there are votes");
+    }
+    List<Boolean> probing = switch (probes) {
+      case ON -> List.of(true);
+      case OFF -> List.of(false);
+      case BOTH -> List.of(true, false);
+    };
+    RecoveryOptions options = new RecoveryOptions(
+        times.lease, times.failureTimeout, sizes, probing, votes, histories, random.seed);
+    return BadInputException.parsed(reason -> reason + "; see --lease, --failure-timeout and --votes", () -> {
+      votes.forEach(options::config);
+      return options;
+    });
+  }
+
+  private List<RecoveryRow.Result> measure(RecoveryOptions options) {
+    List<RecoveryRow.Result> results = new ArrayList<>();
+    SimulationRuns runs = new SimulationRuns(MemberActions.STANDARD, false);
+    try (Progress progress = Workspace.progress("recover", histories)) {
+      runs.run(threads.threads(), options.schedules().map(latency::apply).iterator(), result -> {
+        results.add(RecoveryRow.Result.of(result, limit(result)));
+        if (!isFine(result)) {
+          failed.add(result);
+        }
+        progress.at("histories", failed.size() + " failed");
+        progress.done("");
+      });
+    }
+    failed.sort(Comparator.comparing(result -> result.schedule().seed()));
+    return results;
+  }
+
+  private Duration limit(SimulationResult result) {
+    return limit == null ? result.recovery().bound() : limit;
+  }
+
+  private boolean isFine(SimulationResult result) {
+    return RecoveryRow.Result.of(result, limit(result)).isFine();
+  }
+
+  private int report(RecoveryOptions options, List<RecoveryRow.Result> results) throws IOException {
+    List<RecoveryRow> rows = RecoveryRow.of(results);
+    System.out.println("From the end of all faults until the cluster has recovered, in ms:");
+    Table table = new Table().numbers("nodes", "probes", "votes", "histories", "p50", "p99", "max",
+        limit == null ? "bound" : "limit", "above", "never", "unsafe");
+    rows.forEach(row -> add(table, row));
+    table.lines().forEach(System.out::println);
+    if (timeline) {
+      options.schedules().map(latency::apply).forEach(schedule -> {
+        System.out.println("History of " + describe(schedule));
+        FailedSchedules.print(new Simulation(schedule, MemberActions.STANDARD, true).run());
+      });
+    }
+    FailedSchedules schedules = new FailedSchedules(MemberActions.STANDARD, "", out.directory());
+    List<Failure> failures = new ArrayList<>();
+    for (SimulationResult failure : failed) {
+      System.out.println("FAIL " + describe(failure.schedule()) + ": " + failure.recovery());
+      failures.add(failure(failure, schedules.save(failure.schedule())));
+      if (failures.size() <= EXPLAINED) {
+        schedules.explain(failure, smaller -> !isFine(smaller));
+      }
+    }
+    long above = rows.stream().mapToLong(RecoveryRow::above).sum();
+    long unsafe = rows.stream().mapToLong(RecoveryRow::unsafe).sum();
+    System.out.printf(Locale.ROOT, "%s %,d of %,d took longer than the %s; %,d were not safe%n",
+        failed.isEmpty() ? "ok  " : "FAIL", above, results.size(), limit == null ? "bound" : "limit", unsafe);
+    out.write("recover.json", new Report(histories, random.seed, times.lease.toMillis(),
+        times.failureTimeout.toMillis(), above, unsafe, rows, failures));
+    return Rollcall.exitCode(failed.isEmpty());
+  }
+
+  private static void add(Table table, RecoveryRow row) {
+    String size =
+        row.leastNodes() == row.mostNodes() ? "" + row.leastNodes() : row.leastNodes() + ".." + row.mostNodes();
+    table.row(size, row.probing() ? "on" : "off", row.votes(), row.histories(), millis(row.p50Millis()),
+        millis(row.p99Millis()), millis(row.maxMillis()), millis(row.limitMillis()), row.above(), row.never(),
+        row.unsafe());
+  }
+
+  private static String describe(Schedule schedule) {
+    return "seed " + schedule.seed() + ", " + schedule.nodes() + " nodes, probes " + (schedule.probes() ? "on" : "off")
+        + ", votes " + schedule.votes();
+  }
+
+  private static Failure failure(SimulationResult result, String repeat) {
+    Schedule schedule = result.schedule();
+    return new Failure(schedule.seed(), schedule.nodes(), schedule.probes(), schedule.votes(),
+        result.recovery().took().map(MeasuredTimes::millis).orElse(null), result.recovery().lacked(),
+        result.violations().stream().map(Violation::toString).toList(), repeat);
+  }
+
+  private static String millis(Double time) {
+    return time == null ? "-" : Table.decimal(time, 0);
+  }
+
+  private static String join(List<?> numbers) {
+    return String.join(",", numbers.stream().map(String::valueOf).toList());
+  }
+}

@@ -1,0 +1,52 @@
+package dev.rollcall.tools.simulate;
+
+import dev.rollcall.tools.cli.Rollcall;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+
+/**
+ * Explains a schedule that failed: by a smaller one, its timeline, and the command that repeats it.
+ *
+ * @param actions what members do
+ * @param options of the command, besides the schedule
+ * @param directory where schedules are saved
+ */
+public record FailedSchedules(MemberActions actions, String options, Path directory) {
+
+  /** @param same whether a smaller schedule fails in the same way */
+  public void explain(SimulationResult failure, Predicate<SimulationResult> same) throws IOException {
+    Schedule schedule = failure.schedule();
+    AtomicInteger tried = new AtomicInteger();
+    Schedule smallest = Shrinker.shrink(schedule, smaller -> {
+      tried.incrementAndGet();
+      return same.test(new Simulation(smaller, actions, false).run());
+    });
+    System.out.printf(Locale.ROOT, "     minimized in %d runs: %d of %d entries, %d of %d nodes%n", tried.get(),
+        smallest.entries().size(), schedule.entries().size(), smallest.nodes(), schedule.nodes());
+    print(new Simulation(smallest, actions, true).run());
+    String saved = save(smallest);
+    System.out.println("     repeat with: " + saved);
+    System.out.println("     play it with: " + saved.replace("simulate --schedule", "report") + "\n");
+  }
+
+  /** Returns the command that runs the schedule. */
+  public String save(Schedule schedule) throws IOException {
+    Path saved = Files.createDirectories(directory).resolve("schedule-" + schedule.seed() + ".json");
+    Files.writeString(saved, ScheduleFile.write(schedule));
+    return Rollcall.COMMAND + " simulate --schedule " + saved + options;
+  }
+
+  public static void print(SimulationResult result) {
+    System.out.println("Timeline in s, * is a fault or a request, - one that found nothing to do:");
+    result.timeline().forEach(System.out::println);
+    result.violations().forEach(violation -> System.out
+        .println("     VIOLATED at " + VirtualTime.seconds(violation.at()) + ": " + violation));
+    if (result.recovery().isWithin(result.recovery().bound())) {
+      System.out.println("     " + result.recovery());
+    }
+  }
+}

@@ -1,0 +1,318 @@
+package dev.rollcall.tools.simulate;
+
+import static dev.rollcall.tools.simulate.ScheduledAction.CONFLICT_COMMITS;
+import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED;
+import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_COMMITTED_LATER;
+import static dev.rollcall.tools.simulate.ScheduledAction.UNKNOWN_NOT_COMMITTED;
+
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.CommitOutcome;
+import dev.rollcall.store.ReadView;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.store.Transaction;
+import dev.rollcall.store.memory.DelayedStore;
+import dev.rollcall.store.memory.DelayedStore.Latency;
+import dev.rollcall.store.memory.MemorySnapshot;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+
+/**
+ * One process's way to the shared store, with its node's latency and faults. It keeps the rules of {@link Store}. While
+ * a call takes time, or the process is paused in the middle of it, all other processes go on. Not thread-safe.
+ */
+final class FaultyStore implements Store, DelayedStore.Timer {
+  private static final Duration NO_TIMEOUT = Duration.ofDays(10_000);
+  /** The longest delay of a late commit. */
+  private static final long LATE_NANOS = Duration.ofSeconds(4).toNanos();
+  private static final Set<String> READS = Set.of("get", "getAll", "getRange", "prefetch");
+  private static final Set<String> WRITES =
+      Set.of("set", "clear", "clearRange", "add", "setVersionstampedKey", "addWriteConflict");
+
+  private final Fleet fleet;
+  private final FleetMember member;
+  private final Faults faults;
+  private final SplittableRandom random;
+  private final FaultyWatches watches;
+  private final List<Semaphore> stopped = new ArrayList<>();
+  /** Commits that the store has not received yet, though the process was told that their outcome is unknown. */
+  private final List<Transaction> late = new ArrayList<>();
+  /** Null until the link first has latency. */
+  private DelayedStore delayed;
+  private MemorySnapshot atWakeUp;
+  private Change beforeSleep;
+  private Change committed;
+  private boolean committingLate;
+  private boolean ended;
+
+  /** The store just before and just after a commit. */
+  record Change(MemorySnapshot before, MemorySnapshot after) {}
+
+  FaultyStore(Fleet fleet, FleetMember member, SplittableRandom random) {
+    this.fleet = fleet;
+    this.member = member;
+    this.faults = member.storeFaults();
+    this.random = random;
+    this.watches = new FaultyWatches(fleet.time(), random, this::strikes);
+  }
+
+  @Override
+  public Transaction begin() {
+    return begin(NO_TIMEOUT);
+  }
+
+  @Override
+  public Transaction begin(Duration timeout) {
+    if (delayed == null && !latency().equals(Latency.NONE)) {
+      delayed = new DelayedStore(fleet.way(), this::latency, this);
+    }
+    long deadline = nanos() + timeout.toNanos();
+    return begin(deadline, delayed == null ? fleet.way()::begin : () -> delayed.begin(timeout));
+  }
+
+  @Override
+  public Optional<Transaction> beginSpeculative(Duration timeout) {
+    return Optional.ofNullable(delayed).flatMap(client -> client.beginSpeculative(timeout))
+        .map(transaction -> begin(nanos() + timeout.toNanos(), () -> transaction));
+  }
+
+  private Transaction begin(long deadline, Supplier<Transaction> underneath) {
+    List.copyOf(late).forEach(this::commitLate);
+    call(deadline);
+    Transaction transaction = underneath.get();
+    receive(deadline);
+    return delayed != null || faults.any() || fleet.keepsWatches()
+        ? proxy(Transaction.class, new Calls(transaction, deadline)) : transaction;
+  }
+
+  /** A late commit has travelled already. */
+  private Latency latency() {
+    return committingLate ? Latency.NONE : faults.readVersion.isZero() ? member.latency
+        : new Latency(member.latency.roundTrip(), member.latency.readVersion().plus(faults.readVersion));
+  }
+
+  @Override
+  public long nanos() {
+    return fleet.time().nowNanos();
+  }
+
+  /** A commit is applied between the sleeps for its request and its reply, while nothing else runs. */
+  @Override
+  public void sleep(long nanos) {
+    Change own = new Change(atWakeUp, fleet.store().snapshot());
+    fleet.time().sleep(nanos);
+    awaitResumption();
+    beforeSleep = own;
+    atWakeUp = fleet.store().snapshot();
+  }
+
+  @Override
+  public void after(long nanos, Runnable action) {
+    fleet.time().at(nanos() + nanos, action);
+  }
+
+  FaultyWatches watches() {
+    return watches;
+  }
+
+  /** Returns the effect of the commit that returned last; null unless it is known to have written. */
+  Change committed() {
+    return committed;
+  }
+
+  /** The time of one call; fails if the store cannot be reached at its end. */
+  private void call(long deadline) {
+    if (!ended && faults.callsUntilPause > 0 && --faults.callsUntilPause == 0) {
+      fleet.struck(ScheduledAction.NODE_PAUSE);
+      member.pause();
+    }
+    long delay = faults.latencyNanos == 0 ? 0 : random.nextLong(faults.latencyNanos);
+    if (delay > 0) {
+      fleet.struck(ScheduledAction.SLOW_STORE);
+      fleet.time().sleep(delay);
+    }
+    receive(deadline);
+  }
+
+  private void receive(long deadline) {
+    awaitResumption();
+    if (ended || member.isCut()) {
+      throw StoreUnavailableException.withoutStackTrace(member.node() + " is cut off from the store");
+    }
+    if (fleet.time().nowNanos() > deadline) {
+      throw StoreUnavailableException.withoutStackTrace("the store did not answer " + member.node() + " in time");
+    }
+  }
+
+  /** Sleeps for as long as the process is stopped. */
+  void awaitResumption() {
+    while (member.isStopped() && !ended) {
+      Semaphore self = new Semaphore(0);
+      stopped.add(self);
+      fleet.time().sleep(self);
+    }
+  }
+
+  /** Has the calls go on that wait for the end of a pause. */
+  void goOn() {
+    stopped.forEach(self -> fleet.time().wake(self, fleet.time().nowNanos()));
+    stopped.clear();
+  }
+
+  /** The process is dead: none of its calls has an effect any more, but for commits that are on their way. */
+  void end() {
+    ended = true;
+    Optional.ofNullable(delayed).ifPresent(DelayedStore::close);
+    goOn();
+  }
+
+  private CommitOutcome commit(Transaction transaction, boolean writes, long deadline) {
+    call(deadline);
+    committed = null;
+    if (writes && strikes(CONFLICT_COMMITS)) {
+      transaction.close();
+      return CommitOutcome.Conflict.INSTANCE;
+    }
+    if (writes && strikes(UNKNOWN_NOT_COMMITTED)) {
+      transaction.close();
+      return CommitOutcome.Unknown.INSTANCE;
+    }
+    if (writes && strikes(UNKNOWN_COMMITTED_LATER)) {
+      late.add(transaction);
+      after(random.nextLong(LATE_NANOS), () -> commitLate(transaction));
+      return CommitOutcome.Unknown.INSTANCE;
+    }
+    long sent = nanos();
+    MemorySnapshot before = fleet.store().snapshot();
+    CommitOutcome outcome = transaction.tryCommit();
+    Change change = nanos() > sent ? beforeSleep : new Change(before, fleet.store().snapshot());
+    if (!writes || !(outcome instanceof CommitOutcome.Committed)) {
+      return outcome;
+    }
+    committed = strikes(UNKNOWN_COMMITTED) || !isAnswered(deadline) ? null : change;
+    return committed == null ? CommitOutcome.Unknown.INSTANCE : outcome;
+  }
+
+  private boolean isAnswered(long deadline) {
+    try {
+      call(deadline);
+      return true;
+    } catch (StoreUnavailableException e) {
+      return false;
+    }
+  }
+
+  private void commitLate(Transaction transaction) {
+    if (late.remove(transaction)) {
+      committingLate = true;
+      transaction.tryCommit();
+      committingLate = false;
+      transaction.close();
+    }
+  }
+
+  /** Returns whether the next commit or watch meets the fault. */
+  private boolean strikes(ScheduledAction fault) {
+    Double rate = faults.rates.get(fault);
+    boolean strikes = rate != null && random.nextDouble() < rate;
+    if (strikes) {
+      fleet.struck(fault);
+    }
+    return strikes;
+  }
+
+  private static <T> T proxy(Class<T> type, InvocationHandler calls) {
+    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, calls));
+  }
+
+  /** The calls of one transaction, or of its view. Only reads and the commit travel to the store. */
+  private final class Calls implements InvocationHandler {
+    private final Object target;
+    private final long deadline;
+    private boolean writes;
+
+    Calls(Object target, long deadline) {
+      this.target = target;
+      this.deadline = deadline;
+    }
+
+    @Override
+    public Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+      String name = method.getName();
+      if (name.equals("commit")) {
+        return InvocationHandler.invokeDefault(proxy, method, arguments);
+      } else if (name.equals("tryCommit")) {
+        return FaultyStore.this.commit((Transaction) target, writes, deadline);
+      } else if (name.equals("watch")) {
+        return watches.add(((Transaction) target).watch((Bytes) arguments[0]), faults.any());
+      } else if (name.equals("snapshot")) {
+        return proxy(ReadView.class, new Calls(((Transaction) target).snapshot(), deadline));
+      } else if (name.equals("close") && late.contains(target)) {
+        return null;
+      } else if (READS.contains(name)) {
+        call(deadline);
+      }
+      writes |= WRITES.contains(name);
+      try {
+        Object result = method.invoke(target, arguments);
+        if (READS.contains(name)) {
+          receive(deadline);
+        }
+        return result;
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
+      }
+    }
+  }
+
+  @Override
+  public void close() {}
+
+  /** The faults between one node and the store at the time. Not thread-safe. */
+  static final class Faults {
+    private final Map<ScheduledAction, Double> rates = new EnumMap<>(ScheduledAction.class);
+    private long latencyNanos;
+    Duration readVersion = Duration.ZERO;
+    private int callsUntilPause;
+
+    /** Returns whether calls to the store must be looked at one by one. */
+    boolean any() {
+      return latencyNanos > 0 || !readVersion.isZero() || callsUntilPause > 0 || !rates.isEmpty();
+    }
+
+    /** Has each call take this long at most; zero for no time. */
+    void delay(Duration latency) {
+      latencyNanos = latency.toNanos();
+    }
+
+    /** Pauses the process just before this call from now. */
+    void pauseAt(int call) {
+      callsUntilPause = call;
+    }
+
+    /** Has this share of commits or watches meet the fault. */
+    void set(ScheduledAction fault, double rate) {
+      rates.put(fault, rate);
+    }
+
+    /** Ends all of these faults. */
+    void heal() {
+      rates.clear();
+      latencyNanos = 0;
+      readVersion = Duration.ZERO;
+      callsUntilPause = 0;
+    }
+  }
+}

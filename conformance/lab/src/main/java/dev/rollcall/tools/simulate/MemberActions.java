@@ -1,0 +1,54 @@
+package dev.rollcall.tools.simulate;
+
+import dev.rollcall.MemberSettings;
+import dev.rollcall.migration.ActorActions;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.runtime.MemberDriver;
+import dev.rollcall.runtime.MemberEnvironment;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.membership.ProductionMutants;
+import dev.rollcall.tools.migration.MigrationMutants;
+import dev.rollcall.tools.verify.GuardOption;
+import dev.rollcall.tools.workspace.ListOption;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** All actions that simulated members take. Other than {@link #STANDARD}, they show what a missing guard leads to. */
+public record MemberActions(Protocol protocol, ActorActions actors) implements MemberBuild {
+  public static final MemberActions STANDARD = new MemberActions(Protocol.standard(), ActorActions.STANDARD);
+
+  /** Returns the actions without each of their guards, by the names of the mutants. */
+  public static Map<String, MemberActions> mutants() {
+    Map<String, MemberActions> mutants = new LinkedHashMap<>();
+    ProductionMutants.protocols()
+        .forEach((name, protocol) -> mutants.put(name, new MemberActions(protocol, ActorActions.STANDARD)));
+    MigrationMutants.actions()
+        .forEach((name, actors) -> mutants.put(name, new MemberActions(Protocol.standard(), actors)));
+    return mutants;
+  }
+
+  /** Returns the names that {@code --without} accepts. */
+  public static List<String> guards() {
+    return List.copyOf(mutants().keySet());
+  }
+
+  /**
+   * Returns the actions without the guard that the option names, if any.
+   *
+   * @throws BadInputException if there is no such guard
+   */
+  public static MemberActions of(GuardOption guard) {
+    MemberActions actions = guard.without == null ? STANDARD : mutants().get(guard.without);
+    if (actions == null) {
+      throw ListOption.unknown("guard for --without", guard.without, guards(), "demo");
+    }
+    return actions;
+  }
+
+  @Override
+  public MemberBuild.Driver start(NodeContext context, MemberSettings settings, MemberEnvironment environment) {
+    return MemberBuild.Driver.of(new MemberDriver(context, protocol, actors, settings, environment));
+  }
+}

@@ -1,0 +1,230 @@
+package dev.rollcall.tools.simulate;
+
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.trace.TextFile;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
+import dev.rollcall.tools.cli.Range;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.operate.JournalLines;
+import dev.rollcall.tools.verify.GuardOption;
+import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "simulate",
+    description = {
+        "Tests the runtime with randomized fault schedules.",
+        "",
+        "Runs members through schedules of faults and requests on the embedded store, in virtual time. A seed "
+            + "determines the schedule and the whole run.",
+        "",
+        "Checks the safety properties each time a member runs. Also checks that no stale write takes effect, that "
+            + "applications observe what is guaranteed, and that the cluster recovers in time after the faults end.",
+        "",
+        "A failing schedule is minimized, shown as a timeline, and saved. See docs/guides/simulation.md."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall simulate --seeds 1000",
+        "  scripts/rollcall simulate --seed 42 --save schedule.json",
+        "  scripts/rollcall simulate --faults NodeCrash=10,SlowStore=0",
+        "  scripts/rollcall simulate --faults Campaign=10",
+        "  scripts/rollcall simulate --without SendHeartbeat.alive"})
+public final class SimulateCommand implements Callable<Integer> {
+  private static final int SEEDS = 500;
+  private static final int FULL = 20_000;
+  private static final int EXPLAINED = 3;
+  private static final int MOST_RATE = 1000;
+
+  @Option(names = "--seeds", paramLabel = "N",
+      description = "Run the schedules of the seeds from 1 to N (default: " + SEEDS + ").")
+  @Range("1..10000000")
+  private Integer seeds;
+
+  @Option(names = "--full", description = "Same as --seeds " + FULL + ".")
+  private boolean full;
+
+  @Option(names = "--seed", paramLabel = "N", description = "Run the schedule of this seed, and show its timeline.")
+  @Range(Range.SEED)
+  private Long seed;
+
+  @Option(names = "--schedule", paramLabel = "FILE",
+      description = "Run the schedule in this file, and show its timeline.")
+  private Path file;
+
+  @Option(names = "--minutes", paramLabel = "N",
+      description = "Run a coverage-guided search for N minutes: it mutates the schedules that reached new states.")
+  @Range("0.01..100000")
+  private Double minutes;
+
+  @Option(names = "--nodes", paramLabel = "N", defaultValue = "5",
+      description = "Initial number of processes (default: ${DEFAULT-VALUE}).")
+  @Range("1..100")
+  private int nodes;
+
+  @Option(names = "--lasts", paramLabel = "TIME", defaultValue = "5m",
+      description = "Virtual time after which all faults end (default: ${DEFAULT-VALUE}).")
+  @Range("1s..24h")
+  private Duration lasts;
+
+  @Option(names = "--uniform", description = "With --minutes: generate each schedule independently of earlier ones.")
+  private boolean uniform;
+
+  @Option(names = "--journal", paramLabel = "FILE",
+      description = "With --seed or --schedule: enable the journal, and write it to this file as JSON lines.")
+  private Path journal;
+
+  @Option(names = "--save", paramLabel = "FILE",
+      description = "With --seed: write the schedule to this file, which you can edit and run with --schedule.")
+  private Path save;
+
+  @Option(names = "--faults", paramLabel = "NAME=RATE", split = ",",
+      description = "Relative rates of these faults or requests in random schedules. With 0, one is never chosen on "
+          + "its own. docs/guides/simulation.md lists the defaults.")
+  private Map<String, Double> faults = Map.of();
+
+  @Mixin
+  private GuardOption guard;
+
+  @Mixin
+  private LinkOptions latency;
+
+  @Mixin
+  private Options.Threads threads;
+
+  @Mixin
+  private Options.Results out;
+
+  @Override
+  public Integer call() throws IOException {
+    MemberActions actions = MemberActions.of(guard);
+    ScheduleGenerator generator = new ScheduleGenerator(nodes, lasts, rates());
+    if (Stream.of(seeds, full ? FULL : null, seed, file, minutes).filter(Objects::nonNull).count() > 1) {
+      throw new BadInputException("give only one of --seeds, --full, --seed, --schedule and --minutes");
+    }
+    if (journal != null && seed == null && file == null) {
+      throw new BadInputException("--journal is about one run: give --seed or --schedule, too");
+    }
+    if (save != null && seed == null) {
+      throw new BadInputException("--save writes the schedule of one seed: give --seed, too");
+    }
+    if (file != null) {
+      Schedule schedule = latency.apply(ScheduleFile.read(file.toString(), TextFile.read(file)));
+      schedule.beyondAssumptions().forEach(beyond -> System.out.println(
+          "This schedule goes beyond what the protocol assumes, so a violation need not be a bug: "
+              + beyond));
+      return one(schedule, actions);
+    } else if (seed != null) {
+      Schedule schedule = latency.apply(generator.generate(seed));
+      if (save != null) {
+        Files.writeString(save, ScheduleFile.write(schedule));
+        System.out.println("Schedule: " + save);
+      }
+      return one(schedule, actions);
+    }
+    return minutes == null ? seeds(generator, actions) : minutes(generator, actions);
+  }
+
+  private Map<ScheduledAction, Double> rates() {
+    Map<ScheduledAction, Double> rates = new TreeMap<>(ScheduleGenerator.WITH_APPLICATIONS);
+    ScheduleGenerator.ON_REQUEST.forEach(fault -> rates.put(fault, 0.0));
+    faults.forEach((name, rate) -> {
+      ScheduledAction fault = rates.keySet().stream().filter(known -> known.toString().equals(name)).findFirst()
+          .orElseThrow(() -> new BadInputException("--faults: no fault is named " + name + "; give some of "
+              + String.join(", ", rates.keySet().stream().map(ScheduledAction::toString).toList())));
+      if (!(rate >= 0 && rate <= MOST_RATE)) {
+        throw new BadInputException("--faults: " + name + " is " + rate + "; give a number from 0 to " + MOST_RATE);
+      }
+      rates.put(fault, rate);
+    });
+    if (rates.values().stream().allMatch(rate -> rate == 0)) {
+      throw new BadInputException("--faults: all are 0; give at least one a higher rate");
+    }
+    return rates;
+  }
+
+  private int one(Schedule schedule, MemberActions actions) throws IOException {
+    Simulation simulation = new Simulation(schedule, actions, true);
+    if (journal != null) {
+      simulation.keepJournal();
+    }
+    SimulationResult result = simulation.run();
+    if (journal != null) {
+      Files.write(journal, simulation.journal().stream().map(JournalLines::line).toList());
+      System.out.println("Journal: " + journal);
+    }
+    FailedSchedules.print(result);
+    System.out.printf(Locale.ROOT, "%s %d entries, of which %d found nothing to do; %,d states checked%n",
+        result.isFine() ? "ok  " : "FAIL", schedule.entries().size(), result.idle(), result.checked());
+    return Rollcall.exitCode(result.isFine());
+  }
+
+  private int seeds(ScheduleGenerator generator, MemberActions actions) throws IOException {
+    int count = full ? FULL : seeds == null ? SEEDS : seeds;
+    SimulationRuns runs = new SimulationRuns(actions, false);
+    return report(runs, count, LongStream.rangeClosed(1, count).mapToObj(generator::generate), actions, result -> {});
+  }
+
+  private int minutes(ScheduleGenerator generator, MemberActions actions) throws IOException {
+    AtomicInteger last = new AtomicInteger();
+    GuidedSource guided = new GuidedSource(generator, 1);
+    long end = System.nanoTime() + (long) (minutes * TimeUnit.MINUTES.toNanos(1));
+    Stream<Schedule> schedules =
+        Stream.generate(() -> uniform ? generator.generate(last.incrementAndGet()) : guided.next())
+            .takeWhile(next -> System.nanoTime() < end);
+    int exit = report(new SimulationRuns(actions, true), 0, schedules, actions, guided::ran);
+    System.out.printf(Locale.ROOT, "     %,d abstract states visited%n", guided.states());
+    return exit;
+  }
+
+  private int report(SimulationRuns runs, int count, Stream<Schedule> schedules, MemberActions actions,
+      Consumer<SimulationResult> each) throws IOException {
+    long began = System.nanoTime();
+    try (Progress progress = Workspace.progress("simulate", count)) {
+      runs.run(threads.threads(), schedules.map(latency::apply).iterator(), result -> {
+        each.accept(result);
+        progress.at("schedules", runs.failures().size() + " failed");
+        progress.done("");
+      });
+    }
+    double seconds = (System.nanoTime() - began) / 1e9;
+    Table table = new Table().texts("fault or request").numbers("happened");
+    new TreeMap<>(runs.happened()).forEach(table::row);
+    table.lines().forEach(System.out::println);
+    FailedSchedules failed = new FailedSchedules(actions, guard.repeated(), out.directory());
+    int explained = 0;
+    for (SimulationResult failure : runs.failures()) {
+      System.out.println("FAIL seed " + failure.schedule().seed() + ": " + String.join(", ", failure.broken()));
+      if (explained++ < EXPLAINED) {
+        failed.explain(failure, smaller -> !Collections.disjoint(smaller.broken(), failure.broken()));
+      }
+    }
+    runs.missing().forEach(action -> System.out.println("FAIL " + action + " was asked for, but never happened"));
+    boolean fine = runs.failures().isEmpty() && runs.missing().isEmpty();
+    System.out.printf(Locale.ROOT,
+        "%s %,d of %,d schedules failed; %,d states checked, %,d stale writes refused%n"
+            + "     %,.1f hours of virtual time in %,.1f s: %,.0f times faster than real time%n",
+        fine ? "ok  " : "FAIL", runs.failures().size(), runs.done(), runs.checked(), runs.refused(),
+        runs.simulated().toSeconds() / 3600.0, seconds, runs.simulated().toSeconds() / seconds);
+    return Rollcall.exitCode(fine);
+  }
+}

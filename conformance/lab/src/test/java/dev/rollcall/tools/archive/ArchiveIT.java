@@ -1,0 +1,233 @@
+package dev.rollcall.tools.archive;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The archive works where there is a Java runtime and a shell, but no Maven, no compiler, no git and no store. */
+class ArchiveIT {
+  private static final long MEGABYTE = 1 << 20;
+
+  @TempDir
+  private static Path temp;
+  private static Path archive;
+  private static Path home;
+  /** All that the PATH has. */
+  private static Path programs;
+
+  private record Run(int exit, String out, String err) {}
+
+  @BeforeAll
+  static void unpack() throws IOException, InterruptedException {
+    try (Stream<Path> built = Files.list(Path.of("../rollcall/target"))) {
+      archive = built.filter(file -> file.toString().endsWith(".tar.gz")).findFirst().orElseThrow().toAbsolutePath();
+    }
+    Path directory = Files.createDirectories(temp.resolve("my tools"));
+    assertThat(new ProcessBuilder("tar", "xzf", archive.toString()).directory(directory.toFile()).inheritIO().start()
+        .waitFor()).isZero();
+    home = directory.resolve(archive.getFileName().toString().replace(".tar.gz", ""));
+    programs = Files.createDirectories(temp.resolve("programs"));
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    program(programs, "java", "exec '" + java + "' -XX:TieredStopAtLevel=1 \"$@\""); // For short runs.
+    for (String name : List.of("dirname", "readlink")) {
+      program(programs, name, "PATH=/usr/bin:/bin; exec " + name + " \"$@\"");
+    }
+  }
+
+  private static void program(Path directory, String name, String script) throws IOException {
+    assertThat(Files.writeString(directory.resolve(name), "#!/bin/sh\n" + script + "\n").toFile().setExecutable(true))
+        .isTrue();
+  }
+
+  private static Run run(Path directory, String path, String heap, String... command)
+      throws IOException, InterruptedException {
+    Path out = Files.createTempFile(temp, "out", "");
+    Path err = Files.createTempFile(temp, "err", "");
+    ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectOutput(out.toFile())
+        .redirectError(err.toFile());
+    builder.environment().clear();
+    builder.environment().put("PATH", path);
+    builder.environment().put("ROLLCALL_HEAP", heap);
+    builder.environment().put("CDPATH", "."); // Then cd prints where a relative path has led.
+    builder.environment().put("FDB_CLUSTER_FILE", temp.resolve("none.cluster").toString());
+    Process process = builder.start();
+    try {
+      assertThat(process.waitFor(2, TimeUnit.MINUTES)).as("%s ends", List.of(command)).isTrue();
+    } finally {
+      process.destroyForcibly();
+    }
+    return new Run(process.exitValue(), Files.readString(out), Files.readString(err));
+  }
+
+  /** Runs a script of the archive in the directory of the archive, as the README shows it. */
+  private static Run run(String script, String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(home.resolve(script).toString()));
+    command.addAll(List.of(arguments));
+    return run(home, programs.toString(), "1g", command.toArray(String[]::new));
+  }
+
+  /** These need TLC, the classes of production, and the libraries of the prover. */
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', value = {
+      "check QuickSettings; ok   QuickSettings: 180 distinct states",
+      "explore QuickSettings; ok   QuickSettings: 180 states",
+      "prove HeartbeatLease; ok   HeartbeatLease: 10 of 10 properties proved"})
+  void when_a_link_is_called_from_elsewhere_then_each_part_of_a_verification_passes(String arguments, String verdict)
+      throws IOException, InterruptedException {
+    Path link = temp.resolve("rollcall");
+    if (!Files.exists(link)) {
+      Files.createSymbolicLink(link, home.resolve("bin/rollcall"));
+    }
+    String[] words = arguments.split(" ");
+    Run run = run(temp, programs.toString(), "1g", link.toString(), words[0], words[1]);
+    assertThat(run.out()).as(run.err()).startsWith(verdict);
+    assertThat(run.err()).doesNotContain("WARNING"); // Of native access, on Java 24 and later.
+    assertThat(run.exit()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"bin, rollcall, rollcall [", "scripts, rollcall, rollcall [", "scripts, verify, rollcall verify "})
+  void when_a_script_is_called_by_a_relative_path_or_through_links_then_it_starts(String directory, String script,
+      String usage) throws IOException, InterruptedException {
+    Path links = Files.createTempDirectory(temp, "links");
+    Files.createSymbolicLink(links.resolve("directory"), home.resolve(directory));
+    Files.createSymbolicLink(links.resolve("file"), Path.of("directory", script));
+    for (Path path : List.of(home.resolve(directory).resolve(script), links.resolve("directory").resolve(script),
+        links.resolve("file"))) {
+      Run run = run(temp, programs.toString(), "1g", "/bin/sh", temp.relativize(path).toString(), "--help");
+      assertThat(run.out()).as("%s: %s", path, run.err()).startsWith("Usage: " + usage);
+      assertThat(run.exit()).isZero();
+    }
+  }
+
+  /** @param copied the files of the archive that are there */
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', value = {
+      "bin/rollcall; bin/.*; finds no directory lib",
+      "scripts/verify; scripts/verify; verify cannot run",
+      "bin/rollcall; bin/.*|lib/picocli.*; rollcall cannot start",
+      "bin/rollcall; bin/.*|lib/rollcall.*; a library is missing",
+      "bin/rollcall; bin/.*|lib/(?!jackson-databind).*jar; a library is missing"})
+  void when_a_part_of_the_archive_is_missing_then_one_line_says_so(String script, String copied, String message)
+      throws IOException, InterruptedException {
+    Path part = Files.createTempDirectory(temp, "part");
+    try (Stream<Path> files = Files.walk(home, 2)) {
+      for (Path file : files.map(home::relativize).filter(file -> file.toString().matches(copied)).toList()) {
+        Files.createDirectories(part.resolve(file).getParent());
+        Files.createLink(part.resolve(file), home.resolve(file));
+      }
+    }
+    Run run = run(part, programs.toString(), "1g", part.resolve(script).toString(), "check", "QuickSettings", "--spec",
+        home.resolve("tla").toString());
+    assertThat(run.err().lines()).singleElement().asString().contains(message);
+    assertThat(run.exit()).isEqualTo(2);
+  }
+
+  @Test
+  void when_the_jvm_cannot_start_then_one_line_says_why() throws IOException, InterruptedException {
+    Run run = run(home, programs.toString(), "1g", "/bin/sh", "-c",
+        "JDK_JAVA_OPTIONS=-XX:+NoSuchOption bin/rollcall --version");
+    assertThat(run.err().lines()).singleElement().asString().contains("rollcall cannot start", "NoSuchOption");
+    assertThat(run.exit()).isEqualTo(2);
+  }
+
+  @Test
+  void when_the_committed_traces_are_replayed_then_production_follows_all() throws IOException, InterruptedException {
+    Run run = run("scripts/rollcall", "replay", "conformance/traces");
+    assertThat(run.out()).as(run.err()).contains("(membership)", "(migration)", "(elections)").doesNotContain("FAIL");
+    assertThat(run.exit()).isZero();
+  }
+
+  @Test
+  void when_a_command_writes_results_then_they_are_below_the_current_directory()
+      throws IOException, InterruptedException {
+    Path here = Files.createDirectories(temp.resolve("here"));
+    Run run = run(here, programs.toString(), "1g", home.resolve("bin/rollcall").toString(), "report",
+        home.resolve("conformance/traces/ZombieReturns.itf.json").toString());
+    assertThat(run.exit()).as(run.err()).isZero();
+    assertThat(here.resolve("target/rollcall/traces.html")).isNotEmptyFile();
+  }
+
+  @Test
+  void when_the_demo_runs_then_nothing_bad_happens() throws IOException, InterruptedException {
+    Run run = run("scripts/rollcall", "demo", "--fast");
+    assertThat(run.out()).as(run.err()).startsWith("Five members, virtual time").contains("n1 is elected primary");
+    assertThat(run.exit()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = ';', value = {
+      "scripts/rollcall; status --cluster orders; none.cluster does not exist",
+      "scripts/rollcall; diff HEAD; need git and a clone of the sources",
+      "scripts/verify; --watch; needs the sources"})
+  void when_something_is_missing_then_one_line_says_what(String script, String arguments, String message)
+      throws IOException, InterruptedException {
+    Run run = run(script, arguments.split(" "));
+    assertThat(run.err().lines()).singleElement().asString().contains(message);
+    assertThat(run.exit()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1.8.0_292", "11.0.2", "16"})
+  void when_java_is_too_old_then_its_version_is_named(String version) throws IOException, InterruptedException {
+    Path old = Files.createDirectories(temp.resolve("old " + version));
+    program(old, "java",
+        "echo 'Picked up JAVA_TOOL_OPTIONS: -Da=b' >&2; echo 'openjdk version \"" + version + "\"' >&2");
+    Run run = run(home, old + ":" + programs, "1g", home.resolve("bin/rollcall").toString(), "--version");
+    assertThat(run.err()).isEqualTo("rollcall needs Java 17 or later, but java has version " + version + "\n");
+    assertThat(run.exit()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"4", "0g", "4 g", "4gg", "-1g", "1m", "99999999g"})
+  void when_the_heap_is_no_size_then_it_is_refused(String heap) throws IOException, InterruptedException {
+    Run run = run(home, programs.toString(), heap, home.resolve("bin/rollcall").toString(), "--version");
+    assertThat(run.err()).isEqualTo("ROLLCALL_HEAP is \"" + heap + "\"; give a size such as 4g or 900m\n");
+    assertThat(run.exit()).isEqualTo(2);
+  }
+
+  @Test
+  void when_a_jar_comes_along_then_its_licence_is_named() throws IOException {
+    List<String> jars;
+    try (Stream<Path> files = Files.list(home.resolve("lib"))) {
+      jars = files.map(file -> file.getFileName().toString().replaceFirst("-\\d.*", ""))
+          .filter(name -> !name.startsWith("rollcall")).toList();
+    }
+    assertThat(jars).contains("fdb-java", "picocli", "z3");
+    String licences = Files.readString(home.resolve("THIRD-PARTY.txt"));
+    assertThat(jars).allSatisfy(jar -> assertThat(licences).containsPattern("(?m)(^  |, |lib/)" + jar + "([ ,)]|$)"));
+  }
+
+  @Test
+  void when_the_zip_has_a_dll_that_is_not_z3s_then_its_licence_is_named() throws IOException {
+    try (ZipFile zip = new ZipFile(archive.toString().replace(".tar.gz", ".zip"))) {
+      List<String> dlls = zip.stream().map(entry -> entry.getName().replaceFirst(".*/", ""))
+          .filter(name -> name.endsWith(".dll") && !name.startsWith("libz3")).toList();
+      assertThat(home.resolve("THIRD-PARTY.txt")).content().contains(dlls);
+    }
+  }
+
+  @Test
+  void when_it_is_unpacked_then_it_has_what_it_needs_and_no_more() throws IOException {
+    assertThat(Files.size(archive)).isBetween(20 * MEGABYTE, 70 * MEGABYTE);
+    assertThat(home).isDirectoryContaining("glob:**/LICENSE").isDirectoryContaining("glob:**/README.md");
+    try (Stream<Path> files = Files.walk(home)) {
+      assertThat(files.map(file -> home.relativize(file).toString()))
+          .contains("tla/models.json", "docs/operating/deploying.md", "lib/z3/com/microsoft/z3/linux/amd64/libz3.so")
+          .noneMatch(file -> file.endsWith(".java") || file.endsWith(".dll") || file.contains("junit"));
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package dev.rollcall.tools.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Rollcall;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GrowthCommandTest {
+  @TempDir
+  private Path temp;
+
+  @Test
+  void when_two_sizes_are_measured_then_each_scenario_does_its_work_and_has_a_ratio() throws IOException {
+    CommandRun done = CommandRun.into(temp, "growth --members 3 --actors 40,10 --locks 2 --lease 500 --seed 7");
+
+    // The verdict depends on times, so it only has to agree with the table.
+    assertThat(done.exit()).as(done.out() + done.err()).isEqualTo(Rollcall.exitCode(!done.out().contains("FAIL")));
+    assertThat(done.out()).contains("on the embedded store", "seed 7", "10 actors", "40 actors", "ratios");
+    JsonNode report = new ObjectMapper().readTree(temp.resolve("growth.json").toFile());
+    JsonNode rows = report.get("sizes").get(1).get("rows");
+    assertThat(rows.get(0).get("failedStarts").asInt()).isPositive();
+    assertThat(rows.get(2).get("acquisitions").asInt()).isEqualTo(40);
+    assertThat(rows.get(3).get("moves").asInt()).isGreaterThanOrEqualTo(40);
+    assertThat(rows).allMatch(row -> row.get("counts").get("keysWritten").asInt() > 0);
+    assertThat(report.get("ratios")).hasSize(4).allMatch(ratio -> ratio.get("work").asInt() == 4);
+  }
+
+  @Test
+  void when_there_is_only_one_size_then_it_is_bad_input() {
+    assertThat(CommandRun.into(temp, "growth --actors 10,10").err()).contains("two different numbers");
+  }
+}

@@ -1,0 +1,150 @@
+package dev.rollcall.tools.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.migration.ActorActions;
+import dev.rollcall.protocol.Attempt;
+import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.SendHeartbeat;
+import dev.rollcall.tools.cli.CommandClock;
+import dev.rollcall.tools.demo.TimelineView.Speed;
+import dev.rollcall.tools.simulate.MemberActions;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import net.jqwik.api.Example;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+
+/** What the demonstration shows. */
+class DemoTest {
+  private static final Path GOLDEN = Path.of("src", "test", "resources", "demo", "story.txt");
+  private static final Protocol WITHOUT_ALIVE = Protocol.standard().with(GuardedAction.without(new SendHeartbeat() {
+    @Override
+    protected boolean isInOffice(Attempt attempt) {
+      return true;
+    }
+  }, "alive"));
+
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+  private Demo demo(Protocol protocol, long seed, Theme theme, Speed speed) {
+    return demo(protocol, seed, theme, speed, 80);
+  }
+
+  private Demo demo(Protocol protocol, long seed, Theme theme, Speed speed, int width) {
+    return new Demo(new MemberActions(protocol, ActorActions.STANDARD), seed, theme, speed,
+        new PrintStream(out, true, StandardCharsets.UTF_8), width);
+  }
+
+  private String shown() {
+    String text = out.toString(StandardCharsets.UTF_8);
+    out.reset();
+    return text;
+  }
+
+  private String story(long seed, Theme theme) {
+    assertThat(demo(Protocol.standard(), seed, theme, Speed.FAST).story()).isTrue();
+    return shown();
+  }
+
+  /** Where it is to be another, write {@code scripts/rollcall demo} into the file, without its first and last lines. */
+  @Example
+  void the_story_is_the_one_that_is_committed() throws IOException {
+    assertThat(story(1, Theme.PLAIN)).isEqualTo(Files.readString(GOLDEN));
+  }
+
+  @Property(tries = 10)
+  void the_story_comes_about_whatever_the_seed_and_the_same_seed_shows_the_same(@ForAll long seed) {
+    assertThat(story(seed, Theme.PLAIN)).isEqualTo(story(seed, Theme.PLAIN)).doesNotContain("FAIL",
+        "not observed");
+  }
+
+  @Property(tries = 5)
+  void a_storm_holds_whatever_the_seed_and_the_same_seed_shows_the_same(@ForAll long seed) {
+    assertThat(demo(Protocol.standard(), seed, Theme.PLAIN, Speed.FAST).storm(Duration.ofMinutes(20))).isTrue();
+    String first = shown();
+    demo(Protocol.standard(), seed, Theme.PLAIN, Speed.FAST).storm(Duration.ofMinutes(20));
+    assertThat(shown()).isEqualTo(first).contains("Random faults for 20 minutes");
+  }
+
+  @Example
+  void a_storm_shows_members_that_are_failed() {
+    demo(Protocol.standard(), 1, Theme.PLAIN, Speed.FAST).storm(Duration.ofMinutes(20));
+    assertThat(shown()).contains("is marked as failed and removed from the view");
+  }
+
+  @Example
+  void colours_change_nothing_but_colours() {
+    String plain = story(1, Theme.PLAIN);
+    String coloured = story(1, Theme.COLOURED);
+    assertThat(coloured).contains("\u001b[1;32m*\u001b[0m");
+    assertThat(coloured.replaceAll("\u001b\\[[0-9;]*m", "")).isEqualTo(plain);
+    assertThat(story(1, Theme.FINE)).contains("\u2588\u2588\u2591\u2591");
+  }
+
+  @Example
+  void the_timeline_fits_a_terminal_of_80_columns() {
+    String shown = story(1, Theme.PLAIN);
+    assertThat(shown.substring(0, shown.indexOf("\nChecked in")).lines()).allMatch(line -> line.length() <= 80);
+    assertThat(shown).matches("\\p{ASCII}*");
+  }
+
+  @Example
+  void a_narrow_terminal_gets_a_narrow_timeline() {
+    demo(Protocol.standard(), 1, Theme.PLAIN, Speed.FAST, 65).story();
+    String shown = shown();
+    assertThat(shown.substring(0, shown.indexOf("\nChecked in")).lines()).allMatch(line -> line.length() <= 65);
+  }
+
+  @Example
+  void a_missing_rule_is_seen_and_told() {
+    assertThat(demo(WITHOUT_ALIVE, 1, Theme.PLAIN, Speed.FAST).story()).isFalse();
+    assertThat(shown()).containsPattern("(?m)^00:42!.*\\*v.*\\*v").contains("SPLIT BRAIN: n2, n5")
+        .containsPattern("FAIL NoSplitBrain +[\\d,]+ of [\\d,]+ times")
+        .contains("00:41 NoSplitBrain: n2 and n5 both claim")
+        .doesNotContain("PT", "Record[", "Optional[");
+    assertThat(demo(WITHOUT_ALIVE, 1, Theme.COLOURED, Speed.FAST).storm(Duration.ofMinutes(60))).isFalse();
+    assertThat(shown()).contains("\u001b[1;31mFAIL \u001b[0mFailedMeansLeaseOver",
+        "\u001b[32mok   \u001b[0mTermsNeverFall");
+  }
+
+  @Example
+  void what_should_have_come_about_and_did_not_is_a_failure_too() {
+    demo(WITHOUT_ALIVE, 1, Theme.PLAIN, Speed.FAST).story();
+    assertThat(shown()).contains("FAIL expected, but not observed: ");
+  }
+
+  @Example
+  void it_takes_the_time_that_was_asked_for() {
+    List<Duration> waits = new ArrayList<>();
+    CommandClock clock = new CommandClock() {
+      @Override
+      public long nanos() {
+        return 0;
+      }
+
+      @Override
+      public Instant now() {
+        return Instant.EPOCH;
+      }
+
+      @Override
+      public boolean pause(Duration time) {
+        return waits.add(time);
+      }
+    };
+    demo(Protocol.standard(), 1, Theme.PLAIN, new Speed(clock, 6)).story();
+    assertThat(shown()).isEqualTo(story(1, Theme.PLAIN));
+    Duration all = waits.stream().reduce(Duration.ZERO, Duration::plus);
+    assertThat(all).isBetween(Duration.ofSeconds(25), Duration.ofSeconds(45));
+  }
+}

@@ -1,0 +1,239 @@
+package dev.rollcall.tools.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code scripts/rollcall} in a project whose only class prints a word. */
+class LauncherTest {
+  private static final Path ROOT = Path.of("..", "..");
+
+  @TempDir
+  private Path temp;
+  private Path home;
+  private Path source;
+  private Path script;
+  private final Map<String, String> environment =
+      new HashMap<>(Map.of("ROLLCALL_HEAP", "100m", "JAVA_HOME", System.getProperty("java.home")));
+  private String errors;
+
+  @BeforeEach
+  void makeAProject() throws IOException {
+    home = temp.resolve("a project");
+    for (String module : new String[] {"", "scripts", "src", "conformance/engine", "conformance/operator",
+        "conformance/rollcall", "conformance/lab"}) {
+      Files.writeString(Files.createDirectories(home.resolve(module)).resolve("pom.xml"), "");
+    }
+    for (String directory : new String[] {"src/main", "conformance/engine/src/main/resources",
+        "conformance/operator/src/main/java", "conformance/rollcall/src/main", "conformance/lab/src/main",
+        "conformance/lab/target"}) {
+      Files.createDirectories(home.resolve(directory));
+    }
+    script = Files.copy(ROOT.resolve("scripts/rollcall"), home.resolve("scripts/rollcall"));
+    source = home.resolve("conformance/operator/src/main/java/Launcher.java");
+    write("one");
+    Files.writeString(home.resolve("conformance/lab/target/classpath"), "");
+  }
+
+  private void write(String word) throws IOException {
+    Files.writeString(source, "package dev.rollcall.tools.cli; class Launcher { public static void main(String[] a) "
+        + "{ System.out.println(\"" + word + "\"); } }");
+  }
+
+  private String run(int exit, String... arguments) throws IOException, InterruptedException {
+    Path log = temp.resolve("errors");
+    ProcessBuilder command = new ProcessBuilder("bash", script.toString()).directory(temp.toFile());
+    command.command().addAll(List.of(arguments));
+    command.environment().putAll(environment);
+    Process process = command.redirectError(log.toFile()).start();
+    String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    process.waitFor();
+    errors = Files.readString(log);
+    assertThat(process.exitValue()).as(errors).isEqualTo(exit);
+    return printed.strip();
+  }
+
+  private Path program(String name, String text) throws IOException {
+    Path file = temp.resolve(name);
+    Files.createDirectories(file.getParent());
+    assertThat(Files.writeString(file, "#!/bin/sh\n" + text + "\n").toFile().setExecutable(true)).isTrue();
+    return file;
+  }
+
+  @Test
+  void when_a_source_changes_then_its_new_text_runs_whatever_its_time_is() throws IOException, InterruptedException {
+    assertThat(run(0)).isEqualTo("one");
+    write("two");
+    Files.setLastModifiedTime(source, FileTime.from(Instant.parse("2001-01-01T00:00:00Z")));
+    assertThat(run(0)).isEqualTo("two");
+  }
+
+  @Test
+  void when_a_source_is_put_back_then_its_classes_are_still_there() throws IOException, InterruptedException {
+    assertThat(run(0)).isEqualTo("one");
+    write("two");
+    assertThat(run(0)).isEqualTo("two");
+    write("one");
+    assertThat(run(0)).isEqualTo("one");
+    try (Stream<Path> versions = Files.list(home.resolve("target"))) {
+      assertThat(versions).hasSize(2);
+    }
+  }
+
+  @Test
+  void when_only_the_body_of_a_method_changes_then_only_its_file_is_compiled() throws Exception {
+    Path word = Files.createDirectories(home.resolve("src/main/java/dev/rollcall")).resolve("Word.java");
+    String text = "package dev.rollcall; public class Word { public static final int N = 1; "
+        + "public static String get() { return \"one\"; } }";
+    Files.writeString(word, text);
+    write("\" + dev.rollcall.Word.get() + dev.rollcall.Word.N + \"");
+    Path jdk = Path.of(environment.put("JAVA_HOME", temp.resolve("jdk").toString()));
+    Path compiled = temp.resolve("compiled");
+    for (String tool : List.of("java", "javap", "javac")) {
+      program("jdk/bin/" + tool, "for a; do case $a in @*) cp \"${a#@}\" '" + compiled + "';; esac; done; exec '"
+          + jdk.resolve("bin").resolve(tool) + "' \"$@\"");
+    }
+    assertThat(run(0)).isEqualTo("one1");
+
+    Files.writeString(word, text.replace("one", "two"));
+    assertThat(run(0)).isEqualTo("two1");
+    assertThat(Files.readAllLines(compiled)).singleElement().asString().contains("Word.java");
+
+    Files.writeString(word, text.replace("N = 1", "N = 2"));
+    assertThat(run(0)).as("a constant is copied into other classes").isEqualTo("one2");
+    Files.writeString(word, text.replace("N = 1", "N = 2").replace("get()", "got()"));
+    run(2);
+    assertThat(errors).contains("Launcher.java");
+    Files.delete(word);
+    run(2);
+    try (Stream<Path> versions = Files.list(home.resolve("target"))) {
+      assertThat(versions).as("what does not compile leaves nothing").hasSize(3);
+    }
+  }
+
+  @Test
+  void when_a_nested_class_becomes_private_then_its_users_are_compiled_again() throws Exception {
+    Path word = Files.createDirectories(home.resolve("src/main/java/dev/rollcall")).resolve("Word.java");
+    String text = "package dev.rollcall; public class Word { static class Part { Part() {} } }";
+    Files.writeString(word, text);
+    Files.writeString(word.resolveSibling("User.java"), "package dev.rollcall; class User { Word.Part part; }");
+    run(0);
+    Files.writeString(word, text.replace("static class", "private static class"));
+    run(2);
+    assertThat(errors).contains("User.java");
+  }
+
+  @Test
+  void whatDoesNotCompileLeavesNoVerdictOfTheRunBefore() throws IOException, InterruptedException {
+    Path verdict = Files.createDirectories(home.resolve("target/rollcall")).resolve("verdict.json");
+    Path elsewhere = Files.createDirectories(temp.resolve("out")).resolve("verdict.json");
+    Files.writeString(verdict, "{}");
+    Files.writeString(elsewhere, "{}");
+    write("\n");
+    run(2, "check");
+    assertThat(verdict).exists();
+    run(2, "verify", "--out", elsewhere.getParent().toString());
+    assertThat(verdict).exists();
+    assertThat(elsewhere).doesNotExist();
+    run(2, "verify", "--quick");
+    assertThat(verdict).doesNotExist();
+  }
+
+  @Test
+  void aHeapThatIsNoSizeIsNoViolation() throws IOException, InterruptedException {
+    for (String wrong : List.of("much", "0g", "4 g", "4096")) {
+      environment.put("ROLLCALL_HEAP", wrong);
+      run(2);
+    }
+  }
+
+  @Test
+  void aProjectThatCannotBeWrittenToIsNoViolation() throws IOException, InterruptedException {
+    Files.writeString(home.resolve("target"), "in the way");
+    run(2, "verify");
+  }
+
+  @Test
+  void when_it_is_called_through_a_linked_directory_with_cdpath_then_it_runs() throws Exception {
+    Files.createSymbolicLink(temp.resolve("linked"), home.resolve("scripts"));
+    script = Path.of("linked/rollcall");
+    environment.put("CDPATH", temp.toString());
+    assertThat(run(0)).isEqualTo("one");
+  }
+
+  @Test
+  void when_another_jdk_is_named_then_that_one_compiles_and_runs() throws IOException, InterruptedException {
+    assertThat(run(0)).isEqualTo("one");
+    String real = environment.put("JAVA_HOME", temp.resolve("jdk").toString());
+    program("jdk/bin/java", "echo \"$*\"");
+    program("jdk/bin/javac",
+        "[ $1 != -J-fullversion ] || exec echo 'full version \"99+1\"'; exec '" + real + "/bin/javac' \"$@\"");
+    assertThat(run(0)).contains("--enable-native-access=ALL-UNNAMED").endsWith("Launcher");
+    assertThat(errors).contains("Compiling...");
+  }
+
+  @Test
+  void when_there_is_no_jdk_or_an_old_one_then_one_line_says_so() throws IOException, InterruptedException {
+    environment.put("JAVA_HOME", temp.resolve("jdk").toString());
+    run(2);
+    assertThat(errors.lines()).singleElement().asString().contains("cannot run", "jdk/bin/javac");
+    program("jdk/bin/javac", "echo 'openjdk full version \"1.8.0_292-b10\"' >&2");
+    run(2);
+    assertThat(errors.lines()).singleElement().asString().endsWith("has version 1.8.0_292-b10");
+  }
+
+  @Test
+  void when_the_jvm_cannot_start_then_one_line_says_why() throws IOException, InterruptedException {
+    run(0);
+    environment.put("JDK_JAVA_OPTIONS", "-XX:+NoSuchOption");
+    run(2);
+    assertThat(errors.lines()).singleElement().asString().contains("cannot start", "NoSuchOption");
+  }
+
+  @Test
+  void when_the_libraries_are_unknown_then_maven_lists_them_once_and_builds_nothing() throws Exception {
+    Path libraries = home.resolve("conformance/lab/target/classpath");
+    Files.delete(libraries);
+    Path maven = program("maven/mvn", "echo \"mvn $*\"; : >'" + libraries + "'");
+    environment.put("PATH", maven.getParent() + File.pathSeparator + System.getenv("PATH"));
+    assertThat(run(0)).isEqualTo("one");
+    assertThat(errors).contains("/scripts/pom.xml dependency:build-classpath\n");
+    run(0);
+    assertThat(errors).doesNotContain("mvn");
+  }
+
+  @Test
+  void when_maven_lists_the_libraries_then_they_are_those_of_the_modules() throws IOException {
+    Set<String> needed = new HashSet<>();
+    for (String module : List.of("src", "conformance/engine", "conformance/operator",
+        "conformance/rollcall", "conformance/lab")) {
+      needed.addAll(libraries(module, "(?!.*(?:>test<|>dev\\.rollcall<|pitest|junit-jupiter-api))"));
+    }
+    needed.removeAll(libraries("", "(?=.*>test<)"));
+    assertThat(libraries("scripts", "")).isNotEmpty().isEqualTo(needed);
+  }
+
+  /** Returns the dependencies in the pom of a directory whose line fits the look-ahead. */
+  private static Set<String> libraries(String directory, String lookAhead) throws IOException {
+    return Pattern.compile("<dependency>" + lookAhead + "\\s*<groupId>.*\\s*<artifactId>(.*?)<")
+        .matcher(Files.readString(ROOT.resolve(directory).resolve("pom.xml"))).results().map(found -> found.group(1))
+        .collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,426 @@
+package dev.rollcall.tools.lab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Rollcall;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Exit codes, and what the user is told with them. */
+class RollcallTest {
+  private static final Path WITNESS = Path.of("../traces/SecondNodeJoins.itf.json");
+
+  @TempDir
+  private Path temp;
+  private String out = "";
+  private String err = "";
+
+  /** Runs a command with its output in a directory of its own. */
+  private int run(String command, Object... arguments) {
+    List<String> all = new ArrayList<>(List.of(command));
+    for (Object argument : arguments) {
+      all.add(argument.toString());
+    }
+    all.addAll(List.of("--out", temp.resolve("out").toString(), "--threads", "1"));
+    return execute(all.toArray(String[]::new));
+  }
+
+  private int execute(String... arguments) {
+    CommandRun done = CommandRun.of(arguments);
+    out = done.out();
+    err = done.err();
+    return done.exit();
+  }
+
+  private DoorSpec door() {
+    return DoorSpec.in(temp);
+  }
+
+  private int check(DoorSpec spec, String... models) {
+    List<Object> arguments = new ArrayList<>(List.of((Object[]) models));
+    arguments.addAll(List.of("--spec", spec.directory()));
+    return run("check", arguments.toArray());
+  }
+
+  /** A copy of a good witness with a text of it changed. */
+  private Path altered(String old, String text) throws IOException {
+    String witness = Files.readString(WITNESS);
+    assertThat(witness).contains(old);
+    int at = witness.lastIndexOf(old);
+    return Files.writeString(temp.resolve("altered.itf.json"),
+        witness.substring(0, at) + text + witness.substring(at + old.length()));
+  }
+
+  private void isToldInOneParagraph(String... parts) {
+    assertThat(err).startsWith("error: ").contains(parts).doesNotContain("\tat ", "bug in rollcall");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "verify", "check", "explore", "benchmark", "load", "failover", "worker", "export",
+      "replay", "mutants", "journal", "completion"})
+  void helpOfEveryCommandSaysWhatItsExitCodesMean(String command) {
+    assertThat(command.isEmpty() ? execute("--help") : execute(command, "--help")).isZero();
+    assertThat(out).contains("Usage: rollcall", "Exit codes: 0 verified, 1 violation found, 2 bad usage or input.");
+    assertThat(err).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"verify --fast", "xyzzy", "replay", "export", "export --witnesses --covering Small",
+      "export x.itf.json",
+      "verify --quick --full", "verify --seed", "verify --store nowhere", "mutants --in nowhere", "journal"})
+  void badUsageIsToldWithTheUsage(String line) {
+    assertThat(execute(line.split(" "))).isEqualTo(2);
+    assertThat(err).contains("Usage: rollcall");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"verify", "check", "mutants", "export --witnesses"})
+  void aMissingSpecDirectoryIsNamedWithTheOptionThatGivesIt(String line) {
+    List<String> words = new ArrayList<>(List.of(line.split(" ")));
+    words.addAll(List.of("--spec", temp.resolve("nowhere").toString()));
+    assertThat(execute(words.toArray(String[]::new))).isEqualTo(2);
+    assertThat(err).contains("nowhere", "no such file", "--spec").doesNotContain("\tat ");
+  }
+
+  @Test
+  void when_help_is_asked_for_then_it_fits_a_screen_and_names_every_command() {
+    assertThat(execute("--help")).isZero();
+    assertThat(out.lines()).hasSizeLessThanOrEqualTo(50).allMatch(line -> line.length() <= 80);
+    Rollcall.commandLine().getSubcommands().keySet().forEach(name -> assertThat(out)
+        .containsOnlyOnce(name.equals("help") ? "rollcall help COMMAND" : "\n  " + name + " "));
+  }
+
+  @Test
+  void when_a_command_shows_its_help_then_it_has_an_example() {
+    Rollcall.commandLine().getSubcommands().forEach((name, command) -> assertThat(command.getUsageMessage()).as(name)
+        .contains(name.equals("help") ? "COMMAND" : "Example"));
+  }
+
+  @Test
+  void watchingIsLeftToTheScript() {
+    assertThat(execute("verify", "--watch")).isEqualTo(2);
+    assertThat(err).contains("scripts/verify --watch");
+  }
+
+  @Test
+  void aRunThatDidNotEndLeavesNoVerdictOfTheOneBefore() throws IOException {
+    Path verdict = Files.writeString(temp.resolve("verdict.json"), "{\"verified\" : true}");
+    assertThat(execute("verify", "--spec", temp.resolve("nowhere").toString(), "--out", temp.toString())).isEqualTo(2);
+    assertThat(verdict).content().contains("\"verified\" : false", "the verification has not ended");
+  }
+
+  @Test
+  void aVerificationWaitsForOneThatWritesIntoTheSameDirectory() throws IOException, InterruptedException {
+    Path verdict = Files.writeString(temp.resolve("verdict.json"), "");
+    Process process;
+    try (FileChannel other =
+        FileChannel.open(temp.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      other.lock();
+      process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+          "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Rollcall.class.getName(),
+          "verify", "--spec", temp.resolve("nowhere").toString(), "--out", temp.toString()).start();
+      assertThat(process.errorReader().lines().anyMatch(line -> line.startsWith("Waiting for another verification")))
+          .isTrue();
+      assertThat(verdict).isEmptyFile();
+    }
+    assertThat(process.waitFor()).isEqualTo(2);
+    assertThat(verdict).isNotEmptyFile();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"explore Nowhere", "benchmark Nowhere", "explore --mutant Join.nothing",
+      "benchmark LivenessQuick", "explore LivenessQuick"})
+  void whatCannotBeExploredIsTold(String line) {
+    assertThat(execute((line + " --spec ../../tla").split(" "))).isEqualTo(2);
+    assertThat(err).startsWith("error: ").doesNotContain("\tat ");
+  }
+
+  @Test
+  void aSpecOfASystemThatIsNotThereIsBadInput() {
+    assertThat(run("explore", "Small", "--spec", door().directory())).isEqualTo(2);
+    assertThat(err).startsWith("error: no implementation is named \"door\"")
+        .contains("[membership, migration, elections, timing, ownership, locks]");
+  }
+
+  @Test
+  void aMutantIsExploredUntilItDivergesAndItsTraceIsKept() {
+    Path spec = Path.of("..", "..", "tla");
+    assertThat(run("explore", "Quick", "--mutant", "ElectPrimary.vacant", "--spec", spec)).isEqualTo(1);
+    assertThat(out).contains("FAIL Quick", "(disabled in the spec)",
+        "scripts/rollcall explore Quick --mutant ElectPrimary.vacant");
+    assertThat(temp.resolve("out/failures/explored-Quick.itf.json")).isRegularFile();
+  }
+
+  @Test
+  void aModelThatPassesIsVerifiedWithItsNumbers() {
+    assertThat(check(door(), "Small")).isZero();
+    assertThat(out).contains("ok   Small: 21 distinct states, 24 transitions, depth 9", "Acquire");
+  }
+
+  @Test
+  void aModelThatIsNotListedIsBadInputAndTheListedOnesAreShown() {
+    assertThat(check(door(), "NoSuchModel")).isEqualTo(2);
+    isToldInOneParagraph("no model is named NoSuchModel", "check --list prints all");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"check Quik, Quick", "explore --mutant MarkNodeFailed.qorum, MarkNodeFailed.quorum",
+      "mutants nodejoin.lft, NodeJoin.left", "demo --without SendHeartbeat.alve, SendHeartbeat.alive"})
+  void aMisspeltNameGetsASuggestion(String line, String meant) {
+    assertThat(execute((line + (line.startsWith("demo") ? "" : " --spec ../../tla")).split(" "))).isEqualTo(2);
+    isToldInOneParagraph("did you mean " + meant + "?", "--list");
+    assertThat(
+        execute((line.split(" ")[0] + " --list" + (line.startsWith("demo") ? "" : " --spec ../../tla")).split(" ")))
+        .isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"check Quick --out /dev/null/x, not a writable directory", "demo --minutes 5, --storm",
+      "check --threads 0, --threads 0"})
+  void whatCannotWorkIsRefusedBeforeAnyWorkBegins(String line, String named) {
+    assertThat(execute(line.split(" "))).isEqualTo(2);
+    assertThat(err).startsWith("error: ").contains(named);
+    assertThat(out).isEmpty();
+  }
+
+  @Test
+  void aShellCanCompleteCommandsAndOptions() {
+    assertThat(execute("completion")).isZero();
+    assertThat(out).contains("complete -F _complete_rollcall", "--distributed");
+  }
+
+  @Test
+  void aViolatedModelLeavesACounterexample() throws IOException {
+    DoorSpec spec =
+        door().replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses");
+    assertThat(check(spec)).isEqualTo(1);
+    Path trace = temp.resolve("out/counterexamples/Small.MutualExclusion.itf.json");
+    assertThat(out).contains("FAIL Small", "MutualExclusion is violated after 2 steps", "counterexample: " + trace,
+        "holder: {} -> {", "to see it again: scripts/rollcall check Small --spec ");
+    assertThat(trace).content().contains("\"module\": \"Door\"", "\"action\": \"Acquire\"");
+  }
+
+  @Test
+  void aNumberThatIsNotThePinnedOneIsAViolation() {
+    assertThat(check(door().replacing("models.json", "\"distinct\": 21", "\"distinct\": 20"))).isEqualTo(1);
+    assertThat(out).contains("distinct states: found 21, the manifest says 20");
+  }
+
+  @Test
+  void when_a_configuration_is_printed_then_it_is_plain_and_names_its_module() {
+    assertThat(run("check", "--print-cfg", "QuickCuts", "--spec", Path.of("..", "..", "tla"))).isZero();
+    assertThat(out).startsWith("SPECIFICATION Spec").contains("\\* For the module MCClusterMembership.tla")
+        .contains("  Faults = {\"cut\", \"partition\"}", "  NoSplitBrain").doesNotContain("EXTENDS");
+    assertThat(check(door(), "--print-cfg", "Smal")).isEqualTo(2);
+  }
+
+  @Test
+  void aJarOfTlcThatIsNotThereIsBadInput() throws IOException, InterruptedException {
+    // In a process of its own: this one stays with the TLC that it began with.
+    Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:TieredStopAtLevel=1", "-Dtla2tools.jar=none.jar", "-cp", System.getProperty("java.class.path"),
+        Rollcall.class.getName(),
+        "check", "--spec", door().directory().toString(), "--out", temp.toString()).start();
+    err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).isEqualTo(2);
+    assertThat(err).contains("error: -Dtla2tools.jar=none.jar cannot be read");
+  }
+
+  @Test
+  void aSpecThatDoesNotParseIsBadInputWithItsPlace() {
+    assertThat(check(door().replacing("Door.tla", "/\\ UNCHANGED uses", "/\\ UNCHANGED usse"))).isEqualTo(2);
+    assertThat(out + err).contains("Door.tla, line 25");
+  }
+
+  @Test
+  void outputThatCannotBeWrittenIsNoSuccess() {
+    PrintStream before = System.out;
+    System.setOut(new PrintStream(new OutputStream() {
+      @Override
+      public void write(int b) throws IOException {
+        throw new IOException("No space left on device");
+      }
+    }, true, StandardCharsets.UTF_8));
+    try {
+      assertThat(Rollcall.run("mutants", "--list")).isEqualTo(Rollcall.BAD_INPUT);
+    } finally {
+      System.setOut(before);
+    }
+  }
+
+  @Test
+  void aGoodWitnessReplays() {
+    assertThat(run("replay", WITNESS)).isZero();
+    assertThat(out).startsWith("ok   1 traces, ");
+  }
+
+  @Test
+  void aTraceThatIsNotThereIsNamed() {
+    assertThat(run("replay", temp.resolve("nowhere.itf.json"))).isEqualTo(2);
+    isToldInOneParagraph("no such file or directory", "nowhere.itf.json");
+  }
+
+  @Test
+  void aDeviceIsNoTraceButIsThere() {
+    assertThat(run("replay", "/dev/null")).isEqualTo(2);
+    isToldInOneParagraph("/dev/null is not a regular file");
+  }
+
+  @Test
+  void aTraceOfAnotherSpecsMakingReplaysWithItsActionVariable() throws IOException {
+    String others = Files.readString(WITNESS)
+        .replaceAll("\"#meta\": \\{\"index\": (\\d+), \"action\": (\"\\w+\"), \"params\": (\\{[^}]*})[^\n]*}",
+            "\"clock\": $1, \"last\": {\"name\": $2, \"params\": $3}");
+    Path file = Files.writeString(temp.resolve("others.itf.json"),
+        others.replace("\"vars\": [", "\"vars\": [\"clock\", \"last\", "));
+    assertThat(run("replay", file)).isEqualTo(2);
+    isToldInOneParagraph("only in the trace: clock, last");
+    assertThat(run("replay", file, "--action-from", "last", "--ignore", "clock")).isZero();
+    assertThat(out).startsWith("ok   1 traces, ");
+  }
+
+  @Test
+  void a_trace_beyond_a_limit_replays_with_the_option_that_the_error_names() throws IOException {
+    Path file = Files.writeString(temp.resolve("long.itf.json"), Files.readString(WITNESS)
+        .replaceFirst("\"#meta\": \\{", "$0\"remark\": \"" + "x".repeat(200_000) + "\", "));
+    assertThat(run("replay", file)).isEqualTo(2);
+    isToldInOneParagraph("--limit textLength=N");
+    assertThat(run("replay", file, "--limit", "textLength=200000")).isZero();
+  }
+
+  @Test
+  void aDirectoryWithoutTracesIsBadInputRatherThanAPass() {
+    assertThat(run("replay", temp)).isEqualTo(2);
+    isToldInOneParagraph("there are no traces to replay");
+  }
+
+  @Test
+  void aTruncatedTraceIsBadInputWithItsLine() throws IOException {
+    String witness = Files.readString(WITNESS);
+    String half = witness.substring(0, witness.length() / 2);
+    Path file = Files.writeString(temp.resolve("half.itf.json"), half);
+    assertThat(run("replay", file)).isEqualTo(2);
+    isToldInOneParagraph("half.itf.json:" + half.lines().count() + ":", "truncated");
+  }
+
+  @Test
+  void anActionThatProductionDoesNotHaveIsBadInputAndTheKnownOnesAreShown() throws IOException {
+    assertThat(run("replay", altered("\"action\": \"NodeJoin", "\"action\": \"NodeJump"))).isEqualTo(2);
+    isToldInOneParagraph("altered.itf.json", "unknown action \"NodeJump", "NodeJoin, ");
+  }
+
+  @Test
+  void aStateWithoutAVariableIsBadInput() throws IOException {
+    String witness = Files.readString(WITNESS);
+    String line = witness.lines().filter(l -> l.contains("\"viewNum\": ")).reduce((a, b) -> b).orElseThrow();
+    assertThat(run("replay", altered(line + "\n", ""))).isEqualTo(2);
+    isToldInOneParagraph("altered.itf.json", "viewNum");
+  }
+
+  @Test
+  void aParameterThatNamesNobodyIsBadInput() throws IOException {
+    assertThat(run("replay", altered("\"params\": {\"p\": \"n", "\"params\": {\"p\": \"m"))).isEqualTo(2);
+    isToldInOneParagraph("altered.itf.json", "one of the processes [n1, n2");
+  }
+
+  @Test
+  void aStateAlteredByHandIsADivergenceToldInFull() throws IOException {
+    assertThat(run("replay", altered("\"term\": {\"#bigint\": \"1\"}", "\"term\": {\"#bigint\": \"9\"}"))).isEqualTo(1);
+    Path prefix = temp.resolve("out/failures/replay.itf.json");
+    assertThat(out).contains("1 of 1 traces", "term", "9", prefix.toString(), "FAIL 1 traces");
+    assertThat(prefix).isRegularFile();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"verify --store fdb --cluster-file", "replay ../traces --store fdb --cluster-file"})
+  void aClusterFileThatIsNotThereIsNamedBeforeAnythingRuns(String line) {
+    assertThat(execute((line + " " + temp.resolve("nowhere.cluster")).split(" "))).isEqualTo(2);
+    assertThat(err).startsWith("error: the cluster file ").contains("nowhere.cluster", "FDB_CLUSTER_FILE",
+        "--cluster-file");
+    assertThat(out).isEmpty();
+  }
+
+  @Test
+  void mutantsThatAreNotThereAreBadInput() {
+    assertThat(run("mutants", "Nothing*", "--spec", door().directory())).isEqualTo(2);
+    isToldInOneParagraph("no mutant is named Nothing*");
+  }
+
+  @Test
+  void mutantsOfTheSpecAreChosenByPattern() {
+    assertThat(run("mutants", "Acquire.f*", "--in", "spec", "--spec", door().directory())).isZero();
+    assertThat(out).contains("ok   spec: Acquire.free", "TLC refuted MutualExclusion in 3 states")
+        .doesNotContain("Acquire.limit", "production");
+  }
+
+  @Test
+  void aSurvivingMutantIsAViolation() {
+    DoorSpec spec =
+        door().replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesNeverFall\"");
+    assertThat(run("mutants", "Acquire.free", "--in", "SPEC", "--spec", spec.directory())).isEqualTo(1);
+    assertThat(out).contains("FAIL spec: Acquire.free", "survived");
+  }
+
+  @Test
+  void mutantsOfProductionAreReplayed() {
+    assertThat(
+        run("mutants", "ElectPrimary.vacant", "--in", "production", "--spec", "../../tla", "--replay", "../traces"))
+        .isZero();
+    assertThat(out).contains("ok   production: ElectPrimary.vacant").doesNotContain("spec   ");
+  }
+
+  @Test
+  void witnessesAreExportedAndReportedWhenTheyDiffer() {
+    DoorSpec spec = door().replacing("models.json", "\"depth\": 4", "\"depth\": 5");
+    assertThat(run("export", "--witnesses", "--spec", spec.directory(), "--traces", temp.resolve("traces")))
+        .isEqualTo(1);
+    assertThat(out).contains("FAIL EachWasInside: reached in 4 states, the manifest says 5",
+        "SomeoneComesOut.itf.json: 2 steps");
+    assertThat(temp.resolve("traces/SomeoneComesOut.itf.json")).isRegularFile();
+  }
+
+  @Test
+  void when_traces_are_replayed_on_a_store_of_transactions_alone_then_they_conform_there() {
+    assertThat(run("replay", "--store", "memory", WITNESS)).isZero();
+    assertThat(out).startsWith("ok   1 traces, ");
+  }
+
+  @Test
+  void aCoveringSuiteIsExported() {
+    assertThat(run("export", "--covering", "Small", "--spec", door().directory())).isZero();
+    assertThat(temp.resolve("out/traces/covering-Small")).isNotEmptyDirectory();
+  }
+
+  @Test
+  void aCoveringSuiteUnderSymmetryIsBadInput() {
+    DoorSpec spec = door().replacing("Small.cfg", "INVARIANTS", "SYMMETRY Sym\nINVARIANTS")
+        .replacing("Door.tla", "Naturals, FiniteSets", "Naturals, FiniteSets, TLC")
+        .replacing("Door.tla", "Next ==", "Sym == Permutations(Clients)\nNext ==");
+    assertThat(run("export", "--covering", "Small", "--spec", spec.directory())).isEqualTo(2);
+    isToldInOneParagraph("Small.cfg uses SYMMETRY", "Use a configuration without it");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"plantuml, .puml, @startuml", "shiviz, .log, (?<host>"})
+  void aTraceIsWrittenAsADiagram(String format, String suffix, String start) {
+    assertThat(run("export", "--format", format, WITNESS)).isZero();
+    Path diagram = temp.resolve("out/traces/diagrams/SecondNodeJoins" + suffix);
+    assertThat(out).isEqualTo(diagram + System.lineSeparator());
+    assertThat(diagram).content().startsWith(start).contains("NodeJoinComplete");
+  }
+}

@@ -1,0 +1,139 @@
+package dev.rollcall.tools.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.Election;
+import dev.rollcall.MemberSettings;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
+import dev.rollcall.doctor.Doctor;
+import dev.rollcall.migration.ActorAction;
+import dev.rollcall.migration.ActorActions;
+import dev.rollcall.protocol.Protocol;
+import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.protocol.journal.JournalReader;
+import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.runtime.MemberDriver;
+import dev.rollcall.store.Versionstamp;
+import dev.rollcall.tools.journal.JournalValidator;
+import dev.rollcall.tools.journal.JournalValidator.Result;
+import dev.rollcall.tools.operate.JournalSnapshot;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Members that stand for elections while nodes fail, come back, leave and resign: their journal is a behaviour. */
+class ElectionJournalTest {
+  private static final MembershipConfig CONFIG = MembershipConfig.DEFAULT;
+  private static final List<String> ELECTIONS = List.of("cleanup", "mails", "reports");
+
+  private final Map<NodeId, MemberDriver> drivers = new HashMap<>();
+  private final Fleet fleet = new Fleet(Fleet.newStore(), CONFIG,
+      MemberSettings.of(CONFIG).withForgetAfter(Duration.ofMinutes(2)), Fleet.Listener.SILENT, 1);
+
+  private void start(FleetMember member) {
+    member.start();
+    campaign(member);
+  }
+
+  private void campaign(FleetMember member) {
+    ELECTIONS.forEach(election -> campaign(member, election));
+  }
+
+  private void campaign(FleetMember member, String election) {
+    member.request(() -> drivers.get(member.node()).election(election).campaign());
+  }
+
+  private void resigns(FleetMember member, String name) {
+    member.request(() -> {
+      Election election = drivers.get(member.node()).election(name);
+      election.resign();
+      election.campaign();
+    });
+  }
+
+  /** A job that is done once. Who has it resigns, or fails before. */
+  private void doesOnce(FleetMember member, String job, boolean resigns) {
+    campaign(member, job);
+    fleet.time().pass(Duration.ofSeconds(1));
+    if (resigns) {
+      member.request(() -> drivers.get(member.node()).election(job).resign());
+    }
+  }
+
+  /** One of the things that happen to members; each lasts for a while. */
+  private void happens(SplittableRandom random) {
+    FleetMember member = fleet.members().get(random.nextInt(fleet.members().size()));
+    Duration lasts = Duration.ofMillis(random.nextLong(1_000, 40_000));
+    switch (random.nextInt(6)) {
+      case 0 -> {
+        member.crash();
+        fleet.time().pass(lasts);
+        start(member);
+      }
+      case 1 -> {
+        member.cut();
+        fleet.time().pass(lasts);
+        member.heal();
+      }
+      case 2 -> {
+        member.pause();
+        fleet.time().pass(lasts);
+        member.resume();
+      }
+      case 3 -> {
+        member.requestLeave();
+        fleet.time().pass(lasts);
+        member.requestJoin();
+      }
+      default -> resigns(member, ELECTIONS.get(random.nextInt(ELECTIONS.size())));
+    }
+    fleet.time().pass(Duration.ofMillis(random.nextLong(5_000)));
+  }
+
+  private void atMostOneLeads() {
+    for (String election : ELECTIONS) {
+      assertThat(fleet.members().stream().filter(FleetMember::isRunning)
+          .filter(member -> drivers.get(member.node()).election(election).isLeader()).count()).isLessThanOrEqualTo(1);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void when_leaders_come_and_go_then_their_journal_is_a_behaviour_of_the_specification(long seed) {
+    fleet.keep(Journal.keeping(Duration.ofDays(1)));
+    fleet.installed((node, time) -> (context, settings, environment) -> {
+      MemberDriver driver =
+          new MemberDriver(context, Protocol.standard(), ActorActions.STANDARD, settings, environment);
+      drivers.put(node, driver);
+      return MemberBuild.Driver.of(driver);
+    });
+    for (int i = 0; i < 4; i++) {
+      start(fleet.add());
+    }
+    fleet.afterEachRun(this::atMostOneLeads);
+    SplittableRandom random = new SplittableRandom(seed);
+    for (int i = 0; i < 60; i++) {
+      doesOnce(fleet.members().get(i % 4), "job-" + i, random.nextBoolean());
+      happens(random);
+    }
+    List<JournalEvent> events = new ArrayList<>();
+    new JournalReader(fleet.store(), fleet.keys())
+        .read(Versionstamp.NONE, Long.MAX_VALUE, entry -> events.add(entry.event()));
+    assertThat(events.stream().map(JournalEvent::action).collect(Collectors.toSet()))
+        .containsAll(ActorActions.OF_ELECTIONS.all().stream().map(ActorAction::name).toList());
+    assertThat(new Doctor(fleet.store(), Fleet.CLUSTER).examine().orElseThrow().defects()).isEmpty();
+    Result found =
+        JournalValidator.validate(Path.of("../../tla"), Set.of(), 1, JournalSnapshot.EMPTY, events.iterator());
+    assertThat(found.rejection()).isEmpty();
+    assertThat(found.accepted()).isEqualTo(events.size());
+  }
+}

@@ -1,0 +1,172 @@
+package dev.rollcall.tools.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.protocol.journal.JournalEntry;
+import dev.rollcall.protocol.schema.Change;
+import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.store.Versionstamp;
+import dev.rollcall.tools.journal.Forgeries;
+import dev.rollcall.tools.journal.Forgeries.Forgery;
+import dev.rollcall.tools.journal.JournalValidator;
+import dev.rollcall.tools.journal.JournalValidator.Result;
+import dev.rollcall.tools.operate.JournalSnapshot;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Journals of clusters in virtual time, with all faults that the simulator has, and the same with one thing forged. */
+class JournalValidatorTest {
+  private static final Path SPEC = Path.of("../../tla");
+  private static final int VOTES = 2;
+  private static final ScheduleGenerator SCHEDULES =
+      new ScheduleGenerator(5, Duration.ofMinutes(5), ScheduleGenerator.RATES);
+  private static final List<JournalEvent> FIRST = journals(SCHEDULES, 10).findFirst().orElseThrow();
+
+  private static List<JournalEvent> journal(Schedule schedule) {
+    Simulation simulation = new Simulation(schedule, MemberActions.STANDARD, false);
+    simulation.keepJournal();
+    simulation.run();
+    return simulation.journal().stream().map(JournalEntry::event).toList();
+  }
+
+  private static Stream<List<JournalEvent>> journals(ScheduleGenerator schedules, long seeds) {
+    return LongStream.range(0, seeds).mapToObj(schedules::generate).filter(schedule -> schedule.votes() == VOTES)
+        .map(JournalValidatorTest::journal);
+  }
+
+  private static <T> T validating(
+      List<List<JournalEvent>> journals, JournalSnapshot start, Function<JournalValidator, T> body) {
+    Set<NodeId> nodes = new TreeSet<>();
+    journals.forEach(journal -> journal.forEach(event -> nodes.add(event.node())));
+    return JournalValidator.load(SPEC, nodes, VOTES, start, body);
+  }
+
+  @Test
+  void each_simulated_run_is_a_behaviour_of_the_spec() {
+    areBehaviours(journals(SCHEDULES, 30).toList());
+  }
+
+  @Test
+  void when_members_stand_for_elections_then_each_simulated_run_is_a_behaviour_of_the_spec() {
+    Map<ScheduledAction, Double> rates = new HashMap<>(ScheduleGenerator.RATES);
+    rates.put(ScheduledAction.CAMPAIGN, 20.0);
+    List<List<JournalEvent>> journals = journals(new ScheduleGenerator(5, Duration.ofMinutes(5), rates), 20).toList();
+    assertThat(journals.stream().flatMap(List::stream).map(JournalEvent::action)).contains("TakeDueActor");
+    areBehaviours(journals);
+  }
+
+  private static void areBehaviours(List<List<JournalEvent>> journals) {
+    validating(journals, JournalSnapshot.EMPTY, validator -> {
+      for (List<JournalEvent> journal : journals) {
+        Result found = validator.validate(journal.iterator());
+        assertThat(found.rejection()).isEmpty();
+        assertThat(found.accepted()).isEqualTo(journal.size()).isPositive();
+      }
+      return journals;
+    });
+  }
+
+  @Test
+  void a_journal_can_begin_anywhere_if_what_the_store_held_is_known() {
+    List<JournalEvent> journal = FIRST;
+    for (int first : List.of(1, journal.size() / 3, journal.size() / 2)) {
+      List<Change> before = journal.subList(0, first).stream().flatMap(event -> event.changes().stream()).toList();
+      Result found = validating(List.of(journal), new JournalSnapshot(Versionstamp.NONE, 0, before),
+          validator -> validator.validate(journal.subList(first, journal.size()).iterator()));
+      assertThat(found.rejection()).isEmpty();
+      assertThat(found.accepted()).isEqualTo(journal.size() - first);
+    }
+  }
+
+  @Test
+  void nodes_need_not_be_known_before() {
+    List<JournalEvent> journal = FIRST;
+    Result found = JournalValidator.validate(SPEC, Set.of(), VOTES, JournalSnapshot.EMPTY, journal.iterator());
+    assertThat(found.rejection()).isEmpty();
+    assertThat(found.accepted()).isEqualTo(journal.size());
+  }
+
+  @Test
+  void an_incarnation_is_not_given_twice_though_another_node_appears() {
+    List<JournalEvent> journal = FIRST;
+    JournalEvent join = journal.stream().filter(event -> event.action().equals("NodeJoin")).skip(1).findFirst().get();
+    NodeId other = NodeId.of("other");
+    List<JournalEvent> forged = new ArrayList<>(journal);
+    forged.add(new JournalEvent(0, "NodeJoin", other, 0, join.incarnation(), Optional.empty(), List.of(
+        new Change.OfRecord(other, Optional.of(new NodeRecord(NodeState.JOINING, join.incarnation(), "address"))),
+        new Change.OfHeartbeat(other, Optional.of(new Heartbeat(join.incarnation(), 1))))));
+    Result found = JournalValidator.validate(SPEC, Set.of(), VOTES, JournalSnapshot.EMPTY, forged.iterator());
+    assertThat(found.accepted()).isEqualTo(journal.size());
+    assertThat(found.rejection()).get().asString().contains("the latest that joined is ");
+  }
+
+  /** What can be done to the first event of each action. One in three, because a rejection takes long to be sure. */
+  private static List<Forgery> forgeries(List<JournalEvent> journal) {
+    Set<String> actions = new TreeSet<>(Set.of("SendHeartbeat", "ElectPrimary", "NodeForget"));
+    List<Forgery> forgeries = new ArrayList<>();
+    Set<String> seen = new HashSet<>();
+    for (int i = 0; i < journal.size(); i++) {
+      if (seen.add(journal.get(i).action())) {
+        forgeries.addAll(new Forgeries(journal, actions).at(i));
+      }
+    }
+    return IntStream.range(0, forgeries.size()).filter(i -> i % 3 == 0).mapToObj(forgeries::get).toList();
+  }
+
+  @Test
+  void forged_events_are_found_at_once_or_change_nothing() {
+    List<JournalEvent> journal = FIRST.stream().filter(JournalValidatorTest::isOfMembership).toList();
+    List<String> late = new ArrayList<>();
+    List<Forgery> forgeries = forgeries(journal);
+    validating(List.of(journal), JournalSnapshot.EMPTY, validator -> {
+      Map<Object, Object> end = Forgeries.end(journal);
+      for (Forgery forged : forgeries) {
+        Result found = validator.validate(forged.journal().iterator());
+        if (found.isAccepted()) {
+          assertThat(forged).matches(harmless -> comesToTheSame(harmless, end));
+        } else if (found.accepted() != forged.at()) {
+          late.add(forged.what());
+        }
+      }
+      return late;
+    });
+    // A primary that is cut off from the store steps down without a change there.
+    assertThat(late).as("what is missing shows only where it is missed")
+        .allMatch(what -> what.startsWith("drop ") || what.equals("no OfPrimary PrimaryStepDown"));
+    assertThat(late.size()).as("exact in 95 of 100 cases").isLessThanOrEqualTo(forgeries.size() / 20);
+  }
+
+  /**
+   * Returns whether another run can have gone so: events of two nodes in another order, a vote less or twice, a failed
+   * record that another process of its node closes, or a last event that did not happen yet.
+   */
+  private static boolean comesToTheSame(Forgery forged, Map<Object, Object> end) {
+    boolean isSame = Forgeries.end(forged.journal()).equals(end);
+    return forged.what().startsWith("swap ") && isSame || forged.what().endsWith(" DetectFailure")
+        || forged.what().equals("incarnationBefore NodeRecover") && isSame
+        || forged.what().equals("drop ElectPrimary") && forged.journal().stream().skip(forged.at())
+            .flatMap(event -> event.changes().stream()).noneMatch(Change.OfPrimary.class::isInstance);
+  }
+
+  private static boolean isOfMembership(JournalEvent event) {
+    return event.changes().stream()
+        .noneMatch(change -> change instanceof Change.OfPlacement || change instanceof Change.OfForgotten);
+  }
+}

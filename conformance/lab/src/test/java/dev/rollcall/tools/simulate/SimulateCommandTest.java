@@ -1,0 +1,95 @@
+package dev.rollcall.tools.simulate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Rollcall;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the user is told of simulations. */
+class SimulateCommandTest {
+  @TempDir
+  private Path temp;
+
+  private CommandRun simulate(String options) {
+    return CommandRun.into(temp, "simulate " + options);
+  }
+
+  @Test
+  void what_happened_is_counted() {
+    CommandRun run = simulate("--seeds 5");
+    assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(run.out()).contains("fault or request", "NodeCrash", "ok   0 of 5 schedules failed; ",
+        "times faster than real time");
+  }
+
+  @Test
+  void a_schedule_that_fails_is_made_smaller_and_saved_and_fails_again() throws IOException {
+    CommandRun run = simulate("--seeds 4 --without SendHeartbeat.alive");
+    assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(run.out()).contains("minimized in ", "Timeline in s", "VIOLATED ", "FailedMeansLeaseOver");
+    String repeat = run.out().lines().filter(line -> line.contains("repeat with: ")).findFirst().orElseThrow()
+        .replaceFirst(".*scripts/rollcall simulate ", "");
+    Path saved = Path.of(repeat.split(" ")[1]);
+    assertThat(ScheduleFile.read(saved.toString(), Files.readString(saved)).entries()).hasSizeLessThan(5);
+    CommandRun again = simulate(repeat);
+    assertThat(again.exit()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(again.out()).contains("VIOLATED ");
+    assertThat(simulate("--schedule " + saved).exit()).as("with the guard").isEqualTo(Rollcall.VERIFIED);
+  }
+
+  @Test
+  void the_schedule_of_a_seed_can_be_saved_and_gives_the_same_timeline() {
+    Path saved = temp.resolve("saved.json");
+    CommandRun run = simulate("--seed 1 --lasts 1m --save " + saved);
+    assertThat(run.out()).startsWith("Schedule: " + saved).contains("all faults end");
+    assertThat(run.out()).endsWith(simulate("--schedule " + saved).out());
+    assertThat(simulate("--seeds 1 --save " + saved).err()).contains("give --seed, too");
+  }
+
+  @Test
+  void the_rate_of_each_fault_can_be_chosen() {
+    assertThat(simulate("--seeds 3 --faults NodeCrash=3,SlowStore=0").out()).contains("NodeCrash")
+        .doesNotContain("SlowStore");
+    assertThat(simulate("--faults Explosion=1").err())
+        .startsWith("error: --faults: no fault is named Explosion; give some of NodeStart, ").contains("ActivateActor");
+    assertThat(simulate("--faults NodeCrash=-1").err()).contains("NodeCrash is -1.0; give a number from 0 to 1000");
+  }
+
+  @Test
+  void a_schedule_beyond_the_assumptions_is_called_so() throws IOException {
+    Path file = Files.writeString(temp.resolve("drift.json"), """
+        {"seed":1,"nodes":3,"votes":1,"probes":true,"lasts":"PT1M","entries":[
+        {"at":"PT10S","action":"DriftClock","nodes":["n1"],"drift":0.5}]}
+        """);
+    assertThat(simulate("--schedule " + file).out()).startsWith("This schedule goes beyond what the protocol assumes");
+  }
+
+  @Test
+  void a_run_can_be_had_as_a_journal() throws IOException {
+    Path journal = temp.resolve("journal.jsonl");
+    CommandRun run = simulate("--seed 1 --lasts 1m --journal " + journal);
+    assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(Files.readAllLines(journal)).first().asString().contains("\"action\":\"NodeJoin\"");
+  }
+
+  @Test
+  void new_states_are_searched_for_as_long_as_the_user_says() {
+    CommandRun run = simulate("--minutes 0.05 --lasts 1m");
+    assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(run.out()).containsPattern("[\\d,]+ abstract states visited");
+  }
+
+  @Test
+  void a_bad_schedule_is_refused_in_one_line() throws IOException {
+    Path file = Files.writeString(temp.resolve("bad.json"), "{\"nodes\":3}");
+    CommandRun run = simulate("--schedule " + file);
+    assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(run.err()).isEqualTo("error: " + file + ": entries is missing; give a list" + System.lineSeparator());
+    assertThat(simulate("--schedule " + temp.resolve("none.json")).err()).startsWith("error: no such file: ");
+  }
+}

@@ -1,0 +1,140 @@
+package dev.rollcall.tools.cli;
+
+import java.lang.reflect.AnnotatedElement;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Help.Ansi.Text;
+import picocli.CommandLine.Help.ColorScheme;
+import picocli.CommandLine.Help.IOptionRenderer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.TypeConversionException;
+
+/**
+ * The values that an option's {@link Range} allows. Immutable.
+ *
+ * @param type of the option's value
+ * @param least the smallest value, as a user gives it
+ * @param most the largest value, as a user gives it
+ */
+public record OptionRange(Class<?> type, String least, String most) {
+  private static final String TO = "\\.\\.";
+  private static final Pattern SIZE = Pattern.compile("(\\d+)([kmgKMG])");
+  private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|s|m|h)");
+  private static final Map<String, Duration> UNITS =
+      Map.of("ms", Duration.ofMillis(1), "s", Duration.ofSeconds(1), "m", Duration.ofMinutes(1), "h",
+          Duration.ofHours(1));
+
+  /** What to ask for, by the type of the option; a whole number for others. */
+  private static final Map<Class<?>, String> KINDS = Map.of(
+      Duration.class, "a time with its unit, such as 500ms, 2s or 1m,",
+      double.class, "a number", Double.class, "a number",
+      String.class, "a size such as 512m or 1g",
+      ClusterSizes.class, "a whole number, or a range as in 3..40,");
+
+  public static Optional<OptionRange> of(OptionSpec option) {
+    return Optional.ofNullable(((AnnotatedElement) option.userObject()).getAnnotation(Range.class)).map(range -> {
+      String[] ends = range.value().split(TO);
+      return new OptionRange(option.auxiliaryTypes()[0], ends[0], ends[1]);
+    });
+  }
+
+  /** Returns the time that a text with a unit says, such as 500ms, 2s, 1.5m or 1h. */
+  public static Duration duration(String text) {
+    Matcher time = TIME.matcher(text);
+    if (!time.matches()) {
+      throw new TypeConversionException("'" + text + "' is not a time with its unit, such as 500ms, 2s or 1m");
+    }
+    BigDecimal nanos = new BigDecimal(time.group(1)).multiply(BigDecimal.valueOf(UNITS.get(time.group(2)).toNanos()));
+    return Duration.ofNanos(nanos.min(BigDecimal.valueOf(Long.MAX_VALUE)).longValue());
+  }
+
+  /**
+   * Checks all values on the command line.
+   *
+   * @throws ParameterException for the first value that is out of its option's range
+   */
+  static void check(ParseResult parsed) {
+    for (CommandLine command : parsed.asCommandLineList()) {
+      for (OptionSpec option : command.getParseResult().matchedOptions()) {
+        of(option).ifPresent(range -> range.check(command, option));
+      }
+    }
+  }
+
+  private void check(CommandLine command, OptionSpec option) {
+    for (String value : option.stringValues()) {
+      if (!contains(value)) {
+        throw new ParameterException(command, refusal(option, value), option, value);
+      }
+    }
+  }
+
+  private boolean contains(String value) {
+    try {
+      return Stream.of(value.split(TO, -1)).map(this::number).allMatch(
+          number -> number.compareTo(number(least)) >= 0 && number.compareTo(number(most)) <= 0);
+    } catch (NumberFormatException | TypeConversionException e) {
+      return false;
+    }
+  }
+
+  /** Reads a plain number, a time, or a size of memory as Java's {@code -Xmx} takes it. */
+  private BigDecimal number(String text) {
+    if (type == Duration.class) {
+      return BigDecimal.valueOf(duration(text).toNanos());
+    }
+    Matcher size = SIZE.matcher(text);
+    if (!size.matches()) {
+      return new BigDecimal(text);
+    }
+    int power = 1 + "kmg".indexOf(size.group(2).toLowerCase(Locale.ROOT));
+    return new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(1024).pow(power));
+  }
+
+  /** Returns what to say of a value that cannot be used; empty if that is not what is wrong. */
+  static Optional<String> refusal(ParameterException misuse) {
+    return misuse.getArgSpec() instanceof OptionSpec option && misuse.getValue() != null
+        ? of(option).map(range -> range.refusal(option, misuse.getValue())) : Optional.empty();
+  }
+
+  private String refusal(OptionSpec option, String value) {
+    return option.longestName() + " " + value + ": give " + KINDS.getOrDefault(type, "a whole number") + " from "
+        + this;
+  }
+
+  /** Returns help that shows the range of each option below its description. */
+  static Help help(CommandSpec command, ColorScheme colors) {
+    return new Help(command, colors) {
+      @Override
+      public IOptionRenderer createDefaultOptionRenderer() {
+        IOptionRenderer described = super.createDefaultOptionRenderer();
+        return (option, label, scheme) -> {
+          Text[][] rows = described.render(option, label, scheme);
+          return of(option).map(range -> with(rows, scheme, "Range: " + range + ".")).orElse(rows);
+        };
+      }
+    };
+  }
+
+  private static Text[][] with(Text[][] rows, ColorScheme scheme, String line) {
+    Text empty = scheme.text("");
+    Text[] last = {empty, empty, empty, empty, scheme.text(line)};
+    return Stream.concat(Stream.of(rows), Stream.<Text[]>of(last)).toArray(Text[][]::new);
+  }
+
+  @Override
+  public String toString() {
+    return least + " to " + most;
+  }
+}

@@ -1,0 +1,145 @@
+package dev.rollcall.tools.operate;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorListener;
+import dev.rollcall.Complaint;
+import dev.rollcall.Complaint.Code;
+import dev.rollcall.MemberHealth;
+import dev.rollcall.MembershipListener;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeId;
+import dev.rollcall.PrimaryInfo;
+import dev.rollcall.tools.cli.CommandClock;
+import dev.rollcall.tools.operate.NodeRun.Reason;
+import java.io.PrintStream;
+import java.time.temporal.ChronoUnit;
+import java.util.stream.Collectors;
+
+/** Prints the events of a member, one line each: the time, and {@code key=value}. Thread-safe. */
+final class EventLines implements MembershipListener, ActorListener {
+  private final NodeId self;
+  private final CommandClock clock;
+  private final PrintStream out;
+  private final NodeRun.ShutdownReasons shutdown;
+  private String healthBefore = "";
+
+  /**
+   * @param shutdown gets the event that another process is the node now
+   */
+  EventLines(NodeId self, CommandClock clock, PrintStream out, NodeRun.ShutdownReasons shutdown) {
+    this.self = self;
+    this.shutdown = shutdown;
+    this.clock = clock;
+    this.out = out;
+  }
+
+  /**
+   * Prints a line.
+   *
+   * @param fields keys and values, by turns; values with spaces are quoted
+   */
+  void tell(String event, Object... fields) {
+    StringBuilder line = new StringBuilder(clock.now().truncatedTo(ChronoUnit.MILLIS).toString())
+        .append(" event=").append(event).append(" node=").append(self);
+    for (int i = 0; i < fields.length; i += 2) {
+      String value = fields[i + 1].toString();
+      boolean quoted = value.isEmpty() || value.contains(" ") || value.contains("\"");
+      line.append(' ').append(fields[i]).append('=').append(quoted ? '"' + value.replace("\"", "'") + '"' : value);
+    }
+    out.println(line);
+    out.flush();
+  }
+
+  /** Prints how the member is, if that has changed. The time that is left of a lease is no change. */
+  synchronized void health(MemberHealth health) {
+    String complaints = health.complaints().stream().filter(complaint -> complaint.code() != Code.JOIN_WAITING)
+        .map(Complaint::toString).collect(Collectors.joining("; "));
+    String waiting = health.waitingFor().orElse("");
+    String now = health.isHealthy() + " " + health.state() + " " + health.leaseLeft().isZero() + " "
+        + health.storeReachable() + " " + waiting + " " + complaints;
+    if (!now.equals(healthBefore)) {
+      healthBefore = now;
+      tell("health", "healthy", health.isHealthy(), "state", health.state().specName(),
+          "lease", health.leaseLeft().isZero() ? "over" : "holds",
+          "store", health.storeReachable() ? "reachable" : "unreachable", "waiting", waiting, "complaints", complaints);
+    }
+  }
+
+  @Override
+  public void joined(NodeId node, MembershipView view) {
+    tell("joined", "who", node, "view", view.number());
+  }
+
+  @Override
+  public void left(NodeId node, MembershipView view) {
+    tell("left", "who", node, "view", view.number());
+  }
+
+  @Override
+  public void suspected(NodeId node) {
+    tell("suspected", "who", node);
+  }
+
+  @Override
+  public void failed(NodeId node, MembershipView view) {
+    tell("failed", "who", node, "view", view.number());
+  }
+
+  @Override
+  public void viewChanged(MembershipView before, MembershipView after) {
+    tell("view", "number", after.number(), "members",
+        after.members().stream().map(NodeId::value).collect(Collectors.joining(",")));
+  }
+
+  @Override
+  public void primaryElected(PrimaryInfo primary) {
+    tell("primary-elected", "who", primary.node(), "term", primary.term());
+  }
+
+  @Override
+  public void primaryLost(PrimaryInfo former) {
+    tell("primary-lost", "who", former.node(), "term", former.term());
+  }
+
+  @Override
+  public void leaseLost() {
+    tell("lease-lost");
+  }
+
+  @Override
+  public void leaseRegained() {
+    tell("lease-regained");
+  }
+
+  @Override
+  public void evicted() {
+    tell("evicted");
+    shutdown.add(Reason.EVICTED);
+  }
+
+  @Override
+  public void missed(int events) {
+    tell("missed", "events", events);
+  }
+
+  @Override
+  public void damaged(String key, String problem) {
+    tell("damaged", "key", key, "problem", problem);
+  }
+
+  @Override
+  public void superseded() {
+    tell("superseded");
+    shutdown.add(Reason.SUPERSEDED);
+  }
+
+  @Override
+  public void activated(ActorId actor, long epoch) {
+    tell("activated", "actor", actor, "epoch", epoch);
+  }
+
+  @Override
+  public void deactivated(ActorId actor, long epoch) {
+    tell("deactivated", "actor", actor, "epoch", epoch);
+  }
+}

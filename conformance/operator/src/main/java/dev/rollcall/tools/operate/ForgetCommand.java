@@ -1,0 +1,92 @@
+package dev.rollcall.tools.operate;
+
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.NodeId;
+import dev.rollcall.protocol.DeadNodeRemoval;
+import dev.rollcall.protocol.NodeContext;
+import dev.rollcall.protocol.journal.Journal;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.status.ClusterStatus;
+import dev.rollcall.status.NodeStatus;
+import dev.rollcall.status.StatusReader;
+import dev.rollcall.store.Store;
+import dev.rollcall.tools.cli.Options;
+import dev.rollcall.tools.cli.Rollcall;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "forget",
+    description = {
+        "Removes a node whose process is gone permanently.",
+        "",
+        "The node's record may be in any state. The command takes the same steps as a new process of that node, "
+            + "except that it does not join: it watches the heartbeat for the failure timeout, takes over the "
+            + "record, and recovers. It refuses if the node sends a heartbeat, and the old process is fenced if it "
+            + "resumes. A Failed node is removed without the wait, because other nodes have already watched it.",
+        "",
+        "Before it removes a node that counts towards the quorum, it shows the effect on the quorum. It asks for "
+            + "confirmation if the quorum shrinks, or if it saw no heartbeat from other such nodes either. Remove "
+            + "only nodes that are really gone: the remaining nodes then decide with a smaller quorum."},
+    footer = {
+        "", "Exit codes: 0 there is no such record any more; 1 refused, because the node sends heartbeats or you "
+            + "declined; 2 bad usage, no such cluster or node, no terminal for the confirmation, or a store error.",
+        "", "Examples:",
+        "  scripts/rollcall forget --cluster orders n3",
+        "  scripts/rollcall forget --cluster orders --yes n3"})
+final class ForgetCommand implements Callable<Integer> {
+  @Mixin
+  private RealCluster cluster;
+
+  @Mixin
+  private Options.Settings settings;
+
+  @Option(names = "--yes", description = "Do not ask for confirmation.")
+  private boolean yes;
+
+  @Parameters(paramLabel = "NODE", description = "Id of the node.")
+  private String id;
+
+  @Override
+  public Integer call() {
+    NodeId node = cluster.node(id);
+    MembershipConfig config = settings.config();
+    return cluster.work("; the node may have been removed or not: see scripts/rollcall status",
+        store -> forget(store, node, config));
+  }
+
+  private int forget(Store store, NodeId node, MembershipConfig config) {
+    Keys keys = cluster.keys();
+    StatusReader reader = settings.votes.reader(store, keys.cluster());
+    ClusterStatus status = reader.read().orElseThrow(() -> cluster.unknown(reader));
+    NodeStatus found = status.node(node).orElseThrow(() -> cluster.unknown(node, status));
+    DeadNodeRemoval removal = new DeadNodeRemoval(new NodeContext(node, found.address(), keys, store,
+        cluster.clock()::nanos, cluster.clock()::now, peer -> false, config, UUID::randomUUID,
+        Journal.keptIn(store, keys)));
+    DeadNodeWatch watch = new DeadNodeWatch(cluster.environment(), removal, found, config);
+    Sampler others = new Sampler(reader, cluster.clock(), config.failureTimeout());
+
+    Optional<ObservedCluster> seen = watch.keep(others);
+    if (seen.isEmpty()) {
+      return watch.tell();
+    }
+    RemovalPlan plan = RemovalPlan.of(seen.get().status().node(node).orElse(found), seen.get());
+    plan.lines().forEach(System.out::println);
+    if (plan.needsConsent() && !yes && !cluster.environment().operator().agreesToRemove(id, id)) {
+      return Rollcall.VIOLATION;
+    }
+    if (!watch.close()) {
+      return watch.tell();
+    }
+    System.out.println("Removed " + node + ".");
+    new Sampler(reader, cluster.clock(), Duration.ZERO).poll().stream()
+        .flatMap(after -> StatusReport.summary(after).stream()).forEach(System.out::println);
+    return Rollcall.VERIFIED;
+  }
+}

@@ -1,0 +1,235 @@
+package dev.rollcall.tools.operate;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.rollcall.ActorHost;
+import dev.rollcall.ActorId;
+import dev.rollcall.NodeId;
+import dev.rollcall.NodeState;
+import dev.rollcall.Tags;
+import dev.rollcall.protocol.journal.JournalEntry;
+import dev.rollcall.protocol.schema.Change;
+import dev.rollcall.protocol.schema.Heartbeat;
+import dev.rollcall.protocol.schema.JournalEvent;
+import dev.rollcall.protocol.schema.NodeRecord;
+import dev.rollcall.protocol.schema.PlacementRecord;
+import dev.rollcall.protocol.schema.PrimaryRecord;
+import dev.rollcall.protocol.schema.PrimaryRecord.Holder;
+import dev.rollcall.protocol.schema.Suspicion;
+import dev.rollcall.store.Bytes;
+import dev.rollcall.store.Versionstamp;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.StreamSupport;
+
+/**
+ * Events of the journal as JSON, one object a line. Whatever the locale, a line is ASCII. {@code docs/reference/formats.md}
+ * lists the fields. Stateless and thread-safe.
+ */
+public final class JournalLines {
+  private static final JsonMapper JSON = JsonMapper.builder().build();
+  /** Also times that went through another tool: with a space for the T, or an offset without its colon. */
+  private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().parseCaseInsensitive()
+      .append(DateTimeFormatter.ISO_LOCAL_DATE).appendPattern("['T'][' ']").append(DateTimeFormatter.ISO_LOCAL_TIME)
+      .appendPattern("[' '][XXX][XX][X]").toFormatter(Locale.ROOT);
+
+  private JournalLines() {}
+
+  /** Returns the event as a line, without the end of the line. */
+  public static String line(JournalEntry entry) {
+    JournalEvent event = entry.event();
+    return JsonLine.of(JsonLine.object("versionstamp", text(entry.versionstamp()),
+        "time", Instant.ofEpochMilli(event.millis()).toString(), "action", event.action(),
+        "node", event.node().value(), "incarnationBefore", event.incarnationBefore(),
+        "incarnation", event.incarnation(), "target", event.target().map(NodeId::value),
+        "changes", event.changes().stream().map(JournalLines::fields).toList()));
+  }
+
+  /** Returns the snapshot as a line, without the end of the line. */
+  public static String line(JournalSnapshot snapshot) {
+    return JsonLine.of(JsonLine.object(
+        "versionstamp",
+        Optional.of(snapshot.after()).filter(after -> !after.equals(Versionstamp.NONE)).map(JournalLines::text),
+        "latestIncarnation", snapshot.latestIncarnation(),
+        "snapshot", snapshot.changes().stream().map(JournalLines::fields).toList()));
+  }
+
+  private static Map<String, Object> fields(Change change) {
+    if (change instanceof Change.OfRecord of) {
+      Optional<NodeRecord> record = of.record();
+      return JsonLine.object("kind", "record", "node", of.node().value(),
+          "state", record.map(NodeRecord::state).orElse(NodeState.LEFT).specName(),
+          "incarnation", record.map(NodeRecord::incarnation), "address", record.map(NodeRecord::address),
+          "leaseDuration", record.flatMap(NodeRecord::leaseDuration).map(Duration::toString),
+          "tags", record.map(known -> known.tags().values()));
+    } else if (change instanceof Change.OfHeartbeat of) {
+      return JsonLine.object("kind", of.heartbeat().isPresent() ? "heartbeat" : "withdrawal",
+          "node", of.node().value(), "incarnation", of.heartbeat().map(Heartbeat::incarnation),
+          "counter", of.heartbeat().map(Heartbeat::counter));
+    } else if (change instanceof Change.OfSuspicion of) {
+      Suspicion suspicion = of.suspicion();
+      return JsonLine.object("kind", "suspicion", "target", of.target().value(), "voter", of.voter().value(),
+          "voterIncarnation", suspicion.voterIncarnation(), "seenIncarnation", suspicion.seen().incarnation(),
+          "seenCounter", suspicion.seen().counter());
+    } else if (change instanceof Change.OfView of) {
+      return JsonLine.object("kind", "view", "number", of.number());
+    } else if (change instanceof Change.OfPrimary of) {
+      Optional<Holder> holder = of.primary().holder();
+      return JsonLine.object("kind", "primary", "term", of.primary().term(),
+          "holder", holder.map(primary -> primary.node().value()), "incarnation", holder.map(Holder::incarnation));
+    } else if (change instanceof Change.OfForgotten of) {
+      return JsonLine.object("kind", "forgotten", "actor", of.actor().value(), "epochFloor", of.epochFloor());
+    } else if (change instanceof Change.OfElection of) {
+      return JsonLine.object("kind", "election", "change", fields(of.change()));
+    }
+    Change.OfPlacement of = (Change.OfPlacement) change;
+    Optional<ActorHost> host = of.placement().host();
+    return JsonLine.object("kind", "placement", "actor", of.actor().value(), "epoch", of.placement().epoch(),
+        "host", host.map(process -> process.node().value()), "incarnation", host.map(ActorHost::incarnation),
+        "arriving", host.map(process -> of.arriving()));
+  }
+
+  /**
+   * Returns the snapshot of a line, if it has one.
+   *
+   * @throws IllegalArgumentException if the line cannot be read; says why
+   */
+  public static Optional<JournalSnapshot> snapshot(String line) {
+    JsonNode object = parse(line);
+    return optional(object, "snapshot", () -> new JournalSnapshot(
+        optional(object, "versionstamp", () -> versionstamp(object.path("versionstamp").asText()))
+            .orElse(Versionstamp.NONE),
+        object.path("latestIncarnation").asLong(), changes(object, "snapshot")));
+  }
+
+  /**
+   * Returns the event of a line. When a primary was elected is not in it.
+   *
+   * @throws IllegalArgumentException if the line cannot be read; says why
+   */
+  public static JournalEntry entry(String line) {
+    return entry(parse(line));
+  }
+
+  /** Returns a versionstamp in 20 hexadecimal digits, which sort as versionstamps do. */
+  public static String text(Versionstamp versionstamp) {
+    return HexFormat.of().formatHex(versionstamp.toBytes().toByteArray());
+  }
+
+  /**
+   * Returns the versionstamp that {@link #text} writes so.
+   *
+   * @throws IllegalArgumentException if it is none
+   */
+  public static Versionstamp versionstamp(String text) {
+    byte[] bytes = HexFormat.of().parseHex(text);
+    if (bytes.length != Versionstamp.LENGTH || bytes[0] < 0) {
+      throw new IllegalArgumentException("a versionstamp has 20 hexadecimal digits, of which the first is below 8");
+    }
+    return Versionstamp.at(Bytes.of(bytes), 0);
+  }
+
+  /** @throws IllegalArgumentException if the line is no JSON object; says what is wrong */
+  private static JsonNode parse(String line) {
+    try {
+      JsonNode object = JSON.readTree(line);
+      if (object != null && object.isObject()) {
+        return object;
+      }
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("no JSON: " + e.getOriginalMessage(), e);
+    }
+    throw new IllegalArgumentException("no JSON object");
+  }
+
+  private static JournalEntry entry(JsonNode line) {
+    long millis;
+    try {
+      millis = TIME.parse(text(line, "time"), Instant::from).toEpochMilli();
+    } catch (DateTimeParseException e) {
+      throw new IllegalArgumentException("\"time\" is no time with its offset, such as 2026-01-02T03:04:05Z: "
+          + e.getParsedString(), e);
+    }
+    return new JournalEntry(versionstamp(text(line, "versionstamp")), new JournalEvent(millis,
+        text(line, "action"), NodeId.of(text(line, "node")), number(line, "incarnationBefore"),
+        number(line, "incarnation"), optional(line, "target", () -> NodeId.of(text(line, "target"))),
+        changes(line, "changes")));
+  }
+
+  private static List<Change> changes(JsonNode line, String field) {
+    return StreamSupport.stream(checked(line, field, JsonNode::isArray, "list").spliterator(), false)
+        .map(JournalLines::change).toList();
+  }
+
+  private static Change change(JsonNode change) {
+    String kind = text(change, "kind");
+    return switch (kind) {
+      case "record" -> new Change.OfRecord(NodeId.of(text(change, "node")), record(change));
+      case "withdrawal" -> new Change.OfHeartbeat(NodeId.of(text(change, "node")), Optional.empty());
+      case "heartbeat" -> new Change.OfHeartbeat(NodeId.of(text(change, "node")),
+          Optional.of(new Heartbeat(number(change, "incarnation"), number(change, "counter"))));
+      case "suspicion" -> new Change.OfSuspicion(NodeId.of(text(change, "target")), NodeId.of(text(change, "voter")),
+          new Suspicion(number(change, "voterIncarnation"),
+              new Heartbeat(number(change, "seenIncarnation"), number(change, "seenCounter"))));
+      case "view" -> new Change.OfView(number(change, "number"));
+      case "primary" -> new Change.OfPrimary(new PrimaryRecord(number(change, "term"), optional(change, "holder",
+          () -> new Holder(NodeId.of(text(change, "holder")), number(change, "incarnation"), 0))));
+      case "placement" -> new Change.OfPlacement(ActorId.of(text(change, "actor")),
+          new PlacementRecord(number(change, "epoch"), optional(change, "host",
+              () -> new ActorHost(NodeId.of(text(change, "host")), number(change, "incarnation")))),
+          change.path("arriving").asBoolean());
+      case "forgotten" -> new Change.OfForgotten(ActorId.of(text(change, "actor")), number(change, "epochFloor"));
+      case "election" ->
+          new Change.OfElection(change(checked(change, "change", JsonNode::isObject, "object")));
+      default -> throw new IllegalArgumentException("no change is of kind \"" + kind + "\"");
+    };
+  }
+
+  private static Optional<NodeRecord> record(JsonNode change) {
+    String name = text(change, "state");
+    NodeState state = Arrays.stream(NodeState.values()).filter(each -> each.specName().equals(name)).findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no node has the state \"" + name + "\""));
+    if (state == NodeState.LEFT) {
+      return Optional.empty();
+    }
+    Map<String, String> tags = new TreeMap<>();
+    change.path("tags").properties().forEach(tag -> tags.put(tag.getKey(), tag.getValue().asText()));
+    return Optional.of(new NodeRecord(state, number(change, "incarnation"), text(change, "address"),
+        optional(change, "leaseDuration", () -> Duration.parse(text(change, "leaseDuration"))),
+        Tags.of(tags)));
+  }
+
+  private static <T> Optional<T> optional(JsonNode object, String field, Supplier<T> value) {
+    return object.has(field) ? Optional.of(value.get()) : Optional.empty();
+  }
+
+  private static String text(JsonNode object, String field) {
+    return checked(object, field, JsonNode::isTextual, "text").textValue();
+  }
+
+  private static long number(JsonNode object, String field) {
+    return checked(object, field,
+        value -> value.isIntegralNumber() && value.canConvertToLong() && value.longValue() >= 0,
+        "whole number from 0 on").longValue();
+  }
+
+  private static JsonNode checked(JsonNode object, String field, Predicate<JsonNode> fits, String expected) {
+    if (!fits.test(object.path(field))) {
+      throw new IllegalArgumentException("\"" + field + "\" is missing, or no " + expected);
+    }
+    return object.get(field);
+  }
+}

@@ -1,0 +1,145 @@
+package dev.rollcall.tools.operate;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.ActorRefusedException;
+import dev.rollcall.ClusterMember;
+import dev.rollcall.DamagedValueException;
+import dev.rollcall.MembershipView;
+import dev.rollcall.NodeState;
+import dev.rollcall.SettingsMismatchException;
+import dev.rollcall.UnsupportedFormatException;
+import dev.rollcall.status.HeartbeatStatus;
+import dev.rollcall.status.NodeStatus;
+import dev.rollcall.status.StatusReader;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Rollcall;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+
+/** The life of a node's process, from joining to its end. Used once, by one thread. */
+final class NodeRun {
+  private static final Duration POLL = Duration.ofMillis(250);
+
+  private final ClusterMember member;
+  private final StatusReader reader;
+  private final EventLines events;
+  private final ShutdownReasons shutdown;
+  private final Duration leaveTimeout;
+
+  NodeRun(ClusterMember member, Store store, EventLines events, ShutdownReasons shutdown, Duration leaveTimeout) {
+    this.member = member;
+    this.reader = new StatusReader(store, member.cluster());
+    this.events = events;
+    this.shutdown = shutdown;
+    this.leaveTimeout = leaveTimeout;
+  }
+
+  /** Joins, and stays until something ends it; returns the exit code. */
+  int live(List<ActorId> actors) {
+    Optional<NodeStatus> earlier = record();
+    earlier.ifPresent(old -> events.tell("waiting", "reason", "the record of an earlier process",
+        "incarnation", old.incarnation(), "state", old.state().specName(), "address", old.address()));
+    CompletableFuture<MembershipView> joined = member.join();
+    while (!joined.isDone()) {
+      Optional<Reason> reason = shutdown.await(POLL);
+      if (reason.isPresent()) {
+        return end(reason.get());
+      }
+      events.health(member.health());
+      earlier.ifPresent(this::requireDead);
+    }
+    settle(joined);
+    actors.forEach(actor -> member.actors().activate(actor).whenComplete((epoch, failure) -> tell(actor, failure)));
+    Optional<Reason> reason = Optional.empty();
+    while (reason.isEmpty()) {
+      events.health(member.health());
+      reason = shutdown.await(POLL);
+    }
+    return end(reason.get());
+  }
+
+  /** Returns what the store has of the node; empty if that is nothing, or the store cannot be reached. */
+  private Optional<NodeStatus> record() {
+    try {
+      return reader.read().flatMap(cluster -> cluster.node(member.node()));
+    } catch (StoreUnavailableException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Checks that the earlier process of the node has sent no heartbeat since. */
+  private void requireDead(NodeStatus earlier) {
+    if (member.state() == NodeState.LEFT && record().filter(now -> now.incarnation() == earlier.incarnation())
+        .filter(now -> counter(now) > counter(earlier)).isPresent()) {
+      throw new BadInputException("another live process is node " + member.node() + " of cluster " + member.cluster()
+          + ": incarnation " + earlier.incarnation() + ", address " + earlier.address()
+          + ". Make it leave, or stop it, or give this one another --id");
+    }
+  }
+
+  private static long counter(NodeStatus status) {
+    return status.heartbeat().map(HeartbeatStatus::counter).orElse(0L);
+  }
+
+  private static void settle(CompletableFuture<MembershipView> joined) {
+    try {
+      joined.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof DamagedValueException || e.getCause() instanceof UnsupportedFormatException
+          || e.getCause() instanceof SettingsMismatchException) {
+        throw (RuntimeException) e.getCause();
+      }
+      throw e;
+    }
+  }
+
+  private void tell(ActorId actor, Throwable failure) {
+    if (failure instanceof ActorRefusedException refused) {
+      events.tell("not-activated", "actor", actor, "reason", refused.reason());
+    }
+  }
+
+  private int end(Reason reason) {
+    if (reason == Reason.SUPERSEDED) {
+      return Rollcall.VIOLATION;
+    }
+    events.tell("leaving");
+    member.leave().whenComplete((nothing, failure) -> shutdown.add(Reason.LEFT));
+    Optional<Reason> how = shutdown.await(leaveTimeout);
+    if (how.equals(Optional.of(Reason.LEFT))) {
+      events.tell("gone");
+      return Rollcall.VERIFIED;
+    }
+    events.tell("ended-without-leaving", "reason",
+        how.isPresent() ? "asked a second time" : "leaving took longer than " + leaveTimeout.toSeconds() + " s");
+    return Rollcall.VIOLATION;
+  }
+
+  enum Reason { SIGNAL, SUPERSEDED, EVICTED, LEFT }
+
+  /** The reasons to end a node's process, in the order in which they come. Thread-safe. */
+  static final class ShutdownReasons {
+    private final BlockingQueue<Reason> reasons = new LinkedBlockingQueue<>();
+
+    void add(Reason reason) {
+      reasons.add(reason);
+    }
+
+    /** Returns the next reason, if there is one in time. A thread that is interrupted is to end. */
+    Optional<Reason> await(Duration time) {
+      try {
+        return Optional.ofNullable(reasons.poll(time.toNanos(), TimeUnit.NANOSECONDS));
+      } catch (InterruptedException e) {
+        return Optional.of(Reason.SIGNAL);
+      }
+    }
+  }
+}

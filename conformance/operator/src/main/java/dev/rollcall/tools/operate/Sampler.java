@@ -1,0 +1,74 @@
+package dev.rollcall.tools.operate;
+
+import dev.rollcall.status.ClusterStatus;
+import dev.rollcall.status.HeartbeatAges;
+import dev.rollcall.status.StatusReader;
+import dev.rollcall.tools.cli.CommandClock;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Polls a cluster repeatedly to measure the age of its heartbeats. Not thread-safe. */
+public final class Sampler {
+  /** The pause between two polls, and so the resolution of the ages. */
+  private static final Duration PAUSE = Duration.ofMillis(250);
+
+  private final StatusReader reader;
+  private final CommandClock clock;
+  private final Duration sample;
+  private HeartbeatAges ages = HeartbeatAges.NONE;
+
+  /**
+   * @param sample how long to poll, and how long a heartbeat counts as recent; zero for a single poll
+   */
+  public Sampler(StatusReader reader, CommandClock clock, Duration sample) {
+    this.reader = reader;
+    this.clock = clock;
+    this.sample = sample;
+  }
+
+  /** Polls once; empty if the cluster does not exist. Throws what {@link StatusReader#read} throws. */
+  public Optional<ObservedCluster> poll() {
+    long began = clock.nanos();
+    Optional<ClusterStatus> status = reader.read();
+    long ended = clock.nanos();
+    ages = ages.poll(began, ended, status.map(ClusterStatus::heartbeats).orElse(Map.of()));
+    return status.map(found -> new ObservedCluster(found, ages, sample, clock.now()));
+  }
+
+  /** Polls until every node has sent a heartbeat, the sample time has passed, or the command is interrupted. */
+  public Optional<ObservedCluster> sample() {
+    long begun = clock.nanos();
+    Optional<ObservedCluster> seen = poll();
+    while (seen.isPresent() && !seen.get().allHaveBeaten() && left(begun, sample).toNanos() > 0
+        && clock.pause(shorter(PAUSE, left(begun, sample)))) {
+      seen = poll();
+    }
+    return seen;
+  }
+
+  /**
+   * Polls for the given time.
+   *
+   * @return the latest result; empty if the cluster does not exist, or the command is interrupted
+   */
+  public Optional<ObservedCluster> lookFor(Duration time) {
+    long begun = clock.nanos();
+    Optional<ObservedCluster> seen = Optional.empty();
+    while (left(begun, time).toNanos() > 0) {
+      if (!clock.pause(shorter(PAUSE, left(begun, time)))) {
+        return Optional.empty();
+      }
+      seen = poll();
+    }
+    return seen;
+  }
+
+  private Duration left(long begun, Duration of) {
+    return of.minusNanos(clock.nanos() - begun);
+  }
+
+  private static Duration shorter(Duration one, Duration other) {
+    return one.compareTo(other) < 0 ? one : other;
+  }
+}

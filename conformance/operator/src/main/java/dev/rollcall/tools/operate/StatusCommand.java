@@ -1,0 +1,100 @@
+package dev.rollcall.tools.operate;
+
+import dev.rollcall.status.StatusReader;
+import dev.rollcall.store.Store;
+import dev.rollcall.store.StoreUnavailableException;
+import dev.rollcall.tools.cli.Options;
+import dev.rollcall.tools.cli.Range;
+import dev.rollcall.tools.cli.Rollcall;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "status",
+    description = {
+        "Shows the nodes, primary, quorum and actors of a cluster.",
+        "",
+        "Shows each node with its heartbeat and suspicions, the view, the primary, the quorum, the numbers of "
+            + "actors placed and due to move, and the leaders of elections. Each poll is one read-only transaction "
+            + "that causes no conflicts.",
+        "",
+        "The store holds heartbeat counters, not timestamps, so the command measures the age of a heartbeat itself. "
+            + "It polls until every node has sent a heartbeat, or until --sample has elapsed. 'seen within 0.4 s' "
+            + "means that the counter rose at most 0.4 s ago. 'none for 4.0 s' means that it did not rise in the "
+            + "4.0 s of sampling. By default, nodes send a heartbeat every 2.5 s, a quarter of the lease."},
+    footer = {
+        "", "For the fields of --json, see docs/operating/inspecting.md.",
+        "Exit codes: 0 shown; 2 bad usage, no such cluster, or it cannot be read.",
+        "", "Examples:",
+        "  scripts/rollcall status --cluster orders",
+        "  scripts/rollcall status --cluster orders --watch --interval 1s",
+        "  scripts/rollcall status --cluster orders --json | jq .primary"})
+final class StatusCommand implements Callable<Integer> {
+  private static final String CLEARED = "\u001b[H\u001b[2J";
+
+  @Mixin
+  private RealCluster cluster;
+
+  @Option(names = "--sample", paramLabel = "TIME", defaultValue = "4s",
+      description = "Maximum time for which to sample heartbeats, or 0s for a single poll (default: "
+          + "${DEFAULT-VALUE}).")
+  @Range("0s..24h")
+  private Duration sample;
+
+  @Mixin
+  private Options.Votes votes;
+
+  @Option(names = "--json", description = "Print one line of JSON.")
+  private boolean json;
+
+  @Option(names = "--watch",
+      description = "Refresh until Ctrl-C, which is not an error. On a terminal, the output is redrawn in place.")
+  private boolean watch;
+
+  @Option(names = "--interval", paramLabel = "TIME", defaultValue = "2s",
+      description = "Refresh interval for --watch (default: ${DEFAULT-VALUE}).")
+  @Range("100ms..24h")
+  private Duration interval;
+
+  @Override
+  public Integer call() {
+    return cluster.work("; it is the one of --cluster-file", this::show);
+  }
+
+  private int show(Store store) {
+    StatusReader reader = votes.reader(store, cluster.keys().cluster());
+    Sampler sampler = new Sampler(reader, cluster.clock(), sample);
+    if (watch) {
+      cluster.environment().signals().interruptThisThread();
+    }
+    print(sampler.sample().orElseThrow(() -> cluster.unknown(reader)));
+    while (watch && again(sampler)) {
+      // Each turn waits for the interval and prints.
+    }
+    return Rollcall.VERIFIED;
+  }
+
+  /** A person who watches wants to see the store come back. */
+  private boolean again(Sampler sampler) {
+    try {
+      Optional<ObservedCluster> observed = sampler.lookFor(interval);
+      observed.ifPresent(this::print);
+      return observed.isPresent();
+    } catch (StoreUnavailableException e) {
+      System.err.println("the store cannot be reached: " + e.getMessage());
+      return cluster.clock().pause(interval);
+    }
+  }
+
+  private void print(ObservedCluster observed) {
+    boolean inPlace = watch && !json && cluster.environment().operator().isThere();
+    List<String> lines = json ? List.of(StatusReport.json(observed)) : StatusReport.lines(observed);
+    Rollcall.print((inPlace ? CLEARED : "") + String.join(System.lineSeparator(), lines)
+        + (watch && !json && !inPlace ? System.lineSeparator() : ""));
+  }
+}

@@ -1,0 +1,36 @@
+package dev.rollcall.tools.operate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.store.Store;
+import dev.rollcall.store.memory.Fault;
+import dev.rollcall.store.memory.FaultScript;
+import dev.rollcall.store.memory.ScriptedStore;
+import dev.rollcall.tools.cli.CommandRun;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What commands that work on a cluster in a store refuse alike. */
+class StoreCommandsTest {
+  private final World world = new World();
+
+  @ParameterizedTest
+  @CsvSource({"status --cluster orders, ''", "doctor --cluster orders, ''",
+      "forget --cluster orders n1, see scripts/rollcall status"})
+  void a_store_that_is_lost_is_told(String command, String advice) {
+    Store lost = new ScriptedStore(world.store, FaultScript.always(Fault.UNAVAILABLE));
+    CommandRun run = world.run(location -> lost, command.split(" "));
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).startsWith("error: the store cannot be reached").contains(advice).doesNotContain("\tat ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--cluster, status --cluster a/b", "--cluster, doctor --cluster a/b",
+      "--prefix, status --cluster orders --prefix 1", "--prefix, doctor --cluster orders --prefix 1"})
+  void what_cannot_be_meant_is_named_with_its_option(String option, String command) {
+    CommandRun run = world.run(command.split(" "));
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).contains(option).doesNotContain("\tat ");
+    assertThat(world.opened).isEmpty();
+  }
+}

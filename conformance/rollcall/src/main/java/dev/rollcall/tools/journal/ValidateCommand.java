@@ -1,0 +1,195 @@
+package dev.rollcall.tools.journal;
+
+import dev.rollcall.conformance.report.Progress;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.ItfLimits;
+import dev.rollcall.protocol.schema.Keys;
+import dev.rollcall.store.Store;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
+import dev.rollcall.tools.cli.Range;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.journal.JournalFiles.BadLineException;
+import dev.rollcall.tools.journal.JournalFiles.Contents;
+import dev.rollcall.tools.journal.JournalValidator.Result;
+import dev.rollcall.tools.operate.JournalSnapshot;
+import dev.rollcall.tools.operate.RealCluster;
+import dev.rollcall.tools.workspace.OwnSpec;
+import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "validate",
+    description = {
+        "Checks the journal of a cluster against the specification.",
+        "",
+        "Decides whether the journal is a behaviour of the TLA+ specification. Give it files from 'journal', or "
+            + "--cluster to follow a live cluster from now on. If an event is impossible, the command shows which "
+            + "condition of the specification was not met.",
+        "",
+        "All nodes must have the journal enabled. docs/guides/journal-validation.md explains what a result means.",
+        "",
+        "With --spec FILE.tla, it checks logs of any system against your own specification. Each file is one run, "
+            + "with one event per line: {\"action\": \"Write\", \"params\": {\"c\": \"a\"}, \"state\": {\"written\": 2}}. "
+            + "See docs/guides/own-logs.md."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall journal --cluster orders > orders.jsonl",
+        "  scripts/rollcall validate orders.jsonl",
+        "  scripts/rollcall validate --cluster orders --time 10m",
+        "  scripts/rollcall validate --spec Lock.tla --unlogged Expire lock.jsonl"})
+public final class ValidateCommand implements Callable<Integer> {
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  @Spec
+  private CommandSpec command;
+
+  @Parameters(arity = "0..*", paramLabel = "FILE",
+      description = "Output of 'journal'. Several files, which may overlap, are read as one journal. With "
+          + "--spec FILE.tla, your own logs.")
+  private List<Path> files = List.of();
+
+  @Option(names = "--cluster", paramLabel = "NAME", description = "Follow the journal of this live cluster instead.")
+  private String cluster;
+
+  @Mixin
+  private RealCluster.Location location;
+
+  @Option(names = "--time", paramLabel = "TIME", defaultValue = "24h",
+      description = "How long to follow a live cluster (default: ${DEFAULT-VALUE}).")
+  @Range("1s..8760h")
+  private Duration time;
+
+  @Mixin
+  private Options.Votes votes;
+
+  @Option(names = "--spec", paramLabel = "DIR|FILE.tla", defaultValue = Workspace.HOME + "tla",
+      description = "Directory of the specification (default: ${DEFAULT-VALUE}), or your own module.")
+  private Path specDir;
+
+  @Mixin
+  private OwnSpec own;
+
+  @Option(names = "--unlogged", paramLabel = "ACTION", split = ",",
+      description = "Actions of your own specification that may happen without a log line.")
+  private List<String> unlogged = List.of();
+
+  @Option(names = "--limit", paramLabel = "NAME=N", description = "Set an input limit, such as textLength=500000.")
+  private Map<String, Integer> limit = Map.of();
+
+  @Override
+  public Integer call() throws IOException {
+    ItfLimits limits = BadInputException.parsed("--limit", () -> ItfLimits.DEFAULT.with(limit));
+    Optional<TlcRun> model = own.model(specDir);
+    if (model.isPresent()) {
+      if (files.isEmpty() || cluster != null) {
+        throw new BadInputException("with --spec FILE.tla, give a log FILE and no --cluster");
+      }
+      return OwnLogs.validate(model.get(), Set.copyOf(unlogged), files, limits);
+    } else if (!unlogged.isEmpty()) {
+      throw new BadInputException("--unlogged is for your own specification: add --spec FILE.tla");
+    } else if (files.isEmpty() == (cluster == null)) {
+      throw new BadInputException("give either a FILE or --cluster NAME");
+    }
+    return files.isEmpty() ? follow() : read(limits.charsPerState());
+  }
+
+  private int read(long maxLine) throws IOException {
+    List<Path> copies = new ArrayList<>();
+    try {
+      List<Path> readable = new ArrayList<>();
+      for (Path file : files) {
+        readable.add(Files.exists(file) && !Files.isRegularFile(file) ? copy(file, copies) : file);
+      }
+      return read(readable, maxLine);
+    } finally {
+      for (Path copy : copies) {
+        Files.delete(copy);
+      }
+    }
+  }
+
+  /** A pipe can be read only once, and is read twice. */
+  private static Path copy(Path pipe, List<Path> copies) throws IOException {
+    if (Files.isDirectory(pipe)) {
+      throw new BadInputException(pipe + " is a directory: give a file");
+    }
+    Path copy = Files.createTempFile("journal", ".jsonl");
+    copies.add(copy);
+    try (InputStream piped = Files.newInputStream(pipe)) {
+      Files.copy(piped, copy, StandardCopyOption.REPLACE_EXISTING);
+    }
+    return copy;
+  }
+
+  private int read(List<Path> from, long maxLine) throws IOException {
+    try (JournalFiles journal = new JournalFiles(from, maxLine)) {
+      Contents contents = JournalFiles.contents(from, maxLine);
+      Result found;
+      try (Progress progress = Workspace.progress("validate", contents.events())) {
+        found = JournalValidator.validate(specDir, contents.nodes(), votes.votes, journal.start(),
+            Stream.generate(journal::next).limit(contents.events()).peek(event -> progress.done("")).iterator());
+      }
+      return tell(found, journal.latest());
+    } catch (BadLineException | IllegalArgumentException | SpecErrorException e) {
+      throw new BadInputException(e.getMessage());
+    }
+  }
+
+  private int follow() {
+    RealCluster followed = new RealCluster(command, cluster, location);
+    Keys keys = followed.keys();
+    return followed.work("; run the command again to resume from that time", store -> follow(store, keys));
+  }
+
+  private int follow(Store store, Keys keys) {
+    JournalSnapshot start = JournalSnapshot.read(store, keys);
+    long end = Rollcall.environment(command).clock().nanos() + time.toNanos();
+    LiveJournal journal = new LiveJournal(store, keys, start.after(),
+        () -> Rollcall.environment(command).clock().nanos() < end && Rollcall.environment(command).clock().pause(POLL));
+    System.err.println("Following " + cluster + " for " + time + "; Ctrl-C ends it.");
+    Rollcall.environment(command).signals().interruptThisThread();
+    return tell(JournalValidator.validate(specDir, Set.of(), votes.votes, start, journal), journal.latest());
+  }
+
+  private int tell(Result found, String latest) {
+    if (!found.isAccepted()) {
+      System.out.print(found.rejection().orElseThrow());
+      System.out.println("\n" + latest);
+      System.out
+          .println("\nThis is for --votes " + votes.votes + "; the cluster must have run with the same number.");
+      return Rollcall.VIOLATION;
+    } else if (found.accepted() == 0) {
+      throw new BadInputException("there are no events; check that the nodes have the journal enabled");
+    }
+    String filled = found.unlogged().entrySet().stream().map(step -> step.getValue() + " " + step.getKey())
+        .collect(Collectors.joining(", "));
+    System.out.printf(Locale.ROOT, "VERIFIED  %,d events are a behaviour of the specification with --votes %d%s%n",
+        found.accepted(),
+        votes.votes,
+        filled.isEmpty() ? "" : ", with these steps that leave no event: " + filled);
+    return Rollcall.VERIFIED;
+  }
+}

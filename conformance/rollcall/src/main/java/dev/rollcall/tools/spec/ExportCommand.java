@@ -1,0 +1,190 @@
+package dev.rollcall.tools.spec;
+
+import dev.rollcall.conformance.diagram.SequenceDiagram;
+import dev.rollcall.conformance.diagram.ShivizLog;
+import dev.rollcall.conformance.explore.graph.CoveringSuite;
+import dev.rollcall.conformance.model.CoveringTraces;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelCheck;
+import dev.rollcall.conformance.model.Witnesses;
+import dev.rollcall.conformance.tlc.CheckResult;
+import dev.rollcall.conformance.tlc.Outcome;
+import dev.rollcall.conformance.tlc.ProgressListener;
+import dev.rollcall.conformance.tlc.SpecInfo;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceHeader;
+import dev.rollcall.conformance.verify.WitnessFiles;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.workspace.OwnSpec;
+import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    name = "export",
+    description = {
+        "Exports traces as ITF JSON or as diagrams.",
+        "",
+        "With --spec FILE.tla alone, it writes traces that together cover every transition of your own "
+            + "specification. Otherwise give one of --witnesses, --covering and --format."},
+    footer = {
+        "", Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall export --covering Quick",
+        "  scripts/rollcall export --spec Lock.tla",
+        "  scripts/rollcall export --format plantuml conformance/traces"})
+public final class ExportCommand implements Callable<Integer> {
+  static final class Kind {
+    @Option(names = "--witnesses", required = true,
+        description = "Export the witness traces. They replace the committed ones unless --out is given. A "
+            + "committed trace that is still valid is reused; delete it to search for the shortest one again.")
+    boolean witnesses;
+
+    @Option(names = "--covering", required = true, paramLabel = "MODEL",
+        description = "Export traces that together cover every transition of a model without symmetry.")
+    String covering;
+
+    @ArgGroup(exclusive = false)
+    Diagrams diagrams;
+  }
+
+  static final class Diagrams {
+    @Option(names = "--format", required = true, paramLabel = "FORMAT",
+        description = "Convert the traces in FILE to diagrams: ${COMPLETION-CANDIDATES}.")
+    Format format;
+
+    @Parameters(paramLabel = "FILE", arity = "1..*",
+        description = "Trace files (*" + ItfWriter.SUFFIX + "), or directories of them.")
+    List<Path> paths;
+  }
+
+  /** A form of traces, and the suffix of its files. */
+  enum Format {
+    PLANTUML(".puml", SequenceDiagram::of), SHIVIZ(".log", trace -> ShivizLog.of(trace, STORE));
+
+    private final String suffix;
+    private final Function<Trace, String> text;
+
+    Format(String suffix, Function<Trace, String> text) {
+      this.suffix = suffix;
+      this.text = text;
+    }
+  }
+
+  /** How processes learn of each other, in the traces of the membership and of actors. */
+  private static final ShivizLog.SharedState STORE = new ShivizLog.SharedState(
+      Set.of("registry", "viewNumber", "primary", "term", "suspicions", "host", "epoch", "floor", "due"),
+      Set.of("LeaseEnds", "NodeCrash", "CutStore", "HealStore", "PrimaryStepDown"));
+
+  @ArgGroup
+  private Kind kind;
+
+  @Mixin
+  private Workspace workspace;
+
+  @Mixin
+  private OwnSpec own;
+
+  @Spec
+  private CommandSpec command;
+
+  @Override
+  public Integer call() throws IOException {
+    Optional<TlcRun> model = own.model(workspace.spec());
+    if (kind == null) {
+      return covering(model.orElseThrow(() -> new ParameterException(command.commandLine(),
+          "give one of --witnesses, --covering MODEL, --format FORMAT and --spec FILE.tla")));
+    } else if (kind.diagrams != null) {
+      return diagrams(kind.diagrams);
+    } else if (model.isPresent()) {
+      throw new BadInputException("--witnesses and --covering need a directory with a " + Manifest.FILE
+          + "; --spec FILE.tla writes covering traces without them");
+    }
+    Manifest manifest = Manifest.read(workspace.specDir());
+    return kind.witnesses ? witnesses(manifest) : covering(manifest);
+  }
+
+  private int witnesses(Manifest manifest) throws IOException {
+    Witnesses search = new Witnesses(workspace.specDir(), workspace.outDir().resolve("work").resolve("witnesses"));
+    WitnessFiles files = new WitnessFiles(workspace.witnessesDir());
+    WitnessFiles committed = new WitnessFiles(workspace.tracesDir());
+    boolean all = true;
+    for (Manifest.Witness witness : manifest.witnesses()) {
+      Witnesses.Result found = committed.find(search, witness);
+      if (found.trace().isPresent()) {
+        Path file = files.write(witness, found.trace().get());
+        System.out.printf(Locale.ROOT, "%s: %d steps%n", file, found.trace().get().steps());
+      }
+      found.problems().forEach(problem -> System.out.println("FAIL " + witness.name() + ": " + problem));
+      all &= found.passed();
+    }
+    for (Path stray : files.strays(manifest.witnesses())) {
+      System.out.println("FAIL " + stray + " belongs to no witness of the manifest; delete it");
+      all = false;
+    }
+    return Rollcall.exitCode(all);
+  }
+
+  private int covering(Manifest manifest) throws IOException {
+    Manifest.Model model = Workspace.model(manifest, kind.covering);
+    return covering(model.name(), shown -> ModelCheck.runOf(workspace.specDir(), model, shown), model::header);
+  }
+
+  private int covering(TlcRun model) throws IOException {
+    return covering(model.model(), model::withProgress, spec -> TraceHeader
+        .of(model.rootModule(), model.model(), "TLC", spec.variables()).withConstants(spec.constants()));
+  }
+
+  private int covering(String name, Function<ProgressListener, TlcRun> run, Function<SpecInfo, TraceHeader> header)
+      throws IOException {
+    CoveringTraces traces = new CoveringTraces();
+    CheckResult result = BadInputException.parsed(reason -> reason,
+        () -> Workspace.show("export", name, shown -> traces.explore(run.apply(shown))));
+    if (kind == null && result.outcome() instanceof Outcome.SpecError) {
+      throw new BadInputException(ModelCheck.describe(result.outcome()));
+    } else if (!result.passed()) {
+      System.out.println("FAIL " + name + ": " + ModelCheck.describe(result.outcome()));
+      return Rollcall.VIOLATION;
+    } else if (result.coverage().stream().allMatch(action -> action.taken() == 0)) {
+      throw new BadInputException(name + " has no step, so there is nothing to cover; check its CONSTANTS and "
+          + "CONSTRAINT");
+    }
+    CoveringSuite suite = traces.suite();
+    Path directory = workspace.outDir().resolve("traces").resolve("covering-" + name);
+    traces.write(suite, suite.walks(), header.apply(result.spec()), directory, CoveringTraces.Enabled.ALWAYS);
+    System.out.println(directory + ": " + suite);
+    if (kind == null && !result.neverTaken().isEmpty()) {
+      System.out.println("warning: the model never takes " + String.join(", ", result.neverTaken()));
+    }
+    return Rollcall.VERIFIED;
+  }
+
+  private int diagrams(Diagrams wanted) throws IOException {
+    Path directory = Files.createDirectories(workspace.outDir().resolve("traces").resolve("diagrams"));
+    for (Path file : Workspace.traces(wanted.paths)) {
+      String name = String.valueOf(file.getFileName()).replace(ItfWriter.SUFFIX, wanted.format.suffix);
+      String text = wanted.format.text.apply(ItfReader.readAll(file));
+      System.out.println(Files.writeString(directory.resolve(name), text));
+    }
+    return Rollcall.VERIFIED;
+  }
+}

@@ -1,0 +1,102 @@
+package dev.rollcall.tools.verify;
+
+import dev.rollcall.conformance.explore.Check;
+import dev.rollcall.conformance.explore.ClosedExplorer;
+import dev.rollcall.conformance.explore.ClosedModel;
+import dev.rollcall.conformance.explore.ClosedSystem;
+import dev.rollcall.conformance.explore.ExplorableSystem;
+import dev.rollcall.conformance.explore.Exploration;
+import dev.rollcall.conformance.explore.ExploreOptions;
+import dev.rollcall.conformance.explore.Explorer;
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelExploration;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.tlc.RunStats;
+import dev.rollcall.conformance.verify.Systems;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Explores production where TLC does not get: no spec runs beside it, so it is held to the properties of states and steps,
+ * asked of production itself.
+ */
+final class DeepExploration {
+  /** States are told apart by this many bits of their hash. */
+  private static final int BITS = 64;
+
+  private final Workspace workspace;
+  private final Systems systems;
+
+  DeepExploration(Workspace workspace, Systems systems) {
+    this.workspace = workspace;
+    this.systems = systems;
+  }
+
+  /**
+   * Explores the deep models one after the other, each for its share of the time.
+   *
+   * @return the exit code
+   */
+  int run(Duration time) throws IOException {
+    List<Manifest.Model> models = Manifest.read(workspace.specDir()).models().stream()
+        .filter(model -> model.set() == ModelSet.DEEP).toList();
+    if (models.isEmpty()) {
+      throw new BadInputException(
+          "no model of " + workspace.specDir().resolve(Manifest.FILE) + " is in the set \"deep\"");
+    }
+    long end = System.nanoTime() + time.toNanos();
+    int exit = Rollcall.VERIFIED;
+    for (int i = 0; i < models.size(); i++) {
+      Duration share = Duration.ofNanos((end - System.nanoTime()) / (models.size() - i));
+      exit = Math.max(exit, explore(models.get(i), share));
+    }
+    return exit;
+  }
+
+  private int explore(Manifest.Model model, Duration time) throws IOException {
+    ExplorableSystem.Factory factory = systems.of(model).factory();
+    ClosedModel closed = ModelExploration.read(workspace.specDir(), model, factory.sets())
+        .filter(read -> read.fits(factory)).orElseThrow(() -> new BadInputException(
+            model.name() + " cannot be explored without TLC; take it out of the set \"deep\""));
+    Set<String> properties = model.config(workspace.specDir()).properties();
+    Exploration found = Workspace.show("deep", model, shown -> Explorer.run(closed, factory,
+        ExploreOptions.ALL.withChecks(EnumSet.of(Check.REFUSAL)), List.of(), ClosedExplorer.Options.DEFAULT
+            .withThreads(workspace.threads()).withTime(time).withProperties(properties).withProgress(shown)));
+    print(model, found);
+    Set<String> unchecked = new TreeSet<>(properties);
+    try (ExplorableSystem system = factory.start(closed.header(), closed.first())) {
+      unchecked.removeAll(((ClosedSystem) system).properties());
+    }
+    if (!unchecked.isEmpty()) {
+      System.out.println("     not checked on the implementation: " + String.join(", ", unchecked));
+    }
+    if (found.divergence().isEmpty()) {
+      return Rollcall.VERIFIED;
+    }
+    System.out.println(
+        found.divergence().get().write(workspace.outDir().resolve("failures"), Rollcall.COMMAND + " verify --deep"));
+    return Rollcall.VIOLATION;
+  }
+
+  private static void print(Manifest.Model model, Exploration found) {
+    RunStats stats = found.tlc().stats();
+    double missed = Math.pow((double) stats.distinct(), 2) / Math.pow(2, BITS + 1.0);
+    System.out.printf(Locale.ROOT,
+        "%s %s (%s): %,d states, %,d steps performed, %,d refused, %d steps deep, %s; %.0f s%n",
+        found.divergence().isEmpty() ? "ok  " : "FAIL", model.name(), model.about(), stats.distinct(),
+        found.performed(),
+        found.coverage().refusals().total(), stats.depth() - 1,
+        found.passed() ? "explored to its end" : "not explored to its end", stats.seconds());
+    System.out.printf(Locale.ROOT,
+        "     a state was missed with a chance of %.1e, since states are told apart by %d bits%n",
+        missed, BITS);
+  }
+}

@@ -1,0 +1,56 @@
+package dev.rollcall.tools.verify;
+
+import dev.rollcall.conformance.exec.ChildProcess;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Range;
+import dev.rollcall.tools.cli.Shell;
+import java.time.Duration;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The mixin of commands that can check another program instead of Rollcall's implementation. */
+final class ExecOptions {
+  static final String EXIT_CODES = "With --exec, 2 also means that the program crashed, hung or broke the protocol.";
+  private static final String TIMEOUT = "--exec-timeout";
+
+  @Option(names = "--exec", paramLabel = "COMMAND",
+      description = "Check this program, in any language, as the implementation. See "
+          + "docs/guides/other-languages.md. COMMAND is split at white space; single or double quotes keep a word "
+          + "together. No shell is involved.")
+  private String command;
+
+  @Option(names = TIMEOUT, paramLabel = "TIME", defaultValue = "30s",
+      description = "How long the program may take for one answer (default: ${DEFAULT-VALUE}).")
+  @Range("100ms..24h")
+  private Duration timeout;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec mixee;
+
+  boolean isGiven() {
+    return command != null;
+  }
+
+  /** Refuses options that have no meaning with {@code --exec}, or none without it. */
+  void refuse(String option, boolean withExec) {
+    if (isGiven() == withExec && has(option)) {
+      throw new BadInputException(option + (withExec ? " cannot be combined with --exec" : " needs --exec COMMAND"));
+    }
+  }
+
+  /** Returns the program; closing it ends its processes. */
+  ChildProcess open(ChildProcess.Options subject) {
+    return ChildProcess.factory(BadInputException.parsed("--exec", () -> Shell.split(command)),
+        subject.withTimeout(timeout));
+  }
+
+  /** Returns the options as given. */
+  String repeated() {
+    return Shell.option("--exec", command) + (has(TIMEOUT) ? Shell.option(TIMEOUT, timeout.toMillis() + "ms") : "");
+  }
+
+  private boolean has(String option) {
+    return mixee.commandLine().getParseResult().hasMatchedOption(option);
+  }
+}

@@ -1,0 +1,197 @@
+package dev.rollcall.tools.verify;
+
+import dev.rollcall.conformance.report.ReportPage.Guarantee;
+import dev.rollcall.conformance.report.ReportPage.Style;
+import dev.rollcall.conformance.report.ReportPage.Track;
+import dev.rollcall.conformance.tlc.Evaluator.SpecErrorException;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.conformance.trace.ItfWriter;
+import dev.rollcall.conformance.trace.Trace;
+import dev.rollcall.conformance.trace.TraceSource;
+import dev.rollcall.conformance.verify.RunPage;
+import dev.rollcall.protocol.GuardedAction;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Options;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.journal.JournalFiles;
+import dev.rollcall.tools.journal.JournalFiles.BadLineException;
+import dev.rollcall.tools.journal.JournalTrace;
+import dev.rollcall.tools.journal.JournalValidator;
+import dev.rollcall.tools.workspace.OwnSpec;
+import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+@Command(
+    name = "report",
+    description = {
+        "Writes an HTML report of the last run, or of traces.",
+        "",
+        "Without files, it writes report.html again, next to the verdict of the last verification.",
+        "",
+        "With files, it writes a page that steps through them. It accepts traces (*" + ItfWriter.SUFFIX + "), "
+            + "simulator schedules (*.json), which it runs, and journals (*.jsonl), which it validates.",
+        "",
+        "For traces of your own specification, add --spec FILE.tla. With --exec, it first replays the traces on that "
+            + "program. If one diverges, the page shows the program's state next to the specification's."},
+    footer = {
+        "", Rollcall.EXIT_CODES + " Without --exec, 0 means only that the page was written. "
+            + ExecOptions.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/rollcall report",
+        "  scripts/rollcall report conformance/traces/ZombieReturns.itf.json",
+        "  scripts/rollcall report target/rollcall/schedule-4.json --without SendHeartbeat.alive",
+        "  scripts/rollcall report --spec Lock.tla --exec ./lock late-write.itf.json"})
+final class ReportCommand implements Callable<Integer> {
+  /** The properties that the page shows first. */
+  static final List<Guarantee> GUARANTEES = List.of(
+      new Guarantee("NoSplitBrain", "At most one process at a time is primary under a valid lease."),
+      new Guarantee("MembershipConsistency", "Two processes with the same view number see the same members."),
+      new Guarantee("JoinAtomicity", "Membership, the first view and the right to act begin atomically."),
+      new Guarantee("LeaveDetection", "The latest view contains exactly the current members."),
+      new Guarantee("SingleActivation", "At most one process at a time runs an actor under a valid lease."));
+
+  /** How the player draws the variables of ClusterMembership and ActorMigration. */
+  private static final List<Track> TRACKS = List.of(
+      new Track("time", "time", Style.plain),
+      new Track("viewNumber", "view", Style.plain),
+      new Track("primary", "primary", Style.strong),
+      new Track("host", "actors at", Style.plain),
+      new Track("registry", "record", Style.plain, "Left"),
+      new Track("heartbeatReceived", "lease", Style.plain),
+      new Track("believesPrimary", "claims primary", Style.strong),
+      new Track("viewNum", "knows view", Style.plain),
+      new Track("hosted", "runs", Style.plain),
+      new Track("suspicions", "suspected by", Style.plain),
+      new Track("cut", "cut from store", Style.fault),
+      new Track("partitioned", "no link", Style.fault));
+
+  @Parameters(arity = "0..*", paramLabel = "FILE", description = "Files to show (default: the last run).")
+  private List<Path> files = List.of();
+
+  @Mixin
+  private GuardOption guard;
+
+  @Mixin
+  private Options.Votes votes;
+
+  @Mixin
+  private Workspace workspace;
+
+  @Mixin
+  private OwnSpec own;
+
+  @Mixin
+  private ExecOptions exec;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    exec.refuse("--without", true);
+    boolean isOwn = own.model(workspace.spec()).isPresent();
+    if (isOwn || exec.isGiven()) {
+      return showTraces();
+    }
+    if (files.isEmpty() && !Files.isRegularFile(workspace.outDir().resolve("verdict.json"))) {
+      throw new BadInputException("there is no verdict in " + workspace.outDir() + "; run scripts/verify first");
+    }
+    if (files.isEmpty()) {
+      write(workspace, true);
+    } else {
+      System.out.println("Report: " + play());
+    }
+    return Rollcall.VERIFIED;
+  }
+
+  private int showTraces() throws IOException, InterruptedException {
+    List<Path> traces = Workspace.traces(files);
+    if (traces.isEmpty() || !traces.stream().allMatch(file -> file.toString().endsWith(ItfWriter.SUFFIX))) {
+      throw new BadInputException("with --exec or --spec FILE.tla, give traces (*" + ItfWriter.SUFFIX + ")");
+    }
+    RunPage page = newPage(workspace, own);
+    Optional<Path> divergence = !exec.isGiven() ? Optional.empty()
+        : new ProgramCheck(exec, workspace, own).replay(traces.stream().map(TraceSource::file).toList(), "");
+    for (Path file : divergence.map(List::of).orElse(traces)) {
+      page.add(file.toFile().getName().replace(ItfWriter.SUFFIX, ""), RunPage.read(file), "Traces");
+    }
+    if (!page.brokenGuard().isEmpty()) {
+      System.out.println("Broken guard: " + page.brokenGuard());
+    }
+    System.out.println("Report: " + page.write(workspace.outDir().resolve("traces.html")));
+    return Rollcall.exitCode(divergence.isEmpty());
+  }
+
+  /** Returns an empty page for traces of the user's own specification, if the options name one. */
+  static RunPage newPage(Workspace workspace, OwnSpec own) throws IOException {
+    Optional<TlcRun> model = own.model(workspace.spec());
+    return model.isPresent() ? new RunPage(model.get()) : newPage(workspace);
+  }
+
+  /** Returns an empty page for traces of the spec. */
+  static RunPage newPage(Workspace workspace) throws IOException {
+    return new RunPage(workspace.specDir(), TRACKS);
+  }
+
+  /** Writes the page of the run whose files are in the output directory, and prints where it is. */
+  static void write(Workspace workspace, boolean namesGuard) throws IOException {
+    RunPage page = newPage(workspace);
+    page.addRun(workspace.tracesDir(), workspace.outDir());
+    page.addGuarantees(GUARANTEES);
+    page.addCode(Production.actions().map(ReportCommand::code).toList());
+    Path written = page.write(page(workspace));
+    if (namesGuard && !page.brokenGuard().isEmpty()) {
+      System.out.println("Broken guard: " + page.brokenGuard());
+    }
+    System.out.println("Report: " + written);
+  }
+
+  private static RunPage.ActionCode code(GuardedAction<?> action) {
+    Map<String, String> refusals = new LinkedHashMap<>();
+    action.guards().forEach(guard -> refusals.put(guard.name(), guard.refusal().name()));
+    return new RunPage.ActionCode(action.name(), action.getClass().getName(), refusals);
+  }
+
+  /** Returns where the page of a run is. */
+  static Path page(Workspace workspace) {
+    return workspace.outDir().resolve("report.html");
+  }
+
+  private Path play() throws IOException {
+    RunPage page = newPage(workspace);
+    for (Path file : files) {
+      String name = file.toFile().getName();
+      Trace trace = name.endsWith(ItfWriter.SUFFIX) ? RunPage.read(file)
+          : name.endsWith(".json") ? simulated(file) : journal(file);
+      page.add(name.replaceAll("(\\.itf)?\\.jsonl?$", ""), trace, "Traces");
+    }
+    return page.write(workspace.outDir().resolve("traces.html"));
+  }
+
+  private Trace simulated(Path file) throws IOException {
+    return ServiceLoader.load(ScheduleTracer.class).findFirst()
+        .orElseThrow(() -> new BadInputException(file + " needs the simulator: add rollcall-lab to the class path"))
+        .trace(file, guard);
+  }
+
+  private Trace journal(Path file) throws IOException {
+    List<Path> from = List.of(file);
+    long max = Long.MAX_VALUE; // This command has no option to raise a limit.
+    try (JournalFiles validated = new JournalFiles(from, max); JournalFiles shown = new JournalFiles(from, max)) {
+      Trace trace = JournalTrace.of(shown.start(), shown, JournalValidator.validate(
+          workspace.specDir(), JournalFiles.contents(from, max).nodes(), votes.votes, validated.start(), validated));
+      return new Trace(trace.header().withNote("command",
+          Rollcall.COMMAND + " validate " + file + " --votes " + votes.votes), trace.states());
+    } catch (BadLineException | IllegalArgumentException | SpecErrorException e) {
+      throw new BadInputException(e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,201 @@
+package dev.rollcall.tools.verify;
+
+import dev.rollcall.conformance.model.BadSpecException;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.report.GitHubActions;
+import dev.rollcall.conformance.report.Summary;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.verify.StageResult;
+import dev.rollcall.conformance.verify.Systems;
+import dev.rollcall.conformance.verify.Verification;
+import dev.rollcall.conformance.verify.VerifyOptions;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Operator;
+import dev.rollcall.tools.cli.Options;
+import dev.rollcall.tools.cli.Range;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.membership.FdbStores;
+import dev.rollcall.tools.workspace.ConsoleProgress;
+import dev.rollcall.tools.workspace.Workspace;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+    name = "verify",
+    description = {
+        "Runs all proofs, models, conformance checks and mutants.",
+        "",
+        "Proves and model-checks the specification, checks the implementation against every transition, replays "
+            + "traces on it, and checks that every mutant of both is killed.",
+        "",
+        "The default is the standard set of models; docs/reference/performance.md has the run times. With --store "
+            + "fdb, it also replays the witnesses and a sample of the covering traces on a live FoundationDB."},
+    footer = {
+        "", "Machine-readable results: verdict.json and junit.xml in the output directory.",
+        Rollcall.EXIT_CODES,
+        "", "Examples:",
+        "  scripts/verify --quick",
+        "  scripts/verify --quick --accept",
+        "  scripts/verify --details",
+        "  scripts/verify --store fdb"})
+final class VerifyCommand implements Callable<Integer> {
+  /** The properties that a result shows first. */
+  private static final List<String> HEADLINE = List.of("NoSplitBrain", "MembershipConsistency");
+
+  static final class SetOption {
+    @Option(names = "--quick", description = "Check only the small models. Use this for every change.")
+    boolean quick;
+
+    @Option(names = "--full", description = "Also check the models that combine all faults. Takes about two hours.")
+    boolean full;
+
+    @Option(names = "--deep",
+        description = "Explore only the implementation, in models that are too large for TLC, for --minutes.")
+    boolean deep;
+  }
+
+  @ArgGroup
+  private SetOption set = new SetOption();
+
+  @Option(names = "--minutes", paramLabel = "M", defaultValue = "60",
+      description = "Duration of --deep (default: ${DEFAULT-VALUE}).")
+  @Range("1..100000")
+  private int minutes;
+
+  @Option(names = "--fresh",
+      description = "Ignore cached results. This is the default if the environment variable CI is set.")
+  private boolean fresh;
+
+  @Option(names = "--details",
+      description = "Print every problem, a table for each kind of check, and more progress.")
+  private boolean details;
+
+  @Option(names = "--fail-fast", negatable = true,
+      description = "Stop as soon as the cause of a failure is known (default: only on a terminal).")
+  private Boolean failFast;
+
+  @Option(names = "--accept",
+      description = "If everything holds, rewrite the pins, stored counterexamples and witness traces, and list them.")
+  private boolean accept;
+
+  @Option(names = "--watch",
+      description = "Verify the quick set after each save, until Ctrl-C. Needs scripts/verify in a source checkout.")
+  private boolean watch;
+
+  @Mixin
+  private Options.Seed random;
+
+  @Mixin
+  private StoreOptions store;
+
+  @Option(names = "--every-transition",
+      description = "Replay every transition of the small models on the store, which takes minutes on FoundationDB. "
+          + "The default is a random sample that covers every action and every refusal.")
+  private boolean everyTransition;
+
+  @Mixin
+  private Workspace workspace;
+
+  @Override
+  public Integer call() throws Exception {
+    if (watch && accept) {
+      throw new BadInputException("a change is accepted once, after a review; leave out --watch or --accept");
+    } else if (watch) {
+      throw new BadInputException(
+          "--watch compiles after each save, so it needs the sources: call scripts/verify --watch there");
+    }
+    if (set.deep && accept) {
+      throw new BadInputException("--deep does not check the specification, so it can accept nothing");
+    } else if (set.deep) {
+      return new DeepExploration(workspace, Production.systems()).run(Duration.ofMinutes(minutes));
+    }
+    FileChannel lock = workspace.reserve();
+    try {
+      return verify();
+    } finally {
+      lock.close();
+    }
+  }
+
+  private int verify() throws IOException, InterruptedException {
+    ModelSet models = set.quick ? ModelSet.QUICK : set.full ? ModelSet.FULL : ModelSet.STANDARD;
+    VerifyOptions options = new VerifyOptions(
+        workspace.specDir(), workspace.tracesDir(), workspace.outDir(), models, random.seed, workspace.threads(),
+        Rollcall.COMMAND, failFast == null ? Operator.REAL.isThere() : failFast,
+        fresh || System.getenv("CI") != null, everyTransition);
+    Path file = workspace.outDir().resolve("verdict.json");
+    // One that is interrupted must not leave the verdict of the run before, nor its page.
+    Verdict.unfinished(models.toString(), random.seed).write(file);
+    Files.deleteIfExists(ReportCommand.page(workspace));
+    Verdict verdict;
+    long start = System.nanoTime();
+    Optional<FdbStores> stores = store.connect();
+    try {
+      System.err.printf(Locale.ROOT, "Verifying the %s models of %s, seed %d%n", models, workspace.specDir(),
+          random.seed);
+      ConsoleProgress.Verbosity verbosity = details ? ConsoleProgress.Verbosity.FULL : ConsoleProgress.Verbosity.BRIEF;
+      Systems systems = Production.systems(stores);
+      Verification verification = new Verification(options, systems,
+          (stage, jobs) -> ConsoleProgress.open(stage, jobs, verbosity), this::print)
+          .reporting(stage -> print(stage, start))
+          .advising(new Verification.Advice(acceptCommand(models), Production::code, Production::withoutSpecMutant,
+              List.of("membership", "migration")));
+      verdict = accept ? verification.accept() : verification.run();
+    } catch (BadSpecException e) {
+      Verdict unreadable = Verdict.unreadable(models.toString(), random.seed, e.getMessage());
+      unreadable.write(file);
+      GitHubActions.tell(unreadable, workspace.specDir(), System.getenv(), System.out);
+      throw e;
+    } finally {
+      stores.ifPresent(FdbStores::close);
+    }
+    Summary summary = new Summary(verdict, System.out);
+    if (details) {
+      summary.print();
+    } else {
+      summary.printBrief(HEADLINE);
+    }
+    verdict.write(file);
+    GitHubActions.tell(verdict, workspace.specDir(), System.getenv(), System.out);
+    System.out.println("Details: " + file);
+    ReportCommand.write(workspace, details);
+    return verdict.verified() ? Rollcall.VERIFIED : verdict.badInput() ? Rollcall.BAD_INPUT : Rollcall.VIOLATION;
+  }
+
+  private void print(StageResult stage, long start) {
+    double seconds = (System.nanoTime() - start) / 1e9;
+    if (!details) {
+      System.err.printf(Locale.ROOT, "  %6.1f s  passed: %s%n", seconds, stage.stage());
+      return;
+    }
+    List<String> named = HEADLINE.stream().filter(stage.properties()::contains).toList();
+    String properties = stage.properties().isEmpty() ? "" : "; " + (named.isEmpty()
+        ? stage.properties().size() + " properties hold"
+        : String.join(", ", named) + " and " + (stage.properties().size() - named.size()) + " more properties hold");
+    System.out.printf(Locale.ROOT, "ok   %5.1f s  %s: %s%s%n", seconds, stage.stage(),
+        stage.evidence(), properties);
+  }
+
+  private String acceptCommand(ModelSet models) {
+    return "scripts/verify" + (models == ModelSet.STANDARD ? "" : " --" + models) + " --accept" + workspace.specOption()
+        + workspace.tracesOption() + workspace.outOption();
+  }
+
+  private void print(String problem) {
+    if (details) {
+      ConsoleProgress.clearLine();
+      System.out.println("FAIL " + problem + "\n");
+    }
+  }
+}

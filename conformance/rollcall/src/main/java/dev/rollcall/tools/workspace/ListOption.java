@@ -1,0 +1,61 @@
+package dev.rollcall.tools.workspace;
+
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.report.Table;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.cli.Shell;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jline.utils.Levenshtein;
+import picocli.CommandLine.Option;
+
+/** Lists the names that a command takes, and suggests one where a name is misspelt. */
+public final class ListOption {
+  /** A misspelt name has at most one wrong character in three. */
+  private static final int RIGHT_FOR_EACH_WRONG = 3;
+
+  @Option(names = "--list", description = "List the valid names and exit.")
+  private boolean wanted;
+
+  public boolean isWanted() {
+    return wanted;
+  }
+
+  public static int print(Manifest manifest) {
+    Table table = new Table().texts("", "");
+    manifest.models().forEach(model -> table.row(model.name(), model.about()));
+    table.lines().forEach(System.out::println);
+    return Rollcall.VERIFIED;
+  }
+
+  public static int print(Collection<String> names) {
+    names.stream().distinct().forEach(System.out::println);
+    return Rollcall.VERIFIED;
+  }
+
+  /**
+   * Returns what to throw for a name that is not there.
+   *
+   * @param command that lists the names
+   */
+  public static BadInputException unknown(String kind, String given, List<String> names, String command) {
+    return new BadInputException("no " + kind + " is named " + given + "; "
+        + (given.endsWith(".tla") ? "name a module with" + Shell.option("--spec", given) + ". " : "")
+        + similar(given, names).map(name -> "did you mean " + name + "? ").orElse("")
+        + Rollcall.COMMAND + " " + command + " --list prints all");
+  }
+
+  private static Optional<String> similar(String given, List<String> names) {
+    return names.stream().min(Comparator.comparingInt(name -> distance(given, name)))
+        .filter(name -> distance(given, name) * RIGHT_FOR_EACH_WRONG <= name.length());
+  }
+
+  /** Returns how many characters have to be added, removed, replaced or swapped, whatever their case. */
+  private static int distance(String one, String other) {
+    return Levenshtein.distance(one.toLowerCase(Locale.ROOT), other.toLowerCase(Locale.ROOT));
+  }
+}

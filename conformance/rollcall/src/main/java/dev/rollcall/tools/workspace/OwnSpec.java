@@ -1,0 +1,84 @@
+package dev.rollcall.tools.workspace;
+
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.model.ModelSet;
+import dev.rollcall.conformance.tlc.TlcRun;
+import dev.rollcall.tools.cli.BadInputException;
+import dev.rollcall.tools.cli.Shell;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The mixin of commands that also take a user's own specification, as {@code --spec FILE.tla [--cfg FILE.cfg]}. */
+public final class OwnSpec {
+  private static final String SUFFIX = ".tla";
+
+  @Option(names = "--cfg", paramLabel = "FILE.cfg",
+      description = "The TLC configuration for --spec FILE.tla, your own specification (default: FILE.cfg next to "
+          + "it).")
+  private Path cfg;
+
+  @Mixin
+  private Libraries libraries;
+
+  /** The library path. Only a single module takes one: pins and cached results do not cover libraries. */
+  public static final class Libraries {
+    @Option(names = "--library", paramLabel = "DIR|JAR",
+        description = "A directory or jar with modules that your own FILE.tla uses. Repeat it for several.")
+    public Path[] paths = {};
+  }
+
+  /** Returns whether the value of {@code --spec} names a module, and not a directory with a manifest. */
+  public static boolean isModule(Path spec) {
+    return spec.toString().endsWith(SUFFIX) && !Files.isDirectory(spec);
+  }
+
+  /**
+   * Returns the model that the options name; empty if {@code --spec} is a directory.
+   *
+   * @throws BadInputException if a file is missing, or the options do not fit together
+   */
+  public Optional<TlcRun> model(Path spec) {
+    if (!isModule(spec)) {
+      if (Files.isRegularFile(spec)) {
+        throw new BadInputException("--spec " + spec + " is not a TLA+ module: name a file that ends with " + SUFFIX);
+      } else if (cfg != null) {
+        throw new BadInputException("--cfg needs the module that it configures: add --spec FILE.tla");
+      } else if (libraries.paths.length > 0) {
+        throw new BadInputException("--library needs --spec FILE.tla; for --spec DIR, copy the modules into DIR");
+      }
+      return Optional.empty();
+    }
+    String module = spec.toString();
+    Path config = cfg != null ? cfg : Path.of(module.substring(0, module.length() - SUFFIX.length()) + ".cfg");
+    if (!Files.isRegularFile(spec)) {
+      throw new BadInputException("no such file: " + spec);
+    } else if (!Files.isRegularFile(config)) {
+      throw new BadInputException("no such file: " + config + "; give the TLC configuration with --cfg FILE.cfg");
+    }
+    return Optional.of(TlcRun.of(spec, config).withLibrary(libraries.paths));
+  }
+
+  /** Does the same, and refuses a module if the command line also has arguments that need a manifest. */
+  public Optional<TlcRun> model(Path spec, boolean needsManifest, String arguments) {
+    if (needsManifest && isModule(spec)) {
+      throw new BadInputException("with --spec FILE.tla, give no " + arguments + "; --cfg selects the configuration");
+    }
+    return model(spec);
+  }
+
+  /** Returns the entry that names a model without a manifest in messages and traces. */
+  public static Manifest.Proof entry(TlcRun model) {
+    return new Manifest.Proof(model.model(), model.rootModule(), model.configFile().toString(), ModelSet.QUICK);
+  }
+
+  /** Returns the command with the options that select the specification and the output directory, as given. */
+  public String command(String name, Workspace workspace) {
+    return Shell.rollcall() + " " + name + workspace.specOption() + (cfg == null ? "" : Shell.option("--cfg", cfg))
+        + Stream.of(libraries.paths).map(path -> Shell.option("--library", path)).reduce("", String::concat)
+        + workspace.outOption();
+  }
+}

@@ -1,0 +1,240 @@
+package dev.rollcall.tools.spec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Rollcall;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Proofs of a small specification in a directory of its own. */
+class ProveCommandTest {
+  private static final String SPEC = """
+      ---- MODULE Lock ----
+      EXTENDS Naturals, FiniteSets
+      CONSTANTS Clients, None, Most
+      VARIABLES holders, latest
+      Init == holders = {} /\\ latest = None
+      Acquire(c) ==
+        /\\ holders = {}
+        /\\ holders' = holders \\union {c}
+        /\\ latest' = c
+      Release(c) ==
+        /\\ holders' = holders \\ {c}
+        /\\ UNCHANGED latest
+      Next == \\E c \\in Clients : Acquire(c) \\/ Release(c)
+      TypeOK == holders \\subseteq Clients /\\ latest \\in Clients \\union {None}
+      OneHolder == \\A c, d \\in holders : c = d
+      RECURSIVE Size(_)
+      Size(S) == IF S = {} THEN 0 ELSE 1 + Size(S \\ {CHOOSE c \\in S : TRUE})
+      FewHolders == Size(holders) < 2
+      Bounds == Cardinality(holders) <= Most
+      ====
+      """;
+  private static final String CONFIG = """
+      INIT Init
+      NEXT Next
+      CONSTANTS
+        Clients = {c1, c2}
+        None = None
+        Most = 2
+      CONSTRAINT Bounds
+      INVARIANTS TypeOK OneHolder FewHolders
+      """;
+  private static final String MODELS = """
+      {"proofs": [{"name": "AnyClients", "module": "Lock", "cfg": "Lock.cfg", "set": "quick"}]}
+      """;
+
+  @TempDir
+  private Path temp;
+
+  @BeforeEach
+  void writeTheSpec() throws IOException {
+    write("Lock.tla", SPEC);
+    write("Lock.cfg", CONFIG);
+    write("models.json", MODELS);
+  }
+
+  private void write(String file, String text) throws IOException {
+    Files.writeString(temp.resolve(file), text);
+  }
+
+  private CommandRun prove(String... arguments) {
+    return CommandRun.of(Stream.of(Stream.of("prove"), Stream.of(arguments),
+        Stream.of("--spec", temp.toString(), "--out", temp.resolve("out").toString())).flatMap(all -> all)
+        .toArray(String[]::new));
+  }
+
+  @Test
+  void a_refused_proof_is_reported_and_the_later_ones_run() throws IOException {
+    write("Arms.tla", """
+        ---- MODULE Arms ----
+        VARIABLE x
+        Init == x = 0
+        Step == CASE x = 1 -> x' = 0 [] x = 2 -> x' = 1
+        Next == Step
+        TypeOK == x \\in {0, 1}
+        ====
+        """);
+    write("Arms.cfg", "INIT Init NEXT Next INVARIANT TypeOK");
+    write("models.json",
+        MODELS.replace("[",
+            "[{\"name\": \"First\", \"module\": \"Arms\", \"cfg\": \"Arms.cfg\", \"set\": \"quick\"}, "));
+
+    CommandRun done = prove();
+
+    assertThat(done.err()).contains("error: First", "CASE");
+    assertThat(done.out()).contains("ok   AnyClients");
+    assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
+  }
+
+  @Test
+  void when_all_follows_from_the_invariants_then_it_says_for_which_constants_and_what_is_left() {
+    CommandRun done = prove();
+    assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(done.out()).startsWith("ok   AnyClients: 2 of 3 properties proved for any Clients, where ")
+        .contains("\n     left to TLC: FewHolders, because it uses RECURSIVE Size (Lock.tla, line 18)\n")
+        .contains("\n     TLC cross-check: no violation in all 5 states and ");
+  }
+
+  @Test
+  void when_tlc_refutes_a_property_that_is_left_to_it_then_the_proof_fails() throws IOException {
+    write("Lock.tla", SPEC.replace("(holders) < 2", "(holders) < 1"));
+    CommandRun done = prove();
+    assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(done.out()).startsWith("FAIL AnyClients: 0 of 3 properties proved")
+        .contains("TLC finds that FewHolders is violated after 1 steps", "Acquire(c = c1)", "counterexample: ");
+  }
+
+  @Test
+  void when_a_step_may_break_a_property_then_both_states_are_shown_and_written() throws IOException {
+    write("Lock.tla", SPEC.replace("  /\\ holders = {}\n", ""));
+    CommandRun done = prove("Lock");
+    assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(done.out()).startsWith("FAIL AnyClients: 0 of 3 properties proved for any Clients, where ")
+        .contains("after Acquire(c = ", "OneHolder may not hold (Lock.tla, line 14)",
+            "a state in which all invariants hold:\n             holders = {c", "holders: {c",
+            "TLC confirms this counterexample.",
+            "to see it again: scripts/rollcall prove AnyClients --spec " + temp);
+    String file = done.out().lines().filter(line -> line.contains("counterexample: ")).findFirst().orElseThrow()
+        .replaceFirst(".*: ", "");
+    assertThat(Path.of(file)).exists();
+    CommandRun page = CommandRun.of("report", file, "--spec", temp.toString(), "--out", temp.resolve("out").toString());
+    assertThat(page.exit()).as(page.err()).isEqualTo(Rollcall.VERIFIED);
+  }
+
+  @Test
+  void when_an_invariant_is_missing_then_the_suggested_command_prints_it_and_changes_no_file() throws IOException {
+    String spec = SPEC.replace("  /\\ holders = {}\n", "  /\\ latest = None\n");
+    write("Lock.tla", spec);
+    assertThat(prove().out()).contains(
+        "to search for the missing invariants: scripts/rollcall prove AnyClients --spec " + temp + " --infer");
+    CommandRun done = prove("--infer");
+    assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(done.out()).startsWith("ok   AnyClients: the proof holds with 1 lemma")
+        .contains("\nLemma1 == latest = None => holders = {}\n", "\nINVARIANTS Lemma1");
+    assertThat(temp.resolve("Lock.tla")).hasContent(spec);
+    assertThat(temp.resolve("Lock.cfg")).hasContent(CONFIG);
+
+    CommandRun late = prove("--infer", "--time", "1ms");
+    assertThat(late.exit()).as(late.err()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(late.out()).startsWith("FAIL AnyClients: no lemmas found: the time limit was reached");
+  }
+
+  @Test
+  void when_a_time_is_given_without_a_search_then_that_is_bad_usage() {
+    CommandRun done = prove("--time", "1m");
+    assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(done.err()).startsWith("error: --time limits the search of --infer");
+  }
+
+  @Test
+  void when_a_name_is_unknown_then_a_similar_one_is_suggested() {
+    CommandRun done = prove("AnyClient");
+    assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(done.err()).startsWith("error: no proof is named AnyClient; did you mean AnyClients?")
+        .contains("prove --list");
+    assertThat(prove("--list").out()).isEqualToNormalizingNewlines("AnyClients\n");
+  }
+
+  @Test
+  void when_the_manifest_lists_no_proof_then_that_is_bad_input() throws IOException {
+    write("models.json", MODELS.replaceAll("\\{\"name[^}]*}", ""));
+    Files.delete(temp.resolve("Lock.cfg"));
+    CommandRun done = prove();
+    assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(done.err()).startsWith("error: ").contains("models.json lists no proofs");
+  }
+
+  @Test
+  void when_the_spec_does_not_parse_then_its_line_is_named() throws IOException {
+    write("Lock.tla", SPEC.replace("\\subseteq Clients", "\\subseteq Clients2"));
+    CommandRun done = prove();
+    assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(done.err()).contains("error: AnyClients: ", "Lock.tla, line 14", "Clients2").doesNotContain("\tat ");
+  }
+
+  @Test
+  void when_a_next_value_cannot_be_translated_then_the_construct_is_named() throws IOException {
+    write("Lock.tla", SPEC.replace("latest' = c", "latest' = LET RECURSIVE Same(_) Same(d) == Same(d) IN Same(c)"));
+    CommandRun done = prove();
+    assertThat(done.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(done.err()).contains("error: AnyClients cannot be proved: ", "RECURSIVE Same", "Lock.tla, line 9")
+        .doesNotContain("\tat ");
+  }
+
+  @Test
+  void when_no_invariant_names_the_set_of_a_variable_then_its_type_is_inferred() throws IOException {
+    write("Lock.cfg", CONFIG.replace("TypeOK ", ""));
+    assertThat(prove().out()).startsWith("ok   AnyClients: 1 of 2 properties proved");
+  }
+
+  @Test
+  void when_a_property_that_counts_is_not_inductive_then_left_decides_what_its_counterexample_means()
+      throws IOException {
+    String counted = SPEC.replace("FewHolders == Size", "FewHolders == Cardinality");
+    write("Lock.tla", counted.replace("/\\ holders = {}\n", "/\\ latest = None\n"));
+    write("Lock.cfg", CONFIG.replace("OneHolder ", ""));
+    String counterexample = "FewHolders may not hold (Lock.tla, line 18)";
+    CommandRun advised = prove();
+    assertThat(advised.exit()).as(advised.out()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(advised.out()).contains("left to TLC: FewHolders, because it counts", counterexample, "--infer");
+    assertThat(prove("--infer").out()).startsWith("ok   AnyClients: the proof holds with 1 lemma")
+        .contains("3 of 3 properties proved");
+
+    write("models.json", MODELS.replace("}]", ", \"left\": []}]"));
+    CommandRun failed = prove();
+    assertThat(failed.exit()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(failed.out()).contains(counterexample, "FAIL AnyClients: FewHolders is not proved");
+
+    write("models.json", MODELS.replace("}]", ", \"left\": [\"FewHolders\"]}]"));
+    CommandRun listed = prove();
+    assertThat(listed.exit()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(listed.out()).doesNotContain(counterexample, "--infer");
+
+    write("Lock.tla", counted);
+    CommandRun proved = prove();
+    assertThat(proved.exit()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(proved.out()).contains("note: AnyClients: FewHolders is proved now");
+  }
+
+  @Test
+  void when_z3_is_missing_then_the_dependency_is_named() throws IOException, InterruptedException {
+    String separator = System.getProperty("path.separator");
+    String libraries = Stream.of(System.getProperty("java.class.path").split(separator))
+        .filter(library -> !library.contains("z3-turnkey")).collect(Collectors.joining(separator));
+    Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        "-XX:TieredStopAtLevel=1", "-cp", libraries, Rollcall.class.getName(), "prove", "--spec", temp.toString())
+        .start();
+    String err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(process.waitFor()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(err).contains("error: proofs need Z3", "tools.aqua:z3-turnkey").doesNotContain("\tat ");
+  }
+}

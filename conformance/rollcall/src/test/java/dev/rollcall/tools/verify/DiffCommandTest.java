@@ -1,0 +1,80 @@
+package dev.rollcall.tools.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.tools.cli.CommandRun;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class DiffCommandTest {
+  @TempDir
+  private Path temp;
+  private DoorSpec door;
+
+  @BeforeEach
+  void commitASpec() throws IOException, InterruptedException {
+    door = DoorSpec.in(temp);
+    git("init", "--quiet");
+    git("add", ".");
+    git("-c", "user.name=a", "-c", "user.email=a@example.org", "commit", "--quiet", "--message", "One");
+  }
+
+  private void git(String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("git"));
+    command.addAll(List.of(arguments));
+    assertThat(new ProcessBuilder(command).directory(temp.toFile()).inheritIO().start().waitFor()).isZero();
+  }
+
+  private CommandRun diff(String base) {
+    return CommandRun.of("diff", base, "--spec", door.directory().toString(), "--out", temp.resolve("out").toString());
+  }
+
+  @Test
+  void aSpecThatIsAsItWasDoesNotDiffer() {
+    CommandRun run = diff("HEAD");
+    assertThat(run.out()).as(run.err()).startsWith("No behaviour differs in 1 model.");
+    assertThat(run.exit()).isZero();
+  }
+
+  @Test
+  void aNewActionThatNeverFiresIsNoPass() {
+    door.replacing("Door.tla", "Next == ", "Jam == holder = Clients /\\ UNCHANGED vars\nNext == Jam \\/ ");
+    CommandRun run = diff("HEAD");
+    assertThat(run.out()).as(run.err()).contains("never fires: Jam (Door.tla) in Small")
+        .doesNotContain("No behaviour differs");
+    assertThat(run.exit()).isEqualTo(1);
+  }
+
+  @Test
+  void aChangeOfBehaviourIsTold() {
+    door.replacing("Door.tla", "  holder,\n", "  holder, other,\n").replacing("Door.tla", "<<holder, uses>>",
+        "<<holder, other, uses>>").replacing("Door.tla", "/\\ holder = {}\n  /\\ uses = ",
+            "/\\ holder = {}\n  /\\ other = 0\n  /\\ uses = ")
+        .replacing("Door.tla", "  /\\ holder' =",
+            "  /\\ UNCHANGED other\n  /\\ holder' =");
+    CommandRun run = diff("HEAD");
+    assertThat(run.out()).as(run.err()).contains("changed definition Init (Door.tla)\n  + other = 0\n",
+        "variable + other");
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(temp.resolve("out/diff.json")).content().contains("\"variables\" : [ \"+ other\" ]");
+    assertThat(temp.resolve("out/diff.html")).content().contains("What has changed since HEAD", "variable + other");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nowhere", "", "src"})
+  void whatIsNeitherARevisionNorASpecIsBadInput(String base) {
+    CommandRun run = diff(base);
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err())
+        .startsWith("error: '" + base + "' is not a directory with a models.json, nor a revision that has ")
+        .contains("not a valid object name");
+  }
+}

@@ -1,0 +1,194 @@
+package dev.rollcall.tools.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Rollcall;
+import dev.rollcall.tools.cli.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code explore}, {@code replay} and {@code report} with {@code --exec}. */
+class ExecOptionTest {
+  private static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+  private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+  @TempDir
+  Path temp;
+  private Path spec;
+  private Path out;
+  private Path pid;
+
+  @BeforeEach
+  void writeSpec() throws IOException {
+    spec = CounterFiles.write(temp.resolve("my spec"));
+    out = temp.resolve("my results");
+    pid = temp.resolve("pid");
+  }
+
+  private String program(String fault) {
+    return "\"" + JAVA + "\" -XX:TieredStopAtLevel=1 -cp \"" + CLASS_PATH + "\" " + CounterProgram.class.getName() + " "
+        + fault + " \"" + pid + "\"";
+  }
+
+  private CommandRun run(String command, String fault, String... more) {
+    return CommandRun.of(Stream.concat(Stream.of(command, "--spec", spec.toString(), "--out", out.toString(), "--exec",
+        program(fault), "--exec-timeout", "2m"), Stream.of(more)).toArray(String[]::new));
+  }
+
+  /** Runs the command that an earlier one has printed. */
+  private static CommandRun paste(CommandRun earlier, String command) {
+    List<String> words = Shell.split(
+        earlier.out().lines().filter(line -> line.contains("rollcall " + command + " ")).findFirst().orElseThrow());
+    return CommandRun.of(words.stream().skip(1).toArray(String[]::new));
+  }
+
+  private Optional<ProcessHandle> child() throws IOException {
+    return ProcessHandle.of(Long.parseLong(Files.readString(pid))).filter(ProcessHandle::isAlive);
+  }
+
+  private String coveringTraces() {
+    assertThat(CommandRun.of("export", "--spec", spec.toString(), "--out", out.toString()).exit()).isZero();
+    return out.resolve("traces").toString();
+  }
+
+  @Test
+  void when_a_program_conforms_then_the_result_has_its_speed_and_what_was_not_checked() throws IOException {
+    CommandRun run = run("explore", "none");
+
+    assertThat(run.out()).as(run.err()).contains("ok   Counter: 9 of 9 states, 18 steps performed, 18 refused",
+        "steps/s", "not checked: hidden state", "store failures (store failures cannot be injected)");
+    assertThat(run.exit()).isZero();
+    assertThat(child()).isEmpty();
+  }
+
+  @Test
+  void when_a_guard_is_missing_then_it_is_named_and_the_printed_commands_work() {
+    CommandRun run = run("explore", "unguarded");
+
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.out()).contains("prefix  2 steps", "Broken guard: count[n] < Max (Counter.tla, line 7)");
+    assertThat(paste(run, "explore").out()).contains("prefix  2 steps");
+    assertThat(paste(run, "report").exit()).isZero();
+    assertThat(out.resolve("traces.html")).content().contains("count[n] \\u003c Max");
+    assertThat(run("replay", "unguarded", out.resolve("failures/explored-Counter.itf.json").toString()).exit()).isOne();
+  }
+
+  @Test
+  void when_an_action_is_never_taken_then_it_is_no_pass_unless_it_is_rare() throws IOException {
+    String cfg = Files.writeString(temp.resolve("One.cfg"), CounterFiles.config(1)).toString();
+
+    CommandRun run = run("explore", "none", "--cfg", cfg);
+
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.out()).contains("FAIL One", "never takes Clear", "--rare Clear");
+    assertThat(run("explore", "none", "--cfg", cfg, "--rare", "Clear").out()).contains("ok   One",
+        "never taken in this model: Clear");
+  }
+
+  @Test
+  void when_the_model_has_no_step_then_it_is_no_pass() throws IOException {
+    Files.writeString(spec.resolveSibling("Counter.cfg"), CounterFiles.config(0));
+
+    CommandRun run = run("explore", "none", "--rare", "Up,Clear");
+
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.out()).contains("the model has no step");
+  }
+
+  @Test
+  void when_a_program_crashes_then_its_error_output_is_shown() {
+    CommandRun run = run("explore", "crashes");
+
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).contains("out of counters").doesNotContain("bug in rollcall");
+  }
+
+  @Test
+  void when_a_program_does_not_answer_in_time_then_it_is_bad_input() {
+    CommandRun run = CommandRun.of("explore", "--spec", spec.toString(), "--out", out.toString(), "--exec",
+        program("hangs"), "--exec-timeout", "200ms");
+
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).doesNotContain("bug in rollcall");
+  }
+
+  @Test
+  void when_the_command_is_ended_by_a_signal_then_the_program_ends_too() throws Exception {
+    Process command = new ProcessBuilder(JAVA, "-XX:TieredStopAtLevel=1", "-cp", CLASS_PATH, Rollcall.class.getName(),
+        "explore", "--spec", spec.toString(), "--out", out.toString(), "--exec", program("hangs"), "--exec-timeout",
+        "10m").redirectErrorStream(true).redirectOutput(temp.resolve("output").toFile()).start();
+    try {
+      while (command.isAlive() && !Files.exists(pid)) {
+        Thread.sleep(50);
+      }
+      ProcessHandle child = child().orElseThrow();
+
+      command.destroy();
+
+      assertThat(child.onExit().get().isAlive()).isFalse();
+    } finally {
+      command.descendants().forEach(ProcessHandle::destroyForcibly);
+      command.destroyForcibly();
+    }
+  }
+
+  @Test
+  void when_exported_traces_are_replayed_then_a_missing_guard_is_found() {
+    String traces = coveringTraces();
+
+    assertThat(run("replay", "none", traces).exit()).isZero();
+    CommandRun run = run("replay", "unguarded", traces);
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.out()).contains("Broken guard: count[n] < Max");
+    assertThat(paste(run, "replay").exit()).isEqualTo(1);
+  }
+
+  @Test
+  void when_traces_are_replayed_without_their_specification_then_the_result_says_what_is_missing() {
+    CommandRun run = CommandRun.of("replay", "--out", out.toString(), "--exec", program("unguarded"), "--exec-timeout",
+        "2m", coveringTraces());
+
+    assertThat(run.out()).as(run.err()).contains("not checked: refusals", "--spec FILE.tla");
+  }
+
+  @Test
+  void when_a_report_replays_a_program_that_diverges_then_the_page_has_its_state() {
+    CommandRun run = run("report", "wrong", coveringTraces());
+
+    assertThat(run.exit()).as(run.err()).isEqualTo(1);
+    assertThat(out.resolve("traces.html")).content().contains("STATE_DIFFERS", "\"implementation\":\"{\\\"count\\\"");
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+      explore --exec x                      | give a MODEL
+      explore --exec x --mutant m Quick     | --mutant cannot be combined with --exec
+      explore --rare Up Quick               | --rare needs --exec
+      explore --cfg My.cfg Quick            | add --spec FILE.tla
+      explore --exec 'x Quick               | the quote ' at character 1 is not closed
+      explore --exec ./no-such-program Quick | no-such-program
+      report --exec x                       | give traces
+      """)
+  void when_options_do_not_fit_then_it_is_bad_input(String line, String message) {
+    CommandRun run = CommandRun.into(temp, line + " --spec ../../tla");
+
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).contains(message).doesNotContain("bug in rollcall");
+  }
+
+  @Test
+  void when_a_command_is_split_then_only_quotes_and_white_space_are_special() {
+    assertThat(Shell.split(" a\t'b \"c' \"\" x\"y z\" C:\\bin\\$HOME ")).containsExactly("a", "b \"c", "", "xy z",
+        "C:\\bin\\$HOME");
+  }
+}

@@ -1,0 +1,58 @@
+package dev.rollcall.tools.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.model.DoorSpec;
+import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Rollcall;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MutantsCommandTest {
+  private static Path staleTrace(Path temp) throws IOException {
+    return Files.writeString(Files.createDirectory(temp.resolve("traces")).resolve("Stale.itf.json"),
+        Files.readString(Path.of("../traces/SecondNodeJoins.itf.json")).replace("\"Active\"", "\"Leaving\""));
+  }
+
+  private static CommandRun mutant(Path temp, String option) {
+    return CommandRun.of("mutants", "ElectPrimary.vacant", "--in", "production", "--spec", "../../tla", option,
+        "--out", temp.resolve("out").toString());
+  }
+
+  @Test
+  void the_committed_traces_are_not_replayed_by_default(@TempDir Path temp) {
+    CommandRun run = mutant(temp, "--threads=2");
+    assertThat(run.out()).as(run.err()).containsPattern("ok   production: ElectPrimary.vacant .* in Quick");
+    assertThat(run.exit()).isEqualTo(Rollcall.VERIFIED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--replay=", "--traces="})
+  void a_given_trace_kills_a_mutant_unless_it_is_stale(String option, @TempDir Path temp) throws IOException {
+    assertThat(mutant(temp, option + "../traces/SecondNodeJoins.itf.json").out())
+        .containsPattern("ok   production: ElectPrimary.vacant .* of SecondNodeJoins.itf.json");
+    Path stale = staleTrace(temp);
+    CommandRun run = mutant(temp, option + stale.getParent());
+    assertThat(run.out()).as(run.err()).doesNotContain("ok ")
+        .contains("no mutant of membership was run: the unmutated code diverges", "replay " + stale);
+    assertThat(run.exit()).isEqualTo(Rollcall.VIOLATION);
+  }
+
+  @Test
+  void pinStoresTheCounterexampleOfASpecMutant(@TempDir Path temp) {
+    DoorSpec door = DoorSpec.in(temp);
+    CommandRun run = CommandRun.of("mutants", "Acquire.free", "--pin", "--spec", door.directory().toString(),
+        "--out", temp.resolve("out").toString());
+    assertThat(run.exit()).as(run.err()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(door.file("mutants/counterexamples.json")).content()
+        .isEqualTo("{\n  \"Acquire.free\": [\"Acquire(c = c1)\",\"Acquire(c = c2)\"]\n}\n");
+    assertThat(CommandRun.of("mutants", "Settlement.never", "--pin", "--spec", door.directory().toString()).err())
+        .contains("leave out --pin");
+    assertThat(CommandRun.of("mutants", "--pin", "--prove").exit()).isEqualTo(Rollcall.BAD_INPUT);
+  }
+}

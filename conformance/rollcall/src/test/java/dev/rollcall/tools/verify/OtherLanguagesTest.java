@@ -1,0 +1,99 @@
+package dev.rollcall.tools.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.rollcall.tools.cli.CommandRun;
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The examples in Python and Rust conform, and no longer do without one of their guards. */
+class OtherLanguagesTest {
+  private static final Path ROOT = Path.of("..", "..");
+  private static final Path PYTHON = ROOT.resolve("conformance/examples/membership.py");
+  private static final Path RUST = ROOT.resolve("conformance/examples/fenced_lock.rs");
+  private static final Path LOCK = ROOT.resolve("conformance/engine/src/test/resources/adopting/FencedLock.tla");
+
+  @TempDir
+  Path temp;
+
+  private static void orNotRun(String tool) throws InterruptedException {
+    boolean isInstalled;
+    try {
+      isInstalled = new ProcessBuilder(tool, "--version").redirectErrorStream(true).redirectOutput(Redirect.DISCARD)
+          .start().waitFor() == 0;
+    } catch (IOException e) {
+      isInstalled = false;
+    }
+    if (!isInstalled) {
+      System.out.println("OtherLanguagesTest not run in part: the path has no working " + tool);
+    }
+    assumeTrue(isInstalled, "not run: there is no " + tool);
+  }
+
+  private Path without(Path source, String guard) throws IOException {
+    String text = Files.readString(source);
+    assertThat(text).containsOnlyOnce(guard);
+    return Files.writeString(temp.resolve(source.toFile().getName()), text.replace(guard, ""));
+  }
+
+  private CommandRun python(String command, Path program, String... more) throws InterruptedException {
+    orNotRun("python3");
+    Stream<String> common = Stream.of(command, "--spec", ROOT.resolve("tla").toString(), "--out", temp.toString(),
+        "--exec", "python3 \"" + program + '"', "--exec-timeout", "5m");
+    return CommandRun.of(Stream.concat(common, Stream.of(more)).toArray(String[]::new));
+  }
+
+  private CommandRun rust(Path source) throws IOException, InterruptedException {
+    orNotRun("rustc");
+    Path program = temp.resolve("fenced_lock");
+    Path log = temp.resolve("rustc.log");
+    int code = new ProcessBuilder("rustc", "--edition", "2021", "-D", "warnings", "-o", program.toString(),
+        source.toString()).redirectErrorStream(true).redirectOutput(log.toFile()).start().waitFor();
+    assertThat(code).as(Files.readString(log)).isZero();
+    return CommandRun.of("explore", "--spec", LOCK.toString(), "--out", temp.toString(), "--exec",
+        "\"" + program + '"', "--exec-timeout", "5m");
+  }
+
+  private static void assertRun(CommandRun run, int code, String... printed) {
+    assertThat(run.out() + run.err()).contains(printed);
+    assertThat(run.exit()).isEqualTo(code);
+  }
+
+  @Test
+  void when_the_python_example_is_explored_then_it_takes_every_transition_of_quick() throws InterruptedException {
+    // The walks would take every transition again, and nearly double the time.
+    assertRun(python("explore", PYTHON, "--skip", "LIVE_WALK", "Quick"), 0,
+        "ok   Quick: 5,336 of 5,336 states, 43,924 steps performed, 154,676 refused");
+  }
+
+  @Test
+  void when_the_python_example_replays_a_trace_then_it_also_refuses_steps() throws InterruptedException {
+    CommandRun run = python("replay", PYTHON, ROOT.resolve("conformance/traces/MemberLeaves.itf.json").toString());
+    assertRun(run, 0, "ok   1 traces");
+    assertThat(run.out()).doesNotContain(" 0 refused");
+  }
+
+  @Test
+  void when_the_python_example_lacks_a_guard_then_the_guard_is_named() throws IOException, InterruptedException {
+    assertRun(
+        python("explore", without(PYTHON, "require(self.balance(p) > 0, \"no quorum admits the node\")"), "Quick"),
+        1, "NodeJoinComplete", "Broken guard: HasQuorum(p)");
+  }
+
+  @Test
+  void when_the_rust_example_is_explored_then_it_conforms() throws IOException, InterruptedException {
+    assertRun(rust(RUST), 0, "ok   FencedLock: 227 of 227 states, 710 steps performed, 732 refused");
+  }
+
+  @Test
+  void when_the_rust_example_lacks_a_guard_then_the_guard_is_named() throws IOException, InterruptedException {
+    assertRun(rust(without(RUST, "require(token >= self.written, \"the token is stale\")?;")), 1,
+        "Broken guard: held[c] >= written");
+  }
+}

@@ -1,0 +1,220 @@
+package dev.rollcall.tools.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.conformance.trace.ItfReader;
+import dev.rollcall.conformance.trace.TraceFiles;
+import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Rollcall;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code validate} and {@code export} with {@code --spec FILE.tla}. */
+class OwnSpecTest {
+  private static final String UP = "{\"action\": \"Up\", \"params\": {\"n\": \"a\"}}\n";
+
+  @TempDir
+  Path temp;
+  private Path spec;
+  private Path log;
+
+  @BeforeEach
+  void writeSpec() throws IOException {
+    spec = CounterFiles.write(temp);
+    log = temp.resolve("run.jsonl");
+  }
+
+  private CommandRun validate(String text, String... options) throws IOException {
+    Files.writeString(log, text);
+    return run("validate", Stream.concat(Stream.of(options), Stream.of(log.toString())).toArray(String[]::new));
+  }
+
+  private CommandRun run(String command, String... more) {
+    return CommandRun
+        .of(Stream.concat(Stream.of(command, "--spec", spec.toString()), Stream.of(more)).toArray(String[]::new));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+  void when_a_log_has_a_mark_and_windows_line_ends_then_it_is_read_alike(String charset) throws IOException {
+    Files.writeString(log, "\uFEFF" + """
+        {"action": "Init", "state": {"count": {"a": 0, "b": 0}}}
+
+        {"action": "Up", "state": {"count": {"b": 1}}, "meta": {"time": 1.5}}
+        {"action": "Up", "params": {"n": "b"}, "state": {"count": {"#map": [["b", {"#bigint": "2"}]]}}}
+        """.replace("\n", "\r\n"), Charset.forName(charset));
+
+    CommandRun run = run("validate", log.toString());
+
+    assertThat(run.out()).as(run.err()).contains("VERIFIED", "behaviour of Counter: 2 events");
+    assertThat(run.exit()).isZero();
+  }
+
+  @Test
+  void when_a_log_with_given_values_passes_then_they_are_listed() throws IOException {
+    CommandRun run = validate("{\"action\": \"Given\", \"state\": {\"count\": {\"b\": 1}}}\n" + UP);
+
+    assertThat(run.out()).as(run.err()).contains("VERIFIED", "not checked: count, as set by 1 Given event");
+  }
+
+  @Test
+  void when_an_event_is_impossible_then_its_line_and_the_guard_are_named() throws IOException {
+    CommandRun run = validate(UP + "\n" + UP + UP);
+
+    assertThat(run.exit()).isEqualTo(1);
+    assertThat(run.out()).contains("REJECTED  event 4", "count[n] < Max", log + ":4", "--unlogged");
+  }
+
+  @Test
+  void when_a_value_differs_then_the_log_is_rejected() throws IOException {
+    CommandRun run = validate("{\"action\": \"Up\", \"state\": {\"count\": {\"a\": 2}}}");
+
+    assertThat(run.exit()).isEqualTo(1);
+  }
+
+  @Test
+  void when_an_action_is_unlogged_then_its_steps_are_filled_in() throws IOException {
+    CommandRun run = validate(UP.repeat(3), "--unlogged", "Clear");
+
+    assertThat(run.exit()).isZero();
+    assertThat(run.out()).contains("3 events, and these unlogged steps: 1 Clear");
+  }
+
+  @Test
+  void when_another_configuration_is_given_then_its_constants_count() throws IOException {
+    Path cfg = Files.writeString(temp.resolve("Three.cfg"), CounterFiles.config(3));
+
+    assertThat(validate(UP.repeat(3), "--cfg", cfg.toString()).exit()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource(delimiter = '|', textBlock = """
+      INFO started                           | Write each event on one line
+      {"action": "Up"                        | the line ends before its JSON does
+      {"action": "Up"} {"action": "Up"}      | the line continues after its event
+      {"action": "Up", "vars": {}}           | unknown field "vars"
+      {"state": {}}                          | the event has no "action"
+      {"action": "Up", "params": ["a"]}      | expected "params" as an object
+      {"action": "Up", "state": {"cont": 1}} | the variables of the spec are count
+      {"action": "Init"}                     | only the first event
+      """)
+  void when_a_line_is_bad_then_file_line_and_remedy_are_named(String line, String message) throws IOException {
+    CommandRun run = validate(UP + line + "\n" + UP);
+
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).startsWith("error: " + log + ":2:").contains(message).hasLineCount(1);
+  }
+
+  @Test
+  void when_the_initial_state_has_an_unknown_variable_then_it_is_bad_input() throws IOException {
+    CommandRun run = validate("{\"action\": \"Init\", \"state\": {\"cont\": 1}}\n" + UP);
+
+    assertThat(run.err()).startsWith("error: " + log + ":1:").contains("cont");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\n \n", "{\"action\": \"Init\"}\n"})
+  void when_a_log_has_no_step_then_it_is_no_pass(String text) throws IOException {
+    CommandRun run = validate(text);
+
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).contains(log + " has no steps");
+  }
+
+  @Test
+  void when_the_configuration_is_missing_then_the_option_is_named() throws IOException {
+    Files.delete(temp.resolve("Counter.cfg"));
+
+    assertThat(validate(UP).err()).contains("Counter.cfg", "--cfg");
+  }
+
+  @Test
+  void when_the_module_has_a_syntax_error_then_it_is_bad_input() throws IOException {
+    Files.writeString(spec, Files.readString(spec).replace("Init ==", "Init"));
+
+    for (CommandRun run : List.of(validate(UP), run("export", "--out", temp.toString()))) {
+      assertThat(run.exit()).isEqualTo(2);
+      assertThat(run.err()).contains("Counter").doesNotContain("bug in rollcall");
+    }
+  }
+
+  @Test
+  void when_a_command_needs_a_manifest_then_a_module_is_refused() {
+    CommandRun run = run("mutants");
+
+    assertThat(run.exit()).isEqualTo(2);
+    assertThat(run.err()).contains("a directory with a models.json");
+  }
+
+  @Test
+  void when_traces_are_exported_then_they_take_every_transition() throws IOException {
+    assertThat(run("export", "--out", temp.toString()).exit()).isZero();
+
+    Set<String> transitions = new HashSet<>();
+    for (Path file : TraceFiles.in(temp.resolve("traces/covering-Counter"))) {
+      ItfReader.readAll(file).states().stream().skip(1).forEach(to -> transitions.add(to.step() + to.vars()));
+    }
+    // In each of 9 states, each of the 2 names has one step.
+    assertThat(transitions).hasSize(18);
+  }
+
+  @Test
+  void integer_keys_written_as_strings_are_read_with_one_note() throws IOException {
+    spec = Files.writeString(temp.resolve("Slots.tla"), """
+        ---- MODULE Slots ----
+        EXTENDS Naturals
+        VARIABLE s
+        Init == s = [at |-> [i \\in 1..2 |-> 0]]
+        Fill(i) == s' = [s EXCEPT !.at[i] = 1]
+        Next == \\E i \\in 1..2 : Fill(i)
+        ====
+        """);
+    Files.writeString(temp.resolve("Slots.cfg"), "INIT Init NEXT Next");
+    String event = "{'action': 'Fill', 'params': {'i': 1}, 'state': {'s': {'at': {'1': 1}}}}\n".replace('\'', '"');
+
+    CommandRun passed = validate(event + event);
+    CommandRun rejected = validate(event.replace("\"1\": 1", "\"1\": \"1\""));
+
+    assertThat(passed.exit()).as(passed.out()).isZero();
+    assertThat(rejected.exit()).isEqualTo(1);
+    assertThat(rejected.out()).containsIgnoringWhitespaces("s.at[1] 1 \"1\"");
+    assertThat(List.of(passed.out(), rejected.out()))
+        .allSatisfy(out -> assertThat(out).containsOnlyOnce("read as integers").contains("integer keys, in: s"));
+    assertThat(validate("{\"action\": \"Fill\", \"params\": {\"i\": \"1\"}}").out()).doesNotContain("note:")
+        .contains("No step of Fill has i = \"1\". The spec has 1: log the value with that type.");
+  }
+
+  @Test
+  void a_line_beyond_the_limit_is_refused_with_its_place_and_the_option() throws IOException {
+    String lines = UP + " ".repeat(200) + UP;
+
+    CommandRun run = validate(lines, "--limit", "charsPerState=100");
+
+    assertThat(run.err()).contains("run.jsonl:2: the line has more than 100 characters", "--limit charsPerState=N");
+    assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(validate(lines, "--limit", "charsPerState=" + (199 + UP.length())).exit()).isZero();
+    assertThat(CommandRun.of("validate", "--limit", "charsPerState=10", log.toString()).err())
+        .contains("run.jsonl:1: the line has more than 10 characters");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"lines=5", "textLength=0", "depth=501"})
+  void a_limit_that_cannot_be_set_is_refused(String limit) throws IOException {
+    CommandRun run = validate(UP, "--limit", limit);
+
+    assertThat(run.err()).contains("--limit: give one of [depth, textLength,");
+    assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
+  }
+}

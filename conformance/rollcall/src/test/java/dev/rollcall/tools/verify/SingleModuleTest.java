@@ -1,0 +1,206 @@
+package dev.rollcall.tools.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code check}, {@code prove} and {@code diff} with {@code --spec FILE.tla}, and {@code --library}. */
+class SingleModuleTest {
+  private static final String RING = """
+      ---- MODULE Ring ----
+      EXTENDS Naturals, TLAPS, FiniteSetTheorems
+      VARIABLE x
+      Max == 3
+      Init == x = 0
+      Next == (x < Max /\\ x' = x + 1) \\/ (x = Max /\\ x' = 0)
+      Spec == Init /\\ [][Next]_x /\\ WF_x(Next)
+      Returns == []<>(x = 0)
+      Settles == <>[](x = 0)
+      NotFive == x # 5
+      NotTwo == x # 2
+      THEOREM Spec => []NotFive BY PTL, SMTT(30), FS_Subset, NatInduction
+      ====
+      """;
+
+  @TempDir
+  Path temp;
+  private Path spec;
+
+  @BeforeEach
+  void writeSpec() throws IOException {
+    spec = write("spec/Ring.tla", RING);
+    configure("PROPERTY Returns INVARIANT NotFive");
+  }
+
+  private Path write(String name, String text) throws IOException {
+    Path file = temp.resolve(name);
+    Files.createDirectories(file.resolveSibling(""));
+    return Files.writeString(file, text);
+  }
+
+  private void configure(String properties) throws IOException {
+    write("spec/Ring.cfg", "SPECIFICATION Spec " + properties);
+  }
+
+  private CommandRun run(Object... arguments) {
+    return CommandRun.of(Stream.concat(Stream.of(arguments), Stream.of("--spec", spec, "--out", temp.resolve("out")))
+        .map(Object::toString).toArray(String[]::new));
+  }
+
+  private static void expect(CommandRun run, int exit, String... texts) {
+    assertThat(run.out() + run.err()).contains(texts);
+    assertThat(run.exit()).as(run.out() + run.err()).isEqualTo(exit);
+  }
+
+  /** Moves {@code Max} to a module in a library, and returns the library. */
+  private Path library() throws IOException {
+    write("spec/Ring.tla", RING.replace("Max == 3\n", "").replace("Naturals,", "Naturals, Limits,"));
+    return write("my library/Limits.tla", "---- MODULE Limits ----\nMax == 3\n====\n").resolveSibling("");
+  }
+
+  @Test
+  void a_model_with_proofs_liveness_and_unnamed_actions_passes_and_its_directory_is_unchanged() throws IOException {
+    Path other = write("spec/Other.cfg", "unused");
+
+    expect(run("check"), 0, "ok   Ring: 4 distinct states, 4 transitions");
+    try (Stream<Path> files = Files.list(temp.resolve("spec"))) {
+      assertThat(files).containsExactlyInAnyOrder(spec, other, temp.resolve("spec/Ring.cfg"));
+    }
+  }
+
+  @Test
+  void a_violation_is_printed_from_its_initial_state_to_its_loop() throws IOException {
+    expect(run("check", "--cfg", write("Small.cfg", "SPECIFICATION Spec INVARIANT NotTwo")), 1, "FAIL Small",
+        "NotTwo is violated after 2 steps", "initial state: {x=0}", "x: 1 -> 2");
+    configure("PROPERTY Settles");
+    expect(run("check"), 1, "Settles is violated", "then back to state 0");
+    write("spec/Ring.tla", RING.replace(" /\\ WF_x(Next)", ""));
+    configure("PROPERTY Returns");
+    expect(run("check"), 1, "Returns is violated", "then it stutters forever");
+  }
+
+  @Test
+  void an_infinite_or_empty_model_is_refused() throws IOException {
+    configure("");
+    write("spec/Ring.tla", RING.replace("x < Max", "TRUE"));
+    expect(run("check", "--max-states", 10), 2, "more than 10 distinct states", "CONSTRAINT");
+    write("spec/Ring.tla", RING.replace("Init == x = 0", "Init == x \\in {}"));
+    expect(run("check"), 2, "no initial state");
+  }
+
+  @Test
+  void a_conjunction_is_named_after_its_only_named_action() throws IOException {
+    write("spec/Ring.tla", RING.replaceFirst("Next == .*", "Tick == x' = x + 1\nNext == Tick /\\\\ x' <= Max"));
+    configure("");
+
+    expect(run("check"), 0, "4 distinct states", "Tick  3");
+  }
+
+  @Test
+  void arguments_that_need_a_manifest_are_refused() {
+    expect(run("check", "--pin"), 2, "give no MODEL, --pin");
+    expect(run("prove", "Ring"), 2, "give no NAME");
+    expect(run("diff", "HEAD", "Ring"), 2, "give no MODEL");
+    expect(CommandRun.of("check", "--library", temp.toString()), 2, "--library needs --spec FILE.tla");
+    expect(CommandRun.of("check", "Ring.tla", "--spec", "../../tla"), 2, "name a module with --spec Ring.tla");
+  }
+
+  @Test
+  void a_failed_proof_suggests_a_command_that_infers_the_lemma() throws IOException {
+    Path library = library();
+    write("spec/Ring.tla", Files.readString(spec).replace("x < Max", "x = 0").replace("x' = 0", "x' = 5"));
+    CommandRun failed =
+        run("prove", "--library", library, "--cfg", write("P.cfg", "INIT Init NEXT Next INVARIANT NotFive"));
+    expect(failed, 1, "NotFive may not hold");
+
+    List<String> words = Shell.split(failed.out().split("missing invariants: ", -1)[1]);
+    expect(CommandRun.of(words.stream().skip(1).toArray(String[]::new)), 0, "the proof holds with");
+  }
+
+  @Test
+  void a_proof_of_no_property_fails() throws IOException {
+    expect(run("prove"), 0, "1 of 2 properties proved");
+    configure("PROPERTY Returns");
+    expect(run("prove"), 1, "FAIL Ring: 0 of 1 properties proved");
+  }
+
+  @Test
+  void a_change_in_a_library_is_seen_by_the_next_run() throws IOException {
+    Path library = library();
+
+    expect(run("check"), 2, "Limits.tla", "--library");
+    expect(run("check", "--library", temp, "--library", library), 0, "4 distinct states");
+    write("my library/Limits.tla", "---- MODULE Limits ----\nMax == 5\n====\n");
+    expect(run("check", "--library", library), 1, "NotFive is violated");
+  }
+
+  @Test
+  void preflight_and_validate_take_a_library() throws IOException {
+    String library = write("library/Counter.tla", Files.readString(CounterFiles.write(temp.resolve("counter"))))
+        .resolveSibling("").toString();
+    String module = write("Top.tla", "---- MODULE Top ----\nEXTENDS Counter\n====\n").toString();
+    String cfg = write("Top.cfg", CounterFiles.config(2)).toString();
+    String log = write("log.jsonl", "{\"action\": \"Up\", \"params\": {\"n\": \"a\"}}\n").toString();
+
+    expect(CommandRun.of("preflight", module, cfg, "--library", library), 0, "Clear");
+    expect(CommandRun.of("preflight", module, cfg, "--library", library + "2"), 2, "library2");
+    expect(CommandRun.of("validate", "--spec", module, "--library", library, log), 0, "VERIFIED");
+  }
+
+  @Test
+  void an_own_tlaps_module_replaces_the_built_in_one() throws IOException {
+    write("spec/TLAPS.tla", "---- MODULE TLAPS ----\nPTL == TRUE\nSMTT(t) == TRUE\nMax == 1\n====\n");
+    write("spec/Ring.tla", RING.replace("Max == 3\n", ""));
+
+    expect(run("check"), 0, "2 distinct states");
+  }
+
+  @Test
+  void diff_takes_a_file_with_another_name() throws IOException {
+    Path library = library();
+    Path old = write("Old.tla", Files.readString(spec).replace("MODULE Ring", "MODULE Old"));
+
+    expect(run("diff", old, "--library", library), 0, "Both versions use", "No behaviour differs in 1 model.");
+    write("spec/Ring.tla", Files.readString(spec).replace("x' = 0", "x' = 1"));
+    CommandRun changed = run("diff", old, "--library", library);
+    expect(changed, 1, "newly allowed: Next in Ring", "x: 3 -> 1");
+    assertThat(changed.out()).doesNotContain("implementation");
+    expect(run("diff", temp.resolve("None.tla")), 2, "no such file", "None.tla");
+  }
+
+  @Test
+  void diff_takes_the_configuration_of_a_directory() throws IOException {
+    write("old/Ring.tla", RING);
+    write("old/Ring.cfg", "SPECIFICATION Spec CONSTANT Max = 2");
+
+    expect(run("diff", temp.resolve("old")), 1, "no longer allowed: Next in Ring", "x: 2 -> 0");
+  }
+
+  @Test
+  void diff_does_not_pass_a_model_that_it_cannot_compare() throws IOException {
+    write("spec/Ring.tla", RING.replace("Init ==", "ASSUME Max = 2\nInit =="));
+
+    expect(run("diff", write("old/Ring.tla", RING.replace("x < Max", "Max > x"))), 1, "could not be compared");
+  }
+
+  @Test
+  void diff_takes_a_git_revision() throws IOException, InterruptedException {
+    for (String git : List.of("init -q", "add .", "-c user.name=a -c user.email=a@example.org commit -qm first")) {
+      assertThat(new ProcessBuilder(Shell.split("git " + git)).directory(temp.toFile()).start().waitFor()).isZero();
+    }
+    write("spec/Ring.tla", RING.replace("Max == 3", "Max == 4"));
+
+    expect(run("diff", "HEAD"), 1, "changed definition Max", "x: 3 -> 4");
+    spec = CounterFiles.write(temp.resolve("spec"));
+    expect(run("diff", "HEAD"), 2, "the revision 'HEAD' has no Counter.tla");
+  }
+}

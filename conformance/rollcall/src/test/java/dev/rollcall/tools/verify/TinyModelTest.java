@@ -1,0 +1,73 @@
+package dev.rollcall.tools.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.tools.cli.CommandRun;
+import dev.rollcall.tools.cli.Rollcall;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Commands that take long on the models of the specification, on one of a few states. */
+class TinyModelTest {
+  @TempDir
+  private Path temp;
+
+  private Path specs;
+
+  @BeforeEach
+  void writeTheModel() throws IOException {
+    specs = TinyModel.write(temp.resolve("tla"));
+  }
+
+  private CommandRun run(String... command) {
+    return CommandRun.of(Stream.concat(Stream.of(command),
+        Stream.of("--spec", specs.toString(), "--out", temp.resolve("out").toString())).toArray(String[]::new));
+  }
+  @Test
+  void when_a_verification_fails_then_it_prints_its_problems_and_tables_only_with_details() {
+    CommandRun brief = run("verify", "--quick", "--no-fail-fast");
+    assertThat(brief.exit()).as(brief.err()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(brief.out()).contains("FAIL The specification is wrong: this set has no witness",
+        "\nNOT VERIFIED (quick)", "FoundationDB not run")
+        .doesNotContain("Model checking (TLC)");
+    assertThat((brief.err() + brief.out()).lines()).hasSizeLessThanOrEqualTo(40);
+    assertThat(run("verify", "--quick", "--no-fail-fast", "--details").out()).contains("Model checking (TLC)",
+        "FAIL this set has no witness", "\nNOT VERIFIED (quick)");
+  }
+
+  @Test
+  void verify_deep_explores_production_and_says_what_it_does_not_check() throws IOException {
+    CommandRun none = run("verify", "--deep", "--minutes", "1");
+    assertThat(none.exit()).isEqualTo(Rollcall.BAD_INPUT);
+    assertThat(none.err()).contains("no model of", "is in the set \"deep\"");
+
+    Files.writeString(specs.resolve("models.json"),
+        TinyModel.MODELS.replace("\"set\": \"quick\"", "\"set\": \"deep\""));
+    CommandRun done = run("verify", "--deep", "--minutes", "1");
+    assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VERIFIED);
+    assertThat(done.out())
+        .contains("29 states", "8 steps deep, explored to its end", "not checked on the implementation: TypeOK")
+        .doesNotContain("NoSplitBrain");
+  }
+
+  @Test
+  void diff_writes_a_page_that_plays_what_only_one_version_allows() throws IOException {
+    Path before = TinyModel.write(temp.resolve("before"));
+    Path module = specs.resolve("ClusterMembership.tla");
+    Files.writeString(module, Files.readString(module).replace("registry[n] \\in {\"Joining\", \"Active\"}\n  /\\ IF",
+        "registry[n] = \"Active\"\n  /\\ IF"));
+
+    CommandRun done = run("diff", before.toString(), "Tiny");
+
+    Path page = temp.resolve("out/diff.html");
+    assertThat(done.exit()).as(done.err()).isEqualTo(Rollcall.VIOLATION);
+    assertThat(done.out()).contains("changed action NodeLeave(p)", "no longer allowed: NodeLeave(")
+        .endsWith("Report: " + page + "\n");
+    assertThat(page).content().contains("\"name\":\"NodeLeave-before\"", "\"group\":\"No longer allowed\"");
+  }
+}

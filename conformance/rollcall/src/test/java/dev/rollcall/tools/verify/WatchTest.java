@@ -1,0 +1,81 @@
+package dev.rollcall.tools.verify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code scripts/verify --watch} in a project whose only source says what a verification prints. */
+class WatchTest {
+  private static final String TIME = "\\d\\d:\\d\\d:\\d\\d ";
+
+  @TempDir
+  private Path home;
+
+  private void save(String... source) throws IOException {
+    Path saved = Files.writeString(home.resolve("saved"), String.join("\n", source));
+    // As where a backup is put back.
+    Files.setLastModifiedTime(saved, FileTime.from(Instant.parse("2001-01-01T00:00:00Z")));
+    Files.move(saved, home.resolve("tla/Source.tla"), StandardCopyOption.REPLACE_EXISTING);
+  }
+
+  private Process watch() throws IOException {
+    for (String directory : new String[] {"scripts", "tla", "conformance/traces", "src/main",
+        "conformance/engine/src/main", "conformance/operator/src/main", "conformance/rollcall/src/main",
+        "conformance/lab/src/main"}) {
+      Files.createDirectories(home.resolve(directory));
+    }
+    Path script = Files.copy(Path.of("../../scripts/verify"), home.resolve("scripts/verify"));
+    Path rollcall = Files.writeString(home.resolve("scripts/rollcall"),
+        "#!/usr/bin/env bash\necho \"$*\" >>\"${0%/*}/../asked\"\nexec bash \"${0%/*}/../tla/Source.tla\"\n");
+    assertThat(rollcall.toFile().setExecutable(true)).isTrue();
+    return new ProcessBuilder("bash", script.toString(), "--watch", "--quick", "--seed", "7").redirectErrorStream(true)
+        .start();
+  }
+
+  @Test
+  void eachSaveIsAnsweredWithTheVerdictInOneLineAndWhatIsWrongBelow() throws IOException, InterruptedException {
+    Files.createDirectories(home.resolve("tla"));
+    Path other = Files.writeString(home.resolve("tla/Other.tla"), "");
+    save("echo 'Model checking'", "echo 'VERIFIED (quick) in 3.2 s: within these bounds.'");
+    Process process = watch();
+    try (BufferedReader lines = process.inputReader()) {
+      assertThat(lines.readLine()).endsWith("Ctrl-C ends this.");
+      assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick\\) in 3\\.2 s");
+      save("echo 'FAIL model Small: Safe is violated'", "echo '  0 Init'", "echo 'NOT VERIFIED (quick) in 1.0 s:'",
+          "echo '  - model Small'", "exit 1");
+      assertThat(lines.readLine()).matches(TIME + "NOT VERIFIED \\(quick\\) in 1\\.0 s");
+      assertThat(lines.readLine()).isEqualTo("FAIL model Small: Safe is violated");
+      assertThat(lines.readLine()).isEqualTo("  0 Init");
+      save("echo 'A.java:1: error' >&2", "exit 2");
+      assertThat(lines.readLine()).matches(TIME + "CANNOT BE VERIFIED");
+      assertThat(lines.readLine()).isEqualTo("A.java:1: error");
+      save("echo 'no memory' >&2", "exit 137");
+      assertThat(lines.readLine()).matches(TIME + "CANNOT BE VERIFIED");
+      assertThat(lines.readLine()).isEqualTo("no memory");
+      save("sleep 1000");
+      while (Files.readAllLines(home.resolve("asked")).size() < 5) {
+        Thread.sleep(20);
+      }
+      save("echo 'VERIFIED (quick) in 0.1 s: the endless round was ended.'");
+      assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick\\) in 0\\.1 s");
+      Files.delete(other);
+      assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick\\) in 0\\.1 s");
+      process.destroy();
+      assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+      assertThat(process.exitValue()).isZero();
+    } finally {
+      process.destroyForcibly();
+    }
+    assertThat(Files.readAllLines(home.resolve("asked"))).hasSize(7)
+        .containsOnly("verify --quick --fail-fast --seed 7");
+  }
+}
