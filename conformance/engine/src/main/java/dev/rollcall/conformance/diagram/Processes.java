@@ -10,11 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/**
- * The processes of a trace: those parameters of its steps for which a variable has a value of its own. Immutable.
- *
- * @param names sorted
- */
+/** The sorted process names of a trace: step parameters that also index a function variable. Immutable. */
 record Processes(List<String> names) {
 
   static Processes of(Trace trace) {
@@ -30,20 +26,18 @@ record Processes(List<String> names) {
     return value instanceof Value.Set set ? set.elements() : List.of(value);
   }
 
-  /**
-   * Returns the processes that take a step: the first does, perhaps to the second. Empty for a step of the environment.
-   */
+  /** Returns the process that takes a step, followed by its targets, if any. Empty for an environment step. */
   List<String> actors(TraceState step) {
     return step.params().values().stream().map(Value::toString).filter(names::contains).toList();
   }
 
-  /** Returns the processes that a step of the environment is about. */
+  /** Returns the processes that occur in a step's parameters, including those inside sets. */
   List<String> mentioned(TraceState step) {
     return step.params().values().stream().flatMap(value -> elements(value).stream()).map(Value::toString)
         .filter(names::contains).distinct().toList();
   }
 
-  /** Returns the step without the parameters that an arrow between its actors shows. */
+  /** Returns the label of a step's arrow, without the parameters that the arrow's ends already show. */
   String label(TraceState step) {
     if (!step.hasAction() || actors(step).size() > 2) {
       return step.step();

@@ -8,15 +8,14 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A trace as a sequence diagram of PlantUML: a lifeline a process, and beside each step what it changes. Stateless. */
+/** Renders a trace as a PlantUML sequence diagram: a lifeline per process, and a note with each step's changes. */
 public final class SequenceDiagram {
-  /** Text that may be markup: all but these characters, and of these the doubled ones and the first in a line. */
+  /** Matches possible PlantUML markup: unusual characters, repeated punctuation and leading punctuation. */
   private static final Pattern MARKUP =
       Pattern.compile("[^A-Za-z0-9 .,:;()\\[\\]{}>=-]|([.,:;()\\[\\]{}>=-])\\1+|^\\W");
 
   private SequenceDiagram() {}
 
-  /** The text of the diagram. */
   public static String of(Trace trace) {
     Processes processes = Processes.of(trace);
     StringBuilder text = new StringBuilder("@startuml\nhide footbox\n");
@@ -32,7 +31,7 @@ public final class SequenceDiagram {
       if (actors.isEmpty()) {
         List<String> over =
             processes.mentioned(step).stream().map(process -> lifeline(processes, process)).toList();
-        // PlantUML takes a note over two lifelines, but not over three.
+        // PlantUML accepts a note over at most two named lifelines.
         text.append(over.isEmpty() || over.size() > 2 ? "hnote across" : "hnote over " + String.join(", ", over))
             .append(" : ").append(label).append('\n');
         continue;
@@ -53,7 +52,7 @@ public final class SequenceDiagram {
     return "p" + processes.names().indexOf(process);
   }
 
-  /** Returns the text with the numbers of characters that may be markup. */
+  /** Replaces possible PlantUML markup with Unicode escapes. */
   private static String escaped(String text) {
     return MARKUP.matcher(text).replaceAll(found -> found.group().codePoints()
         .mapToObj(point -> String.format(Locale.ROOT, "<U+%04X>", point)).collect(Collectors.joining()));

@@ -15,26 +15,26 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A trace as a log for ShiViz, which draws what happened before what. The trace's order of all steps is reduced to what
- * a process can have learnt: a step that reads the shared state comes after all steps that changed it. Not thread-safe.
+ * Renders a trace as a ShiViz log with vector clocks. The trace's total order is reduced to a happens-before relation:
+ * a step that reads the shared state follows all earlier steps that wrote it. Not thread-safe.
  */
 public final class ShivizLog {
-  /** ShiViz reads this from the first line. The second would separate several executions. */
+  /** The log's first line, which tells ShiViz how to parse events. The second, an execution delimiter, is empty. */
   private static final String PARSER = "(?<host>\\S+) (?<clock>\\S+) (?<event>.*) \\| (?<changes>.*)";
   private static final String ENVIRONMENT = "environment";
 
   /**
    * The variables that processes share.
    *
-   * @param variables through which one learns of another's step
-   * @param alone actions that do not read them unless they change them
+   * @param variables the variables through which a process observes the steps of others
+   * @param alone the actions that read those variables only when they also change them
    */
   public record SharedState(Set<String> variables, Set<String> alone) {}
 
   private final SharedState shared;
   private final Processes processes;
   private final Map<String, Map<String, Integer>> clocks = new HashMap<>();
-  /** The clock of the latest change of what is shared. */
+  /** The vector clock of the latest write to the shared state. */
   private final Map<String, Integer> latestChange = new TreeMap<>();
 
   private ShivizLog(Trace trace, SharedState shared) {
@@ -42,7 +42,7 @@ public final class ShivizLog {
     this.processes = Processes.of(trace);
   }
 
-  /** The text of the log. If the trace has none of the shared variables, all of its variables are taken for shared. */
+  /** Returns the log. If the trace has none of the shared variables, all its variables are treated as shared. */
   public static String of(Trace trace, SharedState shared) {
     boolean isOther = trace.header().vars().stream().noneMatch(shared.variables()::contains);
     ShivizLog log =
@@ -84,7 +84,7 @@ public final class ShivizLog {
     seen.forEach((host, time) -> clock.merge(host, time, Math::max));
   }
 
-  /** ShiViz wants names without spaces. */
+  /** Encodes a process name, because ShiViz host names cannot contain spaces. */
   private static String host(String process) {
     return URLEncoder.encode(process, StandardCharsets.UTF_8);
   }

@@ -1,2 +1,2 @@
-/** Traces as diagrams of other tools. */
+/** Exports traces for PlantUML ({@code SequenceDiagram}) and ShiViz ({@code ShivizLog}). */
 package dev.rollcall.conformance.diagram;

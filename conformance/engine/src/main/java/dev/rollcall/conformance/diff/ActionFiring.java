@@ -16,21 +16,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/**
- * Finds the actions that a change affects and that fire in none of the models: equal behaviour says nothing about them.
- * Not thread-safe.
- */
+/** Finds changed actions that fire in no model, for which a comparison is inconclusive. Not thread-safe. */
 final class ActionFiring {
   private static final Pattern NAME = Pattern.compile("\\w+");
-  /** The arms of a CASE are separated by a box, too. */
+  /** Matches temporal operators, except the {@code []} that separates the arms of a CASE. */
   private static final Pattern TEMPORAL = Pattern.compile("^(?!.*\\bCASE\\b).*\\[]|<>(?!>)|~>|\\b[WS]F_");
 
   private final Set<String> entryPoints;
-  /** By module and name, as in {@link #fired}. */
+  /** Actions that did not fire in some model, keyed by {@code Module!Name} like {@link #fired}. */
   private final Map<String, IdleAction> idle = new TreeMap<>();
   private final Set<String> fired = new HashSet<>();
 
-  /** @param entryPoints definitions that a configuration or the manifest names, so nothing has to use them */
+  /** @param entryPoints definitions named by a configuration or the manifest, which never count as unused */
   ActionFiring(Set<String> entryPoints) {
     this.entryPoints = entryPoints;
   }
@@ -39,10 +36,10 @@ final class ActionFiring {
     return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
   }
 
-  /** Adds a model of the later version. One that was not explored to its end only shows what does fire. */
+  /** Adds a model of the new version. An incomplete run can show that an action fires, but not that it never does. */
   void add(String model, List<Definition> before, List<Definition> after, CheckResult result) {
     Map<String, Long> taken = new HashMap<>();
-    // An action of an instance is defined without its prefix.
+    // Strip the instance prefix, which the action's definition does not have.
     result.coverage().forEach(row -> taken.merge(row.action().replaceFirst(".*!", ""), row.taken(), Long::sum));
     Set<String> changed =
         after.stream().filter(each -> !before.contains(each)).map(Definition::name).collect(Collectors.toSet());
@@ -68,7 +65,7 @@ final class ActionFiring {
     return idle.entrySet().stream().filter(each -> !fired.contains(each.getKey())).map(Map.Entry::getValue).toList();
   }
 
-  /** Which definitions of one model mention which. */
+  /** The dependency graph of a model's definitions. */
   private static final class Uses {
     private final Map<String, Set<String>> mentions = new HashMap<>();
     private final Set<String> aboveStateLevel = new HashSet<>();
@@ -96,7 +93,7 @@ final class ActionFiring {
       return partsOfActions.contains(name);
     }
 
-    /** Returns the definition and all that it uses, directly or not. */
+    /** Returns the definition and its transitive dependencies. */
     Set<String> reachedFrom(String name) {
       Set<String> reached = new HashSet<>(Set.of(name));
       for (Deque<String> open = new ArrayDeque<>(reached); !open.isEmpty();) {
@@ -106,8 +103,8 @@ final class ActionFiring {
     }
 
     /**
-     * Returns whether this is an action of which TLC has no instance: nothing uses it, or it stands beside the other
-     * actions under a quantifier over an empty set.
+     * Returns whether the definition is an action that TLC never instantiates: it is unused, or the next-state relation
+     * quantifies it over an empty set.
      */
     boolean isLeftOutOfNext(String name) {
       List<String> users = mentions.keySet().stream()

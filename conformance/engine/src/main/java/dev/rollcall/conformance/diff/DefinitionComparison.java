@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Compares the definitions of two versions of a spec, over all models that it is given. Not thread-safe. */
+/** Compares the definitions of two versions of a spec, accumulated over several models. Not thread-safe. */
 final class DefinitionComparison {
-  /** Characters of a changed part that are shown before and after the difference. */
+  /** The number of context characters shown on each side of a difference. */
   private static final int CONTEXT = 40;
 
   private final Map<String, Definition> before = new TreeMap<>();
@@ -62,13 +62,13 @@ final class DefinitionComparison {
     })).toList();
   }
 
-  /** Returns removed texts behind a minus, then new ones behind a plus. */
+  /** Returns the removed texts prefixed with "- ", then the added texts prefixed with "+ ". */
   static List<String> changes(Collection<String> old, Collection<String> now) {
     return Stream.concat(old.stream().filter(text -> !now.contains(text)).map(text -> "- " + text),
         now.stream().filter(text -> !old.contains(text)).map(text -> "+ " + text)).toList();
   }
 
-  /** If one long part has become another, only what differs, with a little around it. */
+  /** Trims a one-line replacement to the changed text and its context. */
   private static List<String> narrowed(List<String> changes) {
     if (changes.size() != 2 || !changes.get(0).startsWith("-") || !changes.get(1).startsWith("+")) {
       return changes;

@@ -19,16 +19,15 @@ import java.util.Queue;
 import java.util.Set;
 
 /**
- * Takes the steps of two versions of a model side by side, breadth first, through all states that steps of both lead
- * to. So the first difference that is found of an action is the nearest one, and no difference only follows from
- * another.
+ * Explores two versions of a model in lockstep, breadth first, along the transitions that both allow. The first
+ * difference found for an action therefore has a shortest trace, and is never a consequence of another difference.
  */
 final class StepComparison {
   /**
    * A step that only one version allows.
    *
-   * @param isNew whether the later version does
-   * @param trace from an initial state to the end of the step
+   * @param isNew true if only the later version allows the step, false if only the earlier one does
+   * @param trace the states from an initial state to the step's target
    */
   record OneSided(boolean isNew, List<TraceState> trace) {
     String action() {
@@ -36,10 +35,10 @@ final class StepComparison {
     }
   }
 
-  /** A state of both versions, and how it was reached. */
+  /** The same state in both versions, with its predecessor and the action that led to it. */
   private record Both(StateHandle before, StateHandle after, Both from, ActionLabel by) {}
 
-  /** A step from a state; equal steps are the same in both versions. */
+  /** Identifies an outgoing transition by value, so that it can be matched across versions. */
   private record Step(String action, Collection<Value> params, Map<String, Value> to) {
     static Step of(Transition transition) {
       return new Step(transition.label().action(), List.copyOf(transition.label().params().values()),
@@ -48,7 +47,7 @@ final class StepComparison {
   }
 
   private final long mostStates;
-  /** A model with symmetry has one state for several. If only one version has it, the other tells states apart. */
+  /** Whether to use the later version's fingerprints, because only the earlier one merges symmetric states. */
   private final boolean identifiedByAfter;
   private final Set<Long> seen = new HashSet<>();
   private final Queue<Both> next = new ArrayDeque<>();
@@ -60,11 +59,10 @@ final class StepComparison {
   }
 
   /**
-   * The shortest traces to a step that one version allows and the other does not: for each action and version one at
-   * most.
+   * Returns, for each action and version, a shortest trace to a step that only that version allows, if any.
    *
-   * @param mostStates after which the search ends
-   * @throws Evaluator.SpecErrorException if one of them cannot be evaluated
+   * @param mostStates the number of states after which the search stops
+   * @throws Evaluator.SpecErrorException if either version cannot be evaluated
    */
   static Collection<OneSided> of(TlcRun before, TlcRun after, long mostStates) {
     return Tlc.evaluate(before, old -> {

@@ -1,2 +1,2 @@
-/** Compares two versions of a spec: their definitions, their models, and what the implementation does of them. */
+/** Reports the effects of a spec change on its models and the implementation. Start with {@code SpecComparison}. */
 package dev.rollcall.conformance.diff;

@@ -3,7 +3,7 @@ package dev.rollcall.conformance.model;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The manifest, or a file it names, cannot be used as it is. Says which file, what is wrong and what to do. */
+/** Thrown if the manifest or a file that it names is invalid. The message gives the file, problem and remedy. */
 public final class BadManifestException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -11,7 +11,7 @@ public final class BadManifestException extends RuntimeException {
     super(file + ": " + problem);
   }
 
-  /** @param problems each begins with its file */
+  /** @param problems messages that each start with a file name */
   BadManifestException(List<String> problems) {
     super(String.join("\n", problems));
   }

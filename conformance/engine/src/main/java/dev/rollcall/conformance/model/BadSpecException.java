@@ -1,6 +1,6 @@
 package dev.rollcall.conformance.model;
 
-/** The spec does not parse, or cannot be evaluated, so there is nothing to say of it. Names file and line. */
+/** Thrown if the spec cannot be parsed or evaluated. The message gives the file and line. */
 public final class BadSpecException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -15,14 +15,14 @@ final class ConfigSections {
   private static final String CONSTANTS = "CONSTANTS";
   private static final Map<String, String> SYNONYMS = Map.of("CONSTANT", CONSTANTS, "INVARIANT", "INVARIANTS",
       "PROPERTY", "PROPERTIES", "CONSTRAINTS", "CONSTRAINT", "ACTION_CONSTRAINTS", "ACTION_CONSTRAINT");
-  /** Sections that TLC adds to when they are repeated. Any other section has one value. */
+  /** Sections whose entries accumulate when the keyword is repeated. Any other section has a single value. */
   private static final Set<String> LISTS = Set.of("CONSTRAINT", "ACTION_CONSTRAINT", "INVARIANTS", "PROPERTIES");
   private static final List<String> ORDER = List.of("SPECIFICATION", "INIT", "NEXT", CONSTANTS, "CONSTRAINT",
       "ACTION_CONSTRAINT", "SYMMETRY", "VIEW", "INVARIANTS", "PROPERTIES");
   private static final Pattern STRING_OR_ASSIGNMENT =
       Pattern.compile("\"[^\"]*+\"|(\\w++ ?\\([^()]*+\\)|\\w++) ?(?:=|<-)");
 
-  /** By keyword, then by the name of a constant or a definition: what is written for it. */
+  /** The text of each entry, keyed by section keyword and then by the name of the constant or definition. */
   private final Map<String, Map<String, String>> sections = new LinkedHashMap<>();
 
   ConfigSections() {
@@ -30,9 +30,9 @@ final class ConfigSections {
   }
 
   /**
-   * Applies the sections of a text in their order.
+   * Applies the sections of a configuration text, in order.
    *
-   * @throws IllegalArgumentException if the text is malformed, or removes something that is not there
+   * @throws IllegalArgumentException if the text is malformed, or removes an entry that does not exist
    */
   void apply(String text) {
     String keyword = "";
@@ -80,7 +80,7 @@ final class ConfigSections {
     }
   }
 
-  /** A constant keeps its position, because TLC orders model values by their first occurrence. */
+  /** Assigns constants. An overridden one keeps its position, because TLC orders model values by first occurrence. */
   private void assign(String text) {
     List<MatchResult> names =
         STRING_OR_ASSIGNMENT.matcher(text).results().filter(found -> found.group(1) != null).toList();
@@ -94,7 +94,7 @@ final class ConfigSections {
     }
   }
 
-  /** Returns whether both have the same entries, in whatever order. */
+  /** Returns whether both configurations have the same entries, ignoring order. */
   boolean isSame(ConfigSections other) {
     return sections.equals(other.sections);
   }

@@ -17,16 +17,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Keeps what TLC found wrong as a trace that can be read and replayed. Stateless. */
+/** Saves and formats TLC's counterexamples as replayable traces. Stateless. */
 public final class Counterexamples {
   private Counterexamples() {}
 
   /**
    * Writes the counterexample of a violated model.
    *
-   * @param spec what TLC said of the model
-   * @param command checks a model again, given its name
-   * @return where it is and what it does, for a person; empty if the model was not violated
+   * @param spec TLC's description of the loaded model
+   * @param command the command that checks a model, without the model argument
+   * @return the formatted steps and the file's path; empty if there is no counterexample
    */
   public static Optional<String> write(
       Manifest.Configured model, SpecInfo spec, Outcome outcome, Path directory, String command)
@@ -48,7 +48,7 @@ public final class Counterexamples {
     return Optional.of(text(trace) + end + "\ncounterexample: " + file);
   }
 
-  /** The steps of a trace with what they change, for a person. */
+  /** Formats the steps of a trace, each with the variables that it changes. */
   public static String text(Trace trace) {
     List<String> lines = new ArrayList<>();
     Map<String, Value> before = Map.of();
@@ -60,7 +60,7 @@ public final class Counterexamples {
     return String.join("\n", lines);
   }
 
-  /** Returns where {@link #write} puts the trace. A part of a refinement has no name of its own, only a place. */
+  /** Returns the file that {@link #write} uses. The property is sanitized, because it may be a source location. */
   public static Path file(Manifest.Configured model, Outcome.Violated violated, Path directory) {
     return directory
         .resolve(model.name() + "." + violated.property().replaceAll("[^A-Za-z0-9_]+", "-") + ItfWriter.SUFFIX);

@@ -30,15 +30,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * Writes traces that together take every transition of a model. For one run, and one thread; only TLC's workers tell of
- * transitions side by side.
+ * Generates traces that together cover every transition of a model. An instance serves one TLC run; only its listener
+ * methods are thread-safe.
  */
 public final class CoveringTraces implements TransitionListener {
-  /** Where traces say what the spec enables, and so have a replay try all the rest. */
+  /** Selects the trace states that list their enabled steps. In those, a replay checks that all others are refused. */
   public enum Enabled {
-    /** Whenever they come to a state. */
+    /** Every state of every trace lists its enabled steps. */
     ALWAYS,
-    /** When the first of them comes to a state, for the first time. */
+    /** A state lists its enabled steps only on its first visit in the suite. */
     ONCE_A_STATE
   }
 
@@ -50,7 +50,7 @@ public final class CoveringTraces implements TransitionListener {
   private volatile boolean lacksStates;
 
   /**
-   * Explores the model; only if it passes, its graph is whole.
+   * Records the model's state graph, which is complete only if the result has passed.
    *
    * @throws IllegalArgumentException for a model with symmetry or a view: its graph lacks states and transitions
    */
@@ -66,9 +66,9 @@ public final class CoveringTraces implements TransitionListener {
   }
 
   /**
-   * Explores a model of the manifest for its graph alone, which is whole also if the model has symmetry.
+   * Records the complete state graph of a manifest model, with its symmetry disabled.
    *
-   * @param workDir where its configuration is written
+   * @param workDir the directory for the modified configuration
    * @throws IllegalArgumentException for a model with a view
    */
   public CheckResult explore(Path specDir, Manifest.Model model, Path workDir, ProgressListener progress)
@@ -102,7 +102,7 @@ public final class CoveringTraces implements TransitionListener {
     }
   }
 
-  /** One text for each step, however many states enable it. */
+  /** Returns the name of a step, interned so that all states share one string. */
   private String name(ActionLabel label) {
     return names.computeIfAbsent(label.id(), id -> {
       String name = label.step();
@@ -111,23 +111,18 @@ public final class CoveringTraces implements TransitionListener {
     });
   }
 
-  /** Finds the walks behind the traces. */
+  /** Computes walks that cover every edge of the recorded graph. */
   public CoveringSuite suite() {
     return CoveringSuite.of(builder.build(), CoveringSuite.Options.DEFAULT);
   }
 
-  /**
-   * Writes one file a walk, in place of the traces that the directory held.
-   *
-   * @param walks some of the suite's
-   * @return the files, in order
-   */
+  /** Writes a trace file for each given walk, replacing the directory's traces, and returns the files in order. */
   public List<Path> write(CoveringSuite suite, List<Walk> walks, TraceHeader header, Path directory, Enabled tells)
       throws IOException {
     return TraceFiles.write(directory, traces(suite, walks, header, tells));
   }
 
-  /** The traces of these walks, each made when it has its turn. */
+  /** Returns the traces of the given walks, built lazily. */
   public Iterable<Trace> traces(CoveringSuite suite, List<Walk> walks, TraceHeader header, Enabled tells) {
     return () -> {
       Set<Long> told = new HashSet<>();

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A hash of each definition as it was last accepted, in {@code definitions.json}. It names what an edit has changed and
- * decides what is checked first. No pass rests on it. Stateless.
+ * Maintains {@code definitions.json}, which has a hash of each TLA+ definition as last accepted. The hashes identify
+ * edited definitions for messages and scheduling; no check passes because of them. Stateless.
  */
 public final class Definitions {
   public static final String FILE = "definitions.json";
@@ -20,7 +20,7 @@ public final class Definitions {
 
   private Definitions() {}
 
-  /** @param text the name and what happened to it, for people */
+  /** @param text the definition's name with its location or the kind of change, for display */
   public record Change(Path module, String name, String text) {}
 
   /** Returns the definitions that were changed, added or removed; none if the spec was never accepted. */
@@ -42,7 +42,7 @@ public final class Definitions {
     return changes;
   }
 
-  /** Records the definitions as they are now, and returns the file. */
+  /** Records the hashes of the current definitions, and returns the file. */
   public static Path write(Path specDir) throws IOException {
     ObjectNode all = JsonNodeFactory.instance.objectNode();
     modules(specDir).forEach(module -> all.set(String.valueOf(module.getFileName()), hashes(module)));

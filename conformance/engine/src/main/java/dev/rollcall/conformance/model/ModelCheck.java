@@ -23,22 +23,22 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Explores models and compares what was found with what the manifest pinned. Stateless. */
+/** Checks models with TLC and compares the results with their pins. Stateless. */
 public final class ModelCheck {
-  /** More states than any witness or mutant needs. */
+  /** State limit for witness and mutant searches, which is more than any of them needs. */
   private static final long MOST_OF_QUESTIONS = 200_000;
 
-  /** Where the first run of a model stops, since it may be infinite. */
+  /** State limit for a model that is not pinned yet, and so may be infinite. */
   private static final long MOST_OF_UNPINNED = 2_000_000;
 
   private ModelCheck() {}
 
   /**
-   * What a model showed.
+   * The result of checking a model.
    *
-   * @param properties those it checked
-   * @param pin what would be pinned
-   * @param failures what is wrong, whatever the pins say
+   * @param properties the checked properties
+   * @param pin the counts and digest that TLC found
+   * @param failures all problems other than differences from the pins
    */
   public record Result(Manifest.Model model, List<String> properties, CheckResult result, Pin pin,
       List<String> failures) {
@@ -52,12 +52,12 @@ public final class ModelCheck {
       return problems().isEmpty();
     }
 
-    /** The digest of the spec's state graph, if it was computed. */
+    /** Returns the digest of the spec's state graph, if it was computed. */
     public Optional<GraphDigest> digest() {
       return pin.digest().isEmpty() ? Optional.empty() : Optional.of(GraphDigest.parse(pin.digest()));
     }
 
-    /** Returns whether the problem is the spec's text rather than what it says. */
+    /** Returns whether TLC could not parse or evaluate the spec. */
     public boolean isSpecError() {
       return result.outcome() instanceof Outcome.SpecError;
     }
@@ -75,12 +75,7 @@ public final class ModelCheck {
     return run(model, model.specHash(specDir), runOf(specDir, model, progress));
   }
 
-  /**
-   * Does the same without checking some properties.
-   *
-   * @param known those that hold anyway
-   * @param workDir for the configuration
-   */
+  /** Checks a model except for the properties {@code known} to hold, with a configuration in {@code workDir}. */
   public static Result run(
       Path specDir, Manifest.Model model, ProgressListener progress, Set<String> known, Path workDir)
       throws IOException {
@@ -89,7 +84,7 @@ public final class ModelCheck {
     return run(model, model.specHash(specDir), runOf(specDir, model, progress).withConfigFile(config));
   }
 
-  /** Does the same with any run of the model. */
+  /** Checks a model with custom TLC settings, and computes the digest of its state graph. */
   public static Result run(Manifest.Model model, String specHash, TlcRun run) {
     SpecDigest graph = new SpecDigest();
     CheckResult result = Tlc.check(run.withTransitions(graph), ended -> ended);
@@ -97,17 +92,12 @@ public final class ModelCheck {
         graph.duplicates());
   }
 
-  /**
-   * Has TLC answer one question about a spec.
-   *
-   * @param overlay modules that are changed or added
-   * @param config asks the question
-   */
+  /** Runs the TLC query that {@link #question} prepares. */
   public static CheckResult ask(Path specDir, String module, Path overlay, String config) throws IOException {
     return Tlc.check(question(specDir, module, overlay, config));
   }
 
-  /** Returns the run with which {@link #ask} asks. */
+  /** Prepares a bounded, single-worker TLC run of a configuration text; {@code overlay} adds or replaces modules. */
   public static TlcRun question(Path specDir, String module, Path overlay, String config) throws IOException {
     Path file = Files.writeString(overlay.resolve("Question.cfg"), config);
     return upTo(MOST_OF_QUESTIONS, TlcRun.of(specDir, module, file).withOverlay(overlay).withWorkers(1));
@@ -116,15 +106,15 @@ public final class ModelCheck {
   /**
    * Explores a model with workers in other processes.
    *
-   * @param how from a run of the model to one that says where the workers are
-   * @throws ClusterException if they do not come together
+   * @param how adds the distributed settings to the model's run
+   * @throws ClusterException if the cluster of workers cannot be formed
    */
   public static Result distributed(
       Path specDir, Manifest.Model model, ProgressListener progress, Function<TlcRun, DistributedRun> how) {
     return result(model, Distributed.check(how.apply(runOf(specDir, model, progress))), false, "", "", new TreeMap<>());
   }
 
-  /** Holds a result against the manifest. */
+  /** Wraps an existing TLC result for comparison with the model's pins. */
   public static Result compare(Manifest.Model model, CheckResult result) {
     return result(model, result, model.workers() == 1, "", "", new TreeMap<>());
   }
@@ -149,7 +139,7 @@ public final class ModelCheck {
     return new Result(model, result.spec().properties(), result, pin, List.copyOf(problems));
   }
 
-  /** Transitions by action; none of a model of liveness, which cannot tell their names. */
+  /** Returns transition counts by action; empty for a liveness model, in which TLC cannot name the actions. */
   private static SortedMap<String, Long> taken(Manifest.Model model, CheckResult result) {
     SortedMap<String, Long> taken = new TreeMap<>();
     if (!model.liveness()) {
@@ -158,7 +148,7 @@ public final class ModelCheck {
     return taken;
   }
 
-  /** An outcome other than a pass, in a sentence. */
+  /** Describes a failed TLC outcome in one sentence. */
   public static String describe(Outcome outcome) {
     if (outcome instanceof Outcome.Violated violated && violated.kind() == Outcome.Kind.ASSUMPTION) {
       return "the assumption (" + violated.property() + ") is false for the constants of the configuration";
@@ -169,7 +159,7 @@ public final class ModelCheck {
     } else if (outcome instanceof Outcome.SpecError error) {
       String line = error.line() > 0 ? ", line " + error.line() : "";
       String place = error.file().map(file -> file + line + ": ").orElse("");
-      // A syntax error names its place itself.
+      // The message of a syntax error already includes its location.
       boolean isPlaced = error.file().filter(file -> error.message().startsWith(file + ", line ")).isPresent();
       return isPlaced ? error.message() : place + error.message();
     }
@@ -177,12 +167,12 @@ public final class ModelCheck {
         : "stopped, because it found far more states than it should have; it may be infinite";
   }
 
-  /** Returns how many distinct states a run of the model may find. More than that may be infinitely many. */
+  /** Returns the number of distinct states beyond which a run is cancelled, because the model may be infinite. */
   public static long mostStates(Manifest.Model model) {
     return model.isPinned() || model.set() == ModelSet.DEEP ? 10 * model.distinct() + 50_000 : MOST_OF_UNPINNED;
   }
 
-  /** Cancels a run about a second after it has found more distinct states than these. */
+  /** Returns a run that is cancelled about a second after it exceeds the given number of distinct states. */
   public static TlcRun upTo(long most, TlcRun run) {
     AtomicBoolean beyond = new AtomicBoolean();
     ProgressListener shown = run.progress();

@@ -19,11 +19,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A model of the manifest, taken through an implementation.
+ * The result of exploring an implementation within the bounds of a manifest model.
  *
- * @param verdict what the model itself showed; not conclusive if exploration found a divergence. Without TLC it checked no
- *     property
- * @param contradiction what is wrong although no step diverges; empty if nothing is
+ * @param verdict the result for the model itself; inconclusive after a divergence, and without checked properties if
+ *     TLC did not run
+ * @param contradiction a message if the state graphs differ although no step diverges; otherwise empty
  */
 public record ModelExploration(ModelCheck.Result verdict, Exploration exploration, String contradiction) {
   private static final String OTHER_GRAPH = "explored alone, production has another state graph than the spec, yet no "
@@ -35,31 +35,27 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     this(verdict, exploration, "");
   }
 
-  /**
-   * What is known of the spec before a model is explored.
-   *
-   * @param digest of the spec's state graph
-   */
+  /** The data needed to explore without TLC: the digest of the spec's state graph, and the loaded model. */
   public record KnownSpec(GraphDigest digest, ClosedModel model) {
 
-    /** Has TLC read the model; empty if no digest is pinned for the present spec, or if it takes TLC to explore the model. */
+    /** Loads the model; empty if the current spec has no pinned digest, or exploration requires TLC. */
     public static Optional<KnownSpec> pinned(Path specDir, Manifest.Model model, ExplorableSystem.Factory factory) {
       return model.digestOf(specDir).flatMap(
           digest -> read(specDir, model, factory.sets()).map(closed -> new KnownSpec(digest, closed)));
     }
   }
 
-  /** Has TLC read a model for a closed system, see {@link ClosedModel#read}. */
+  /** Loads a model with TLC; see {@link ClosedModel#read}. */
   public static Optional<ClosedModel> read(Path specDir, Manifest.Model model, Set<String> sets) {
     return ClosedModel.read(ModelCheck.runOf(specDir, model, shown -> {}), model.name(), sets);
   }
 
   /**
-   * Explores a model. That takes no TLC if the spec is known, the system is closed, and its state graph has the spec's
-   * digest: otherwise TLC explores beside the system, and finds the first difference.
+   * Explores the implementation. If the spec's digest is known and the system is closed, it is explored without TLC and
+   * the digests are compared. Otherwise, or if they differ, TLC runs in lockstep to find the first divergence.
    *
-   * @param threads how many take the system's steps
-   * @param variants tried on the way
+   * @param threads the number of threads that run the implementation
+   * @param variants the mutants to try during exploration
    */
   public static ModelExploration run(
       Path specDir, Manifest.Model model, Optional<KnownSpec> spec, int threads, ExplorableSystem.Factory factory,
@@ -67,7 +63,7 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     Optional<GraphDigest> ofSpec = spec.map(KnownSpec::digest);
     long most =
         model.digestOf(specDir).equals(ofSpec) ? model.distinct() : ModelCheck.mostStates(model);
-    // This finds stale copies of action properties. With a pinned digest, the run without variants has done that.
+    // Detects outdated Java copies of action properties. With a pinned digest, the run without mutants does so.
     boolean compares = model.set() == ModelSet.QUICK && (variants.isEmpty() || model.digestOf(specDir).isEmpty());
     ConfigFile config = model.config(specDir);
     Set<String> copies = config.properties().stream().filter(name -> compares && !config.isInvariant(name))
@@ -85,10 +81,10 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     if (alone.isEmpty() || beside.exploration.divergence().isPresent()) {
       return beside;
     } else if (alone.get().divergence().isPresent()) {
-      // What went wrong once is a finding, though it may not happen again.
+      // Report a divergence even if the second exploration did not reproduce it.
       return new ModelExploration(cutShort(beside.verdict), alone.get());
     }
-    // One that ended early for any other reason than too many states has no graph to compare.
+    // An exploration that stopped early has no graph to compare, unless it stopped for having too many states.
     boolean hasOtherGraph = alone.get().passed() || alone.get().tlc().stats().distinct() > most;
     return hasOtherGraph && options.checks().containsAll(ClosedExplorer.STEPS) && beside.passed()
         && beside.exploration.choices().isComplete()
@@ -96,9 +92,9 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
   }
 
   /**
-   * The same with TLC in any case.
+   * Explores the implementation in lockstep with TLC, even if a digest is known.
    *
-   * @param workers of TLC; with 1 the way to the first difference is a shortest one, and the same each time
+   * @param workers the number of TLC workers; with 1, the trace to the first divergence is shortest and deterministic
    */
   public static ModelExploration besideTlc(
       Path specDir, Manifest.Model model, int workers, ExplorableSystem.Factory factory, ExploreOptions options,
@@ -109,14 +105,14 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     return new ModelExploration(exploration.divergence().isEmpty() ? verdict : cutShort(verdict), exploration);
   }
 
-  /** What ended the run is no fault of the model. */
+  /** Marks the model's result as cancelled, because a divergence of the implementation ended the run. */
   private static ModelCheck.Result cutShort(ModelCheck.Result verdict) {
     return new ModelCheck.Result(verdict.model(), verdict.properties(),
         verdict.result().withOutcome(new Outcome.Cancelled()), verdict.pin(),
         List.of("not explored to its end, because production diverges"));
   }
 
-  /** Returns whether the model is as pinned and the implementation conforms to it. */
+  /** Returns whether the model matches its pins and the implementation conforms to it. */
   public boolean passed() {
     return exploration.divergence().isEmpty() && verdict.passed() && contradiction.isEmpty();
   }

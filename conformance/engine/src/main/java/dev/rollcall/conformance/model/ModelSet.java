@@ -3,22 +3,22 @@ package dev.rollcall.conformance.model;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Locale;
 
-/** How much is checked. Each set includes those before it. */
+/** The sets of models that a run can check. Each set includes the preceding ones. */
 public enum ModelSet {
-  /** Under a minute: for every save. */
+  /** Small models, to check after every edit. */
   @JsonProperty("quick")
   QUICK,
-  /** Under five minutes: for every push. */
+  /** The default set, to check on every push. */
   @JsonProperty("standard")
   STANDARD,
-  /** Under an hour: all faults at once. */
+  /** Adds the large models that combine all faults. */
   @JsonProperty("full")
   FULL,
-  /** Too large for TLC: production is explored alone, as far as it gets in the time it has. */
+  /** Models too large for TLC: only the implementation is explored, up to a time limit. */
   @JsonProperty("deep")
   DEEP;
 
-  /** Returns whether a run of this set includes a model of that one. */
+  /** Returns whether this set includes the models of the other set. */
   public boolean includes(ModelSet other) {
     return other.compareTo(this) <= 0;
   }

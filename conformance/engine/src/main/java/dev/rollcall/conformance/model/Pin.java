@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The counts and the digest of a model, as they are pinned or as TLC has found them. {@link Manifest.Model} describes
- * the components; zero or empty means not known. Immutable.
+ * The counts and state graph digest of a model, either expected ("pinned") or found by TLC. {@link Manifest.Model}
+ * describes the components; zero or empty means unknown. Immutable.
  */
 public record Pin(long distinct, long transitions, int depth, String digest, String specHash,
     SortedMap<String, Long> actions, SortedMap<String, Long> duplicates) {

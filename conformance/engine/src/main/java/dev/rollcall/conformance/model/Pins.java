@@ -23,24 +23,24 @@ import java.util.regex.Pattern;
  */
 public final class Pins {
   public static final String FILE = "pins.json";
-  /** Replaces the hash of the spec in pins that are older than an accepted change. */
+  /** The {@code specHash} value that marks pins as older than an accepted spec change. */
   public static final String STALE = "stale";
   static final List<String> FIELDS =
       List.of("distinct", "transitions", "depth", "digest", "specHash", "actions", "duplicates");
 
-  /** The length of a line that is written, without its indentation. */
+  /** Maximum length of a written line, excluding its indentation. */
   private static final int WIDTH = 114;
   private static final Pattern STRING_OR_MARK = Pattern.compile("\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"|[:,]");
   private static final JsonMapper JSON = new JsonMapper();
 
   private Pins() {}
 
-  /** Returns the pins by model; none if there is no file. */
+  /** Returns the pins by model name; empty if the file does not exist. */
   static ObjectNode read(Path specDir) throws IOException {
     return read(specDir.resolve(FILE), "check --pin");
   }
 
-  /** @param command writes the file again */
+  /** @param command the command that regenerates the file, for error messages */
   static ObjectNode read(Path file, String command) throws IOException {
     String remedy = ". The file is generated: restore it, or delete it and run " + command;
     try {
@@ -69,7 +69,7 @@ public final class Pins {
     return write(specDir, found.model().name(), found.pin());
   }
 
-  /** Does the same with a result of an earlier run. Without a digest, the one that is pinned stays. */
+  /** Records a model's pin. If the new pin has no digest, the existing digest is preserved. */
   public static Path write(Path specDir, String model, Pin pin) throws IOException {
     return update(specDir, "models", model, fields -> {
       fields.put("distinct", pin.distinct()).put("transitions", pin.transitions()).put("depth", pin.depth());
@@ -83,7 +83,7 @@ public final class Pins {
     });
   }
 
-  /** Records that the pins of a model are no longer to be compared. */
+  /** Marks a model's pins as stale, so that results are no longer compared with them. */
   public static Path markStale(Path specDir, String model) throws IOException {
     return update(specDir, "models", model, fields -> fields.put("specHash", STALE));
   }
@@ -110,7 +110,7 @@ public final class Pins {
     return write(specDir.resolve(FILE), listed);
   }
 
-  /** Writes an object of objects. */
+  /** Writes a JSON object whose values are objects, with each value wrapped below its key. */
   static Path write(Path file, ObjectNode all) throws IOException {
     List<String> entries = new ArrayList<>();
     for (Map.Entry<String, JsonNode> entry : all.properties()) {
@@ -119,13 +119,13 @@ public final class Pins {
     return replace(file, "{\n" + String.join(",\n", entries) + "\n}\n");
   }
 
-  /** Atomic, so that an interrupted run leaves the old file or the new one. */
+  /** Replaces a file atomically, so that an interrupted run leaves either the old or the new contents. */
   private static Path replace(Path file, String text) throws IOException {
     Path written = Files.writeString(file.resolveSibling("." + file.getFileName()), text);
     return Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Returns an object on lines of at most 120 characters with their indentation, broken between its fields. */
+  /** Formats a JSON object, wrapped between fields to 120 columns including the indentation. */
   private static String lines(JsonNode entry) throws IOException {
     String fields = STRING_OR_MARK.matcher(JSON.writeValueAsString(entry)).replaceAll(part -> switch (part.group()) {
       case ":" -> ": ";

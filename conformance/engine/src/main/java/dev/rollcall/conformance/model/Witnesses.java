@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Finds the shortest trace that reaches a situation, by asking TLC to show that it never arises. One worker
- * makes the trace the same each time. Thread-safe.
+ * Finds the shortest trace to a witness scenario, as TLC's counterexample to the claim that it never occurs. A single
+ * worker makes the trace deterministic. Thread-safe.
  */
 public final class Witnesses {
   private static final Pattern SUBSCRIPT = Pattern.compile("]_(\\w+|<<[^>]*>>)");
@@ -26,19 +26,17 @@ public final class Witnesses {
   private final Path specDir;
   private final Path workDir;
 
-  /**
-   * @param workDir where the questions to TLC are written; kept for a look at them
-   */
+  /** @param workDir the directory for generated modules and configurations, which remain there for inspection */
   public Witnesses(Path specDir, Path workDir) {
     this.specDir = specDir;
     this.workDir = workDir;
   }
 
   /**
-   * What TLC said.
+   * The result of a witness search.
    *
-   * @param trace the trace that reaches the situation; empty if TLC finds none
-   * @param problems how this differs from the manifest; empty if it does not
+   * @param trace the trace that reaches the scenario; empty if TLC finds none
+   * @param problems the differences from the manifest's expectations
    */
   public record Result(Manifest.Witness witness, Optional<Trace> trace, CheckResult result, List<String> problems) {
     public boolean passed() {
@@ -52,8 +50,8 @@ public final class Witnesses {
   }
 
   /**
-   * Takes the steps of an earlier trace, and searches only if they do not reach the situation any more, or not in as
-   * many states as the manifest says. That a shorter trace exists by now goes unnoticed.
+   * Follows an earlier trace, and searches only if it no longer reaches the scenario at the expected depth. This does
+   * not detect that a shorter trace has become possible.
    */
   public Result follow(Manifest.Witness witness, Trace earlier) {
     List<String> steps = earlier.states().stream().skip(1).map(TraceState::step).toList();
@@ -94,7 +92,7 @@ public final class Witnesses {
     }
   }
 
-  /** Returns the name of all variables, as the specification has it: {@code vars} in {@code Init /\ [][Next]_vars}. */
+  /** Returns the subscript of the specification formula: {@code vars} in {@code Init /\ [][Next]_vars}. */
   private String variables(String module, ConfigFile config) {
     return config.specification().flatMap(name -> ModuleFiles.definition(specDir, module, name)).stream()
         .flatMap(spec -> SUBSCRIPT.matcher(spec.text()).results())

@@ -1,5 +1,5 @@
 /**
- * The models of a specification: the manifest that says what each must show, the configurations they are
- * made of, and the comparison of a run with what the manifest pinned. Works for any spec.
+ * The models of a specification. Start with {@code Manifest}, which lists them with their expected results (pins).
+ * {@code ModelCheck} runs TLC on a model, and {@code ModelExploration} checks an implementation against it.
  */
 package dev.rollcall.conformance.model;

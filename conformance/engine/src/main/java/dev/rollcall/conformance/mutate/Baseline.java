@@ -27,7 +27,7 @@ final class Baseline {
   private static final int ALL = Integer.MAX_VALUE;
 
   private final Path specDir;
-  /** Up to how many steps a property is known to hold, by module, configuration and property. */
+  /** The number of steps up to which a property is known to hold, by module, configuration and property. */
   private final Map<List<String>, Integer> holdsUpTo = new ConcurrentHashMap<>();
 
   Baseline(Path specDir) {
@@ -35,9 +35,9 @@ final class Baseline {
   }
 
   /**
-   * Returns how the unmutated spec fails; empty if it does not.
+   * Returns the failure of the unmutated spec, or empty if it passes.
    *
-   * @param directory for the configuration; holds no module
+   * @param directory the directory for the generated configuration; must not contain modules
    */
   Optional<Outcome> failure(Manifest.Mutant mutant, Counterexample refutation, Path directory) throws IOException {
     List<String> key = List.of(mutant.module(), mutant.cfg(), mutant.violates());
@@ -56,14 +56,14 @@ final class Baseline {
       holdsUpTo.merge(key, outcome instanceof Outcome.Passed ? ALL : depth.checked, Math::max);
       return Optional.empty();
     }
-    // The search runs on for a moment after it is cancelled. What it finds then would make the result depend on timing.
+    // Ignore deeper violations: TLC runs briefly after cancellation, so finding them depends on timing.
     boolean isBeyond = outcome instanceof Outcome.Violated found && found.counterexample().steps().size() - 1 > steps;
     return isBeyond ? Optional.empty() : Optional.of(outcome);
   }
 
-  /** Follows the levels of a breadth-first search with one worker. */
+  /** Tracks the depth of a single-worker breadth-first search. */
   private static final class Depth implements TransitionListener {
-    /** All behaviours of up to this many steps are checked. Initial states count once a step has been taken. */
+    /** The length in steps up to which all behaviours are checked; -1 until the first state is expanded. */
     private volatile int checked = -1;
     private long leftInLevel;
     private long inNextLevel;

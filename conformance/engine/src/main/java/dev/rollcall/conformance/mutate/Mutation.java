@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One change to one line of one definition of a spec. An entry of the manifest drops a conjunct; a file can say more:
+ * A change to one line of a TLA+ definition. A manifest entry can drop a line; a mutant file can also replace it:
  *
  * <pre>
  * What:     Half of the council is as good as a majority of it.
@@ -22,23 +22,22 @@ import java.util.Set;
  * With:     /\ 2 * votes >= seats
  * </pre>
  *
- * <p>or {@code Drop:} instead of {@code Replace:} and {@code With:}. The line must stand exactly once in the definition. It
- * is compared without the space around it; a conjunct or disjunct also without its bullet and a comment after it.
- * Immutable.
+ * <p>A file may use {@code Drop:} instead of {@code Replace:} and {@code With:}. The line must occur exactly once in
+ * the definition. Matching ignores surrounding whitespace and, for a dropped line, its bullet and trailing comment.
  *
- * @param source the file that says so
- * @param what what goes wrong, in a sentence
+ * @param source the file that defines the mutation
+ * @param what a one-sentence description of the fault
  * @param in name of the definition
  * @param line the line that is changed
- * @param replacement what stands there instead; empty for nothing
+ * @param replacement the new line; empty to drop the line
  */
 record Mutation(Path source, String what, String in, String line, String replacement) {
   private static final Set<String> FIELDS = Set.of("What", "In", "Drop", "Replace", "With");
 
   /**
-   * Returns what a mutant changes.
+   * Returns the mutation that a manifest entry describes.
    *
-   * @throws BadManifestException if its file is missing or not of this form
+   * @throws BadManifestException if the mutant file is missing or malformed
    */
   static Mutation of(Manifest.Mutant mutant, Path specDir) {
     return mutant.drops().isEmpty() ? read(mutant.file(specDir))
@@ -75,10 +74,9 @@ record Mutation(Path source, String what, String in, String line, String replace
   }
 
   /**
-   * Returns the module of the definition with the one line changed.
+   * Returns the text of the definition's module with the mutation applied.
    *
-   * @throws BadManifestException if the line does not stand exactly once in the definition: the spec has moved on
-   *     and the mutant has to follow
+   * @throws BadManifestException if the line does not occur exactly once in the definition, as after a spec edit
    */
   String applyTo(Definition definition) {
     List<String> changed = new ArrayList<>(definition.lines());

@@ -26,17 +26,15 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Tries to prove mutants of a spec, each until the first gap. A proof that holds for a mutant does not rest on what the mutant
- * lacks. Thread-safe.
+ * Runs the proofs on spec mutants, each up to the first counterexample to induction. A proof that still holds does not
+ * depend on the mutated guard. Thread-safe.
  */
 public final class ProofMutants {
   private final Path specDir;
   private final List<Manifest.Proof> proofs;
   private final SpecMutants mutants;
 
-  /**
-   * @param workDir where mutated modules are written, one directory each
-   */
+  /** @param workDir the directory for mutated modules, with one subdirectory per mutant */
   public ProofMutants(Path specDir, List<Manifest.Proof> proofs, Path workDir) {
     this.specDir = specDir;
     this.proofs = List.copyOf(proofs);
@@ -44,26 +42,24 @@ public final class ProofMutants {
   }
 
   /**
-   * What became of the proofs of a mutant.
+   * The result of running the proofs on one mutant.
    *
-   * @param passed whether one has a gap, or all hold as the manifest says
-   * @param finding for a person
+   * @param passed whether the outcome is the expected one: a proof fails, or all hold and the manifest explains why
+   * @param finding a description of the outcome
    */
   public record Result(Manifest.Mutant mutant, boolean passed, String finding) {}
 
   /**
-   * Leaves out mutants of modules that no proof is about. A mutant fails if the unmutated spec has a gap in the same
-   * part of the proof.
+   * Runs the proofs and returns the results in mutant order. Mutants of modules that no proof uses are skipped. A
+   * result does not pass if the same part of the proof also fails without the mutation.
    *
-   * @param workers how many threads take part
-   * @param progress gets each result as soon as it is there
-   * @return in the order of the mutants
+   * @param progress receives each result as soon as it is available
    */
   public List<Result> run(List<Manifest.Mutant> asked, int workers, Consumer<Result> progress) {
     return run(asked, workers, true, progress);
   }
 
-  /** The same for a caller that checks the proofs of the unmutated spec itself. */
+  /** Runs the proofs only on the mutants, for callers that prove the unmutated spec themselves. */
   public List<Result> runWithoutBaseline(List<Manifest.Mutant> asked, int workers, Consumer<Result> progress) {
     return run(asked, workers, false, progress);
   }
@@ -97,7 +93,7 @@ public final class ProofMutants {
     return asked.stream().filter(found::containsKey).map(found::get).toList();
   }
 
-  /** Looks for gaps in one proof: a copy of TLC that has read one module mistakes the names of another. */
+  /** Runs one proof on the mutants. Proofs cannot share a TLC instance, which would confuse their modules' names. */
   private void run(
       Manifest.Proof proof, Map<Manifest.Mutant, Written> asked, int workers, boolean checksBaseline,
       Consumer<Result> found) {
@@ -133,7 +129,7 @@ public final class ProofMutants {
       Function<TlcRun, Spec> read, MutantProof original, Function<String, Optional<Gap>> baseline) {
     try {
       Spec spec = read.apply(run.withOverlay(written.overlay()));
-      // The manifest may say that a mutant is proved because it breaks only what can be left to TLC.
+      // The manifest may expect the proof to hold, because the mutant violates only a property that is left to TLC.
       Optional<Gap> found = mutant.unproved().isEmpty()
           ? original.firstGap(spec, written.definition(), mutant.violates())
           : original.firstRequiredGap(spec, written.definition(), mutant.violates());

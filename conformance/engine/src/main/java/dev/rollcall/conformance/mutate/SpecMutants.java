@@ -19,17 +19,15 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs TLC on mutants of a spec, each with the one property that must notice, so that a mutant cannot be
- * refuted for another reason than the one it is meant to show. Thread-safe.
+ * Runs TLC on spec mutants. Each run checks only the property that the mutant must violate, so that a mutant cannot be
+ * killed for an unrelated reason. Thread-safe.
  */
 public final class SpecMutants {
   private final Path specDir;
   private final Path workDir;
   private final Baseline baseline;
 
-  /**
-   * @param workDir where mutated modules are written, one directory each; kept for a look at them
-   */
+  /** @param workDir the directory for mutated modules, one subdirectory per mutant; they remain for inspection */
   public SpecMutants(Path specDir, Path workDir) {
     this.specDir = specDir;
     this.workDir = workDir;
@@ -37,14 +35,14 @@ public final class SpecMutants {
   }
 
   /**
-   * What TLC said of a mutant.
+   * The result of checking a mutant with TLC.
    *
-   * @param killed whether it refuted exactly the property that it must, and only because of the mutation
-   * @param unmutated how the same check fails without the mutation; empty if it does not, or was not run
+   * @param killed whether the expected property is violated, and only because of the mutation
+   * @param unmutated the failure of the same check without the mutation; empty if that check passed or did not run
    */
   public record Result(
       Manifest.Mutant mutant, String what, boolean killed, CheckResult result, Optional<Outcome> unmutated) {
-    /** What was found instead of the refutation, for a person. */
+    /** Describes how the mutant was killed, or why it was not. */
     public String finding() {
       if (unmutated.isPresent()) {
         return "inconclusive: the unmutated spec does not pass " + mutant.cfg() + " either: "
@@ -90,9 +88,9 @@ public final class SpecMutants {
   }
 
   /**
-   * Takes the steps of an earlier counterexample instead of searching, with the mutation and without it.
+   * Follows a stored counterexample, with and without the mutation, instead of searching for one.
    *
-   * @return empty unless they still violate the property, and only because of the mutation
+   * @return the result if the steps still violate the property, and only because of the mutation; otherwise empty
    * @throws BadManifestException if the mutant does not fit the spec
    */
   public Optional<Result> follow(Manifest.Mutant mutant, List<String> steps) {
@@ -103,8 +101,8 @@ public final class SpecMutants {
   }
 
   /**
-   * Returns a shortest violation of the unmutated spec, if the steps of a mutant's counterexample show that there is
-   * one. So an edit that repeats the mutation is found at once.
+   * Returns a shortest violation of the unmutated spec, if a mutant's counterexample also applies to it. This quickly
+   * detects an edit that has the same effect as the mutation.
    */
   public Optional<CheckResult> violationAlong(Manifest.Mutant mutant, List<String> steps) {
     TlcRun unmutated = question(mutant, workDir.resolve(mutant.name()).resolve("unmutated"));
@@ -141,18 +139,16 @@ public final class SpecMutants {
   }
 
   /**
-   * A mutant as TLC reads it.
+   * A mutated module that has been written to disk for TLC.
    *
-   * @param what what goes wrong, in a sentence
+   * @param what a one-sentence description of the fault
    * @param module name of the module that is changed
-   * @param definition the one that is changed in it
+   * @param definition name of the definition that is changed
    * @param overlay directory with only that module
    */
   record Written(String what, String module, String definition, Path overlay) {}
 
-  /**
-   * @throws BadManifestException if the mutant does not fit the spec
-   */
+  /** @throws BadManifestException if the mutant does not fit the spec */
   Written write(Manifest.Mutant mutant) {
     Mutation mutation = Mutation.of(mutant, specDir);
     try {

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The steps by which each mutant of a spec was refuted. They only save a search: TLC takes them again in each run, with
- * the mutation and without it, so stale or wrong steps never kill a mutant. Immutable.
+ * The stored counterexample of each spec mutant. It only saves a search: each run has TLC follow the steps with and
+ * without the mutation, so stale or wrong steps never kill a mutant. Immutable.
  */
 public final class StoredCounterexamples {
   private static final JsonMapper JSON = new JsonMapper();
@@ -35,7 +35,7 @@ public final class StoredCounterexamples {
   }
 
   /**
-   * Reads those of a spec; it may have none.
+   * Reads the stored counterexamples of a spec. A missing file counts as empty.
    *
    * @throws BadManifestException if the file is damaged
    */
@@ -66,8 +66,8 @@ public final class StoredCounterexamples {
   /**
    * Writes the file, one line for each mutant.
    *
-   * @param found replace the stored ones
-   * @param mutants the names of all that exist; others are dropped
+   * @param found new counterexamples, which replace the stored ones
+   * @param mutants the names of all existing mutants; entries for other names are dropped
    */
   public void write(Map<String, Counterexample> found, Collection<String> mutants) throws IOException {
     Map<String, List<String>> routes = new TreeMap<>();
@@ -75,13 +75,13 @@ public final class StoredCounterexamples {
     writeSteps(routes, mutants);
   }
 
-  /** Returns a counterexample as it is stored. */
+  /** Converts a counterexample to its stored form, a list of step names. */
   public static List<String> steps(Counterexample found) {
     return Stream.concat(found.steps().stream().skip(1).map(TraceState::step),
         found.loopLabel().map(ActionLabel::step).stream()).toList();
   }
 
-  /** Writes the file from {@link #steps}. */
+  /** Like {@link #write}, for counterexamples that {@link #steps(Counterexample)} has already converted. */
   public void writeSteps(Map<String, List<String>> found, Collection<String> mutants) throws IOException {
     Map<String, List<String>> all = new TreeMap<>(steps);
     all.putAll(found);

@@ -1,2 +1,2 @@
-/** Mutants of a spec: one guard less, and the property that must notice. Works for any spec. */
+/** Mutation testing for specs: dropping a guard must violate a property. Start with {@code SpecMutants}. */
 package dev.rollcall.conformance.mutate;

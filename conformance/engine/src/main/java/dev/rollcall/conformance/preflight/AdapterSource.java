@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import javax.lang.model.SourceVersion;
 
-/** Writes the interface between a class and its spec as far as the spec tells. Used once. */
+/** Generates the skeleton of an adapter interface from a spec's sampled actions and variables. Single use. */
 final class AdapterSource {
   private static final Map<String, String> IMPORTS = Map.of(
       "BigInteger", "java.math.BigInteger", "List", "java.util.List", "Map", "java.util.Map", "Set", "java.util.Set",
@@ -28,8 +28,8 @@ final class AdapterSource {
   private final Set<String> methods = new HashSet<>();
 
   /**
-   * @param actions of the spec, also those that were not taken
-   * @param choosing actions that leave a choice to the class
+   * @param actions all actions of the spec, including those that were not sampled
+   * @param choosing the actions with several successors, of which the class chooses one
    */
   AdapterSource(String module, SpecSampler sampler, List<ActionInfo> actions, Set<String> choosing) {
     this.module = module;
@@ -86,9 +86,7 @@ final class AdapterSource {
         + type + " " + javaName;
   }
 
-  /**
-   * The set that a parameter ranges over in the spec; if that is not known, a constant or the values that were seen.
-   */
+  /** Returns the set that a parameter ranges over in the spec, or else a matching constant or the sampled values. */
   private String domain(String action, String param, Samples samples) {
     Optional<String> written = actions.stream().filter(info -> info.name().equals(action))
         .flatMap(info -> Optional.ofNullable(info.sets().get(param)).stream()).findFirst();
@@ -114,7 +112,7 @@ final class AdapterSource {
         + samples.javaType() + " " + method + "();\n";
   }
 
-  /** A name that is free; one that is a word of Java, or taken, gets something behind it. */
+  /** Returns an unused method name, adding a suffix if the name is taken or reserved in Java. */
   private String method(String name, String suffix) {
     String method = lower(name) + (methods.contains(lower(name)) ? suffix : "");
     while (SourceVersion.isKeyword(method) || Set.of("notify", "wait", "getClass", "hashCode", "toString", "finalize",

@@ -18,13 +18,13 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * A specification as the author of an adapter needs to see it: its actions and variables as the engine sees them in a
- * first look at the model, what stands in the way, and an interface to begin with. Immutable.
+ * A brief exploration of a specification for the author of an adapter. It reports the actions and variables, any
+ * obstacle to conformance checking, and a skeleton of the adapter interface. Immutable.
  */
 public final class Preflight {
-  /** Steps that are taken however short the time limit is, so that a small model is explored in full under any load. */
+  /** Minimum number of steps regardless of the time limit, so that small models are fully explored under load. */
   private static final int LEAST_STEPS = 1000;
-  /** Allowed beyond the time limit, for loading, the initial states and those steps. */
+  /** Extra time beyond the limit, for loading, the initial states and the minimum number of steps. */
   private static final Duration STARTUP = Duration.ofMinutes(1);
 
   private final String module;
@@ -38,9 +38,9 @@ public final class Preflight {
   }
 
   /**
-   * Looks at a model. Its properties are not checked.
+   * Samples a model, without checking its properties.
    *
-   * @param run its time limit ends the look; it counts from the first step, so that loading takes none of it
+   * @param run the model; its time limit counts from the first step, and so excludes loading
    */
   public static Preflight of(TlcRun run) {
     SpecSampler sampler = new SpecSampler();
@@ -52,12 +52,12 @@ public final class Preflight {
     return new Preflight(run.rootModule(), found, sampler);
   }
 
-  /** Returns whether the engine can take a class through this model. */
+  /** Returns whether the engine can check a class against this model. */
   public boolean fits() {
     return problem().isEmpty();
   }
 
-  /** Returns why the engine cannot take a class through this model; empty if it can. */
+  /** Returns why the engine cannot check a class against this model; empty if it can. */
   public String problem() {
     Outcome outcome = found.tlc().outcome();
     if (found.divergence().isPresent()) {
@@ -75,7 +75,7 @@ public final class Preflight {
     return !found.tlc().spec().equals(SpecInfo.NONE);
   }
 
-  /** Returns the actions and variables as tables for people. */
+  /** Formats the actions and variables as tables. */
   public String text() {
     if (!isLoaded() && !fits()) {
       return problem() + "\n";
@@ -114,7 +114,7 @@ public final class Preflight {
     return choices.containsKey(action) ? "several successors: your class chooses" : "";
   }
 
-  /** Returns the source of an interface that names the actions and variables, to be completed. */
+  /** Returns the source code of an adapter interface for the user to complete. */
   public String adapter() {
     return new AdapterSource(module, sampler, found.tlc().spec().actions(), found.choices().counts().keySet()).text();
   }

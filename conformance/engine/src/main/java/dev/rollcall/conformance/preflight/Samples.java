@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** The values in one place of a spec, and the Java type that shows them. Not thread-safe. */
+/** Collects the observed values of a variable or parameter, and infers a Java type for them. Not thread-safe. */
 final class Samples {
   private static final int FEW = 12;
 
@@ -15,7 +15,7 @@ final class Samples {
   }
 
   private final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
-  /** The first values, for examples; one more than {@link #FEW} says that there are others. */
+  /** The first distinct values. A size above {@link #FEW} means that the set may be incomplete. */
   private final Set<Value> few = new TreeSet<>();
   private boolean isHuge;
   private Samples keys;
@@ -47,14 +47,14 @@ final class Samples {
     value.parts().forEach(parts::add);
   }
 
-  /** Returns the one text among values of another kind, such as {@code None}; empty if there is none. */
+  /** Returns the sentinel, such as {@code None}: the only string among values of another type. Otherwise empty. */
   String none() {
     Set<String> texts = few.stream().filter(Value.Str.class::isInstance).map(Value::toString)
         .collect(Collectors.toCollection(TreeSet::new));
     return kinds.size() == 2 && kinds.contains(Kind.TEXT) && texts.size() == 1 ? texts.iterator().next() : "";
   }
 
-  /** Returns the values as TLA+ writes them, if they are few numbers or texts; else empty. */
+  /** Returns the values as a TLA+ set literal if they are a few numbers or strings; otherwise empty. */
   String literal() {
     boolean isScalar =
         few.size() <= FEW && kinds.size() == 1 && (kinds.contains(Kind.NUMBER) || kinds.contains(Kind.TEXT));
@@ -72,7 +72,7 @@ final class Samples {
     return few.size() > 3 ? some + ", ..." : some;
   }
 
-  /** Returns the Java type of a method that shows these values. */
+  /** Returns the Java type that represents these values. */
   String javaType() {
     return none().isEmpty() ? type(kinds, false) : type(others(), true);
   }

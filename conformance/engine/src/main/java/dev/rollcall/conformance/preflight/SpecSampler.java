@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A system that goes wherever the spec wants it, and notes what it is asked for. If exploration says that it diverges,
- * the engine does not understand the spec. Thread-safe.
+ * A stub system that adopts every state that the spec expects, and records the actions and values. It can only diverge
+ * if the engine misinterprets the spec. Thread-safe.
  */
 final class SpecSampler implements ExplorableSystem.Factory {
   private final Map<String, Map<String, Samples>> actions = new LinkedHashMap<>();
@@ -23,22 +23,22 @@ final class SpecSampler implements ExplorableSystem.Factory {
   private long steps;
   private long firstStepNanos;
 
-  /** Returns whether so many steps were taken, and so much time has passed since the first. */
+  /** Returns whether both the minimum number of steps and the given time since the first step have been reached. */
   synchronized boolean hasSampled(int leastSteps, Duration time) {
     return steps >= leastSteps && Duration.ofNanos(System.nanoTime() - firstStepNanos).compareTo(time) >= 0;
   }
 
-  /** Notes nothing more: a run that its time limit ends may still be taking a step. */
+  /** Stops recording. A run that has reached its time limit may still be taking a step. */
   synchronized void close() {
     isClosed = true;
   }
 
-  /** The parameters of each action that was taken, with the values that they had. */
+  /** Returns the sampled parameter values, by action and parameter name. */
   Map<String, Map<String, Samples>> actions() {
     return actions;
   }
 
-  /** The variables with the values that they had. */
+  /** Returns the sampled values of each variable. */
   Map<String, Samples> seen() {
     return variables;
   }
@@ -76,7 +76,7 @@ final class SpecSampler implements ExplorableSystem.Factory {
     values.forEach((name, value) -> samples.computeIfAbsent(name, key -> new Samples()).add(value));
   }
 
-  /** One system: the state that was wanted last. */
+  /** An instance of the stub, whose state is the one that the spec last expected. */
   private final class Recording implements ExplorableSystem {
     private Map<String, Value> state;
 
@@ -118,7 +118,7 @@ final class SpecSampler implements ExplorableSystem.Factory {
 
     @Override
     public void restore(Object snapshot) {
-      @SuppressWarnings("unchecked") // A snapshot of this class.
+      @SuppressWarnings("unchecked") // snapshot() always returns such a map.
       Map<String, Value> earlier = (Map<String, Value>) snapshot;
       state = earlier;
     }

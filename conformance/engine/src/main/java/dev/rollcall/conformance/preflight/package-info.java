@@ -1,2 +1,2 @@
-/** Says how a specification fits the engine before an adapter is written. */
+/** Checks that the engine supports a spec, and generates an adapter skeleton. Start with {@code Preflight}. */
 package dev.rollcall.conformance.preflight;

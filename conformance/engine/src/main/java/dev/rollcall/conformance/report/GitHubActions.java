@@ -15,17 +15,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Shows a verdict in GitHub Actions: annotations at the lines that problems are about, and a summary of the job. */
+/** Reports a verdict to GitHub Actions, as source annotations and a job summary. */
 public final class GitHubActions {
   private GitHubActions() {}
 
   /**
-   * Prints annotations if {@code GITHUB_ACTIONS} is true, and appends the summary to the file that {@code
-   * GITHUB_STEP_SUMMARY} names. Elsewhere it does nothing.
+   * Prints annotations if {@code GITHUB_ACTIONS} is true, and appends the summary to the file that
+   * {@code GITHUB_STEP_SUMMARY} names. Does nothing outside GitHub Actions.
    *
    * @param specDir directory of the spec
-   * @param environment the variables of this process
-   * @param out where GitHub reads commands
+   * @param environment the environment variables
+   * @param out the stream from which GitHub reads workflow commands
    */
   public static void tell(Verdict verdict, Path specDir, Map<String, String> environment, PrintStream out)
       throws IOException {
@@ -54,15 +54,15 @@ public final class GitHubActions {
   }
 
   /**
-   * Finds the line that a problem is about: the one that TLC or the prover names, or else the Java class or the
-   * definition of the spec that the problem names first, or else the entry of the manifest.
+   * Locates a problem in the sources. In order of preference: the line that TLC or the prover names, the first Java
+   * class or TLA+ definition that the message mentions, or the manifest entry.
    */
   private static final class SourceLines {
     private static final Pattern NAMED_BY_TLC =
         Pattern.compile("^(?:model \\S+: |walk \\S+: )?(\\S+), line (\\d+)(?:: |, column )");
     private static final Pattern NAMED_BY_PROVER =
         Pattern.compile("^\\S+ (?:is not|cannot be) proved: .*\\((\\S+), line (\\d+)\\)$", Pattern.MULTILINE);
-    /** A divergence says after this word which action it is about. */
+    /** The start of the line that names the action in a divergence report. */
     private static final String DIVERGED = "DIVERGED ";
     private static final Pattern NAME = Pattern.compile("\\w+");
 
@@ -104,7 +104,7 @@ public final class GitHubActions {
       String headline = problem.substring(Math.max(0, divergence)).lines().findFirst().orElse("");
       boolean isOfProduction = divergence >= 0 || headline.startsWith("the implementation ")
           || headline.startsWith("implementation mutant ");
-      // A model may have the name of a definition.
+      // Skip the model's name, which may also be the name of a definition.
       for (MatchResult word : NAME.matcher(headline.replaceFirst("\\bmodel \\S+", "")).results().toList()) {
         String name = word.group();
         Optional<Place> inJava = isOfProduction

@@ -16,8 +16,8 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 
 /**
- * A verdict as JUnit XML, for Jenkins, GitLab and GitHub: one suite a stage, one case a proof, model, witness, suite of
- * traces or mutant, and one for each problem that is of none of these.
+ * Writes a verdict as JUnit XML for Jenkins, GitLab and GitHub. Each stage is a test suite. Each proof, model, witness,
+ * trace suite and mutant is a test case, and so is each problem that belongs to none of them.
  */
 final class JUnitReport {
   /** Characters that XML 1.0 cannot hold, however they are escaped. */
@@ -25,7 +25,7 @@ final class JUnitReport {
 
   private static final String ELSEWHERE = "failed, for a reason that another failure of this run gives";
 
-  /** @param problems what went wrong; empty for a case that passed */
+  /** @param problems the failure messages; empty if the test case passed */
   private record Case(String name, double seconds, List<String> problems, String notRun) {}
 
   private record Suite(String name, List<Case> cases) {}
@@ -72,7 +72,7 @@ final class JUnitReport {
     }
   }
 
-  /** @param about how a problem with this name begins */
+  /** @param about a regular expression for the start of this case's problems, with {@code %s} for the name */
   private Case result(String name, double seconds, boolean passed, String about) {
     Pattern isAboutIt = Pattern.compile(about.formatted(Pattern.quote(name)), Pattern.DOTALL);
     List<String> problems = passed ? List.of()
@@ -106,7 +106,7 @@ final class JUnitReport {
   private static void write(XMLStreamWriter xml, String suite, Case result) throws XMLStreamException {
     xml.writeCharacters("\n  ");
     xml.writeStartElement("testcase");
-    // GitLab shows this as the suite, Jenkins its parts as package and class.
+    // GitLab shows the classname as the suite; Jenkins splits it into package and class.
     xml.writeAttribute("classname", "rollcall." + suite);
     xml.writeAttribute("name", xmlText(result.name()));
     xml.writeAttribute("time", seconds(result.seconds()));
@@ -114,7 +114,7 @@ final class JUnitReport {
       xml.writeEmptyElement("skipped");
       xml.writeAttribute("message", xmlText(result.notRun()));
     } else if (!result.problems().isEmpty()) {
-      // One element: GitLab shows only the first.
+      // Join all problems into one failure element, because GitLab shows only the first.
       xml.writeStartElement("failure");
       xml.writeAttribute("message", xmlText(firstLine(result.problems().get(0))));
       xml.writeCharacters(xmlText(String.join("\n\n", result.problems())));

@@ -86,7 +86,7 @@ final class Overview {
     table.row((wasChecked ? OK : NOTE) + name, wasChecked ? evidence : "not checked in this run");
   }
 
-  /** Everything that was skipped, cut short or reused, and every warning. */
+  /** Returns a note for each warning, and for checks that were skipped, incomplete or cached. */
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
     verdict.models().forEach(row -> row.warnings().forEach(text -> notes.add("warning: " + row.name() + ": " + text)));

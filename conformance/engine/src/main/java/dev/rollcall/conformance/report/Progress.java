@@ -3,9 +3,9 @@ package dev.rollcall.conformance.report;
 import dev.rollcall.conformance.tlc.ProgressListener;
 import java.util.Locale;
 
-/** Shows how far a stage of several jobs is. Its methods are called by several threads at a time. */
+/** Displays the progress of a stage's jobs. Implementations must be thread-safe. */
 public interface Progress extends AutoCloseable {
-  /** Shows nothing. */
+  /** Discards all progress updates. */
   Progress NONE = new Progress() {
     @Override
     public void at(String job, String what) {}
@@ -17,13 +17,13 @@ public interface Progress extends AutoCloseable {
     public void close() {}
   };
 
-  /** Says what a job is doing now. */
+  /** Reports a job's current status. */
   void at(String job, String what);
 
-  /** Says that a job has ended. */
+  /** Reports that a job has finished. */
   void done(String job);
 
-  /** Shows TLC's progress on a job. */
+  /** Returns a listener that reports TLC's progress as the job's status. */
   default ProgressListener tlc(String job) {
     return p -> at(job, String.format(Locale.ROOT, "%,d states, %,.0f/s, queue %,d, depth %d",
         p.distinct(), p.seconds() > 0 ? p.generated() / p.seconds() : 0, p.queued(), p.depth()));

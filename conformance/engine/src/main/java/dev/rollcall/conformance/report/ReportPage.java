@@ -18,26 +18,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
 
-/**
- * A page that plays traces of any spec, and shows the verdict of a run if it is given one: a single HTML file, which needs
- * no network. Not thread-safe.
- */
+/** A self-contained HTML page that plays traces of any spec and can show a run's verdict. Not thread-safe. */
 public final class ReportPage {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final List<String> SCRIPTS =
       List.of("player.js", "graph.js", "layout.js", "overview.js", "failure.js", "report.js");
 
-  /** How a track looks: as any other, as one to notice, or as a fault of the environment. */
+  /** The appearance of a timeline track: normal, highlighted, or marked as an environment fault. */
   public enum Style {
     plain, strong, fault
   }
 
   /**
-   * How the player draws a variable. If fewer than two variables of a trace have a track, it draws all of them.
+   * Describes how the player draws a variable. If a trace has fewer than two tracks, all its variables are drawn.
    *
-   * @param variable its name; the values of a function are drawn in the lanes of its arguments
-   * @param label what people call it
-   * @param rest the value that is drawn as nothing, besides FALSE, 0, None and what is empty
+   * @param variable the variable's name; a function's values are drawn in the lanes of its arguments
+   * @param label the display name
+   * @param rest a value to leave blank, in addition to FALSE, 0, None and empty collections
    */
   public record Track(String variable, String label, Style style, String rest) {
     public Track(String variable, String label, Style style) {
@@ -57,26 +54,22 @@ public final class ReportPage {
   /**
    * A part of a guard that is false in a state in which the implementation took the step.
    *
-   * @param formula as the spec writes it
-   * @param module where it stands
-   * @param line where it stands, 1-based
-   * @param values what it compares
+   * @param formula the source text of the conjunct
+   * @param module the module that contains it
+   * @param line its line number, 1-based
+   * @param values the values of its operands
    */
   public record Guard(String formula, String module, int line, Map<String, String> values) {}
 
-  /**
-   * Lines of a spec.
-   *
-   * @param line the number of the first one, 1-based
-   */
+  /** An excerpt of a TLA+ module that starts at the given 1-based line. */
   public record Excerpt(String module, int line, String text) {}
 
   /**
-   * What the page shows about a trace, besides the notes in its header.
+   * Information shown with a trace, in addition to the notes in its header.
    *
-   * @param group the heading under which it is listed
+   * @param group the heading under which the trace is listed
    * @param guards why the spec forbids the step that was tried at the end of the trace
-   * @param definitions of that step
+   * @param definitions the TLA+ definitions of that step
    */
   public record Comment(String group, List<Guard> guards, List<Excerpt> definitions) {
     public Comment {
@@ -97,12 +90,12 @@ public final class ReportPage {
   private final List<Played> traces = new ArrayList<>();
   private final List<JsonNode> graphs = new ArrayList<>();
 
-  /** @param tracks in the order in which they are drawn */
+  /** @param tracks the timeline tracks, in drawing order */
   public ReportPage(List<Track> tracks) {
     put("tracks", tracks);
   }
 
-  /** Gives the page anything that Jackson can write; its scripts read it as a field of {@code data}. */
+  /** Serializes a value with Jackson, and exposes it to the page's scripts as a field of {@code data}. */
   public void put(String name, Object value) {
     data.set(name, JSON.valueToTree(value));
   }
@@ -112,11 +105,11 @@ public final class ReportPage {
   }
 
   /**
-   * A state graph as a page has it.
+   * Converts a state graph to the page's JSON format.
    *
-   * @param states all of them, each with the step by which it was found
-   * @param before the state from which a state was found, by their places; negative for initial states
-   * @param edges the places of source and target
+   * @param states all states, each with the step that discovered it
+   * @param before maps a state's index to its predecessor's index, which is negative for initial states
+   * @param edges pairs of source and target indexes
    */
   public static JsonNode graph(String name, Trace states, IntUnaryOperator before, List<int[]> edges)
       throws IOException {
@@ -130,7 +123,7 @@ public final class ReportPage {
     }
   }
 
-  /** Of each state, what differs from the one before. */
+  /** Encodes each state as the variables that differ from its predecessor. */
   private static JsonNode states(Trace trace, IntUnaryOperator before) throws IOException {
     JsonNode written = JSON.readTree(ItfWriter.toString(trace, ItfWriter.Layout.COMPACT)).get("states");
     ArrayNode states = JSON.createArrayNode();
@@ -152,7 +145,7 @@ public final class ReportPage {
   public void write(Path file) throws IOException {
     put("traces", traces);
     put("graphs", graphs);
-    // Within a script element, only this character can end the data.
+    // Escape "<", so that no value can close the enclosing script element.
     String json = JSON.writeValueAsString(data).replace("<", "\\u003c");
     StringBuilder script = new StringBuilder();
     for (String name : SCRIPTS) {

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Shows a verdict to a person in ten seconds of reading, as text or as Markdown. Of each problem the text has the
- * first line, since all of it is shown when it is found.
+ * Formats a verdict as text or Markdown. The text form has only the first line of each problem, because the full
+ * message is printed when the problem is found.
  */
 public final class Summary {
   private static final String NOTE = "       ";
@@ -26,7 +26,7 @@ public final class Summary {
     this.out = out;
   }
 
-  /** All tables and the conclusion. */
+  /** Prints all tables and the conclusion. */
   public void print() {
     for (Table table : tables()) {
       line("");
@@ -36,8 +36,8 @@ public final class Summary {
   }
 
   /**
-   * Prints a few lines instead of the tables. A run that has passed shows its evidence and the conclusion; any other
-   * shows its answer, or else what {@link #printProblems} does.
+   * Prints a few lines instead of the tables: the evidence and conclusion of a passed run, or the root cause of a
+   * failed one. Falls back to {@link #printProblems} if the verdict has no root cause.
    *
    * @param headline the properties to show first, each with its own evidence
    */
@@ -71,7 +71,7 @@ public final class Summary {
     verdict.problems().forEach(problem -> line("  - " + problem.lines().findFirst().orElse("")));
   }
 
-  /** Only the verdict, what is wrong, and what was not run. */
+  /** Prints only the conclusion, the problems and the skipped checks. */
   public void printProblems() {
     printConclusion();
     verdict.notRun().forEach(part -> line(notRun(part)));
@@ -81,7 +81,7 @@ public final class Summary {
     return "  --   " + part.name() + " not run: " + part.reason();
   }
 
-  /** In Markdown: the conclusion with everything that is wrong, then the tables, folded. */
+  /** Prints Markdown: the conclusion and all problems, then the tables in a collapsed section. */
   public void printMarkdown() {
     line("### " + conclusion());
     line("");
@@ -126,7 +126,7 @@ public final class Summary {
     return table;
   }
 
-  /** Seconds, in parentheses if they are those of an earlier run. */
+  /** Formats a job's duration, in parentheses if the result came from the cache. */
   private String time(String name, double seconds) {
     return verdict.kept().contains(name) ? "(" + seconds(seconds) + ")" : seconds(seconds);
   }
@@ -162,7 +162,7 @@ public final class Summary {
     for (String name : names) {
       List<Verdict.ModelRow> rows = verdict.models().stream().filter(r -> r.properties().contains(name)).toList();
       boolean refuted = rows.stream().anyMatch(r -> r.violated().equals(name));
-      // A model that TLC gave up on, for whatever reason, says nothing of its other properties.
+      // A model that TLC did not finish is no evidence that the property holds.
       boolean holds = rows.stream().allMatch(Verdict.ModelRow::explored);
       Set<String> killers = new TreeSet<>();
       verdict.specMutants().stream().filter(m -> m.killed() && m.by().equals(name))
@@ -208,7 +208,7 @@ public final class Summary {
       long spec = verdict.specTaken().getOrDefault(action, 0L);
       long production = verdict.productionTaken().getOrDefault(action, 0L);
       Map<String, Long> refused = verdict.refusals().containsKey(action) ? verdict.refusals().get(action) : Map.of();
-      // A witness may have steps of an environment that no explored model has.
+      // A witness may use environment actions that no explored model has.
       boolean isExplored = verdict.specTaken().containsKey(action);
       table.row(isExplored ? marked(spec > 0 && production > 0, action) : NOTE + action, spec, production,
           refused.isEmpty() ? "" : refused.values().stream().mapToLong(Long::longValue).sum(),

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Rows for people to read. Each column is as wide as its widest cell; a cell may run into the empty cells behind it.
- * Not thread-safe.
+ * Formats rows as aligned text or Markdown. Each column is as wide as its widest cell, but a text cell may overflow
+ * into trailing empty cells. Not thread-safe.
  */
 public final class Table {
   private static final String GAP = "  ";
@@ -15,12 +15,12 @@ public final class Table {
   private final List<Boolean> numeric = new ArrayList<>();
   private final List<List<String>> rows = new ArrayList<>(List.of(new ArrayList<>()));
 
-  /** Adds columns of texts, which begin at the left. */
+  /** Adds left-aligned text columns. */
   public Table texts(String... headings) {
     return columns(false, headings);
   }
 
-  /** Adds columns of numbers, which end at the right. */
+  /** Adds right-aligned numeric columns. */
   public Table numbers(String... headings) {
     return columns(true, headings);
   }
@@ -33,11 +33,7 @@ public final class Table {
     return this;
   }
 
-  /**
-   * Adds a row.
-   *
-   * @param cells whole numbers get separators; cells at the end may be left out
-   */
+  /** Adds a row. Numbers are printed as integers with thousands separators; trailing cells may be omitted. */
   public void row(Object... cells) {
     rows.add(List.of(cells).stream()
         .map(cell -> cell instanceof Number whole ? String.format(Locale.ROOT, "%,d", whole.longValue())
@@ -45,17 +41,17 @@ public final class Table {
         .toList());
   }
 
-  /** Returns whether it has headings alone. */
+  /** Returns whether the table has no rows besides its headings. */
   boolean isEmpty() {
     return rows.size() == 1;
   }
 
-  /** A number as a cell, the same in every locale. */
+  /** Formats a decimal number independently of the locale. */
   public static String decimal(double number, int decimals) {
     return String.format(Locale.ROOT, "%,." + decimals + "f", number);
   }
 
-  /** The lines of the table; the first has the headings, unless there are none. */
+  /** Returns the table as lines of text, starting with the headings unless all are empty. */
   public List<String> lines() {
     int[] widths = new int[numeric.size()];
     for (List<String> row : rows) {
@@ -68,7 +64,6 @@ public final class Table {
     return rows.stream().map(row -> line(row, widths)).skip(isEmpty(rows.get(0), 0) ? 1 : 0).toList();
   }
 
-  /** The lines of the table in Markdown. */
   public List<String> markdown() {
     List<List<String>> all = new ArrayList<>(rows);
     all.add(1, numeric.stream().map(isNumeric -> isNumeric ? "---:" : "---").toList());
@@ -81,7 +76,6 @@ public final class Table {
     return escapedHtml(cell.strip()).replaceAll("[\\\\|*_`\\[\\]~]", "\\\\$0").replaceAll("\\s+", " ");
   }
 
-  /** The text as HTML and Markdown show it. */
   static String escapedHtml(String text) {
     return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
   }

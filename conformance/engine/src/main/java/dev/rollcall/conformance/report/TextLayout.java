@@ -3,17 +3,17 @@ package dev.rollcall.conformance.report;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Plain text within a fixed width. Not thread-safe. */
+/** Builds plain text that is wrapped to a fixed width. Not thread-safe. */
 public final class TextLayout {
   private final int width;
   private final StringBuilder text = new StringBuilder();
 
-  /** @param width columns that no line exceeds, except what is written by {@link #line} */
+  /** @param width the maximum line length, which {@link #line} does not enforce */
   public TextLayout(int width) {
     this.width = width;
   }
 
-  /** One line that is known to fit. */
+  /** Appends a line without wrapping it. */
   public TextLayout line(String line) {
     text.append(line.stripTrailing()).append('\n');
     return this;
@@ -23,12 +23,12 @@ public final class TextLayout {
     return line("");
   }
 
-  /** Text after a lead; what does not fit goes on below, where it began. */
+  /** Appends a prefix and a text, which is wrapped with a hanging indent as wide as the prefix. */
   public TextLayout hanging(String lead, String body) {
     return row(lead, lead.length(), List.of(body));
   }
 
-  /** A lead, then paragraphs below each other in the column that begins at {@code indent}. */
+  /** Appends a prefix, then paragraphs that are wrapped and aligned at column {@code indent}. */
   public TextLayout row(String lead, int indent, List<String> paragraphs) {
     String start = lead.length() <= indent ? lead : "";
     if (start.isEmpty()) {
@@ -43,12 +43,12 @@ public final class TextLayout {
     return this;
   }
 
-  /** Breaks at spaces where possible, within words where not. What does not fit goes on below, further in. */
+  /** Wraps text at spaces, or inside words if necessary, and indents the continuation lines. */
   public static List<String> wrap(String paragraph, int width) {
     return wrap(paragraph, width, "  ");
   }
 
-  /** The same, with this before what goes on below. */
+  /** Wraps text, and starts each continuation line with {@code continued}. */
   public static List<String> wrap(String paragraph, int width, String continued) {
     List<String> lines = new ArrayList<>();
     for (String rest : paragraph.lines().toList()) {

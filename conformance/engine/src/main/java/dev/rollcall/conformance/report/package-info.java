@@ -1,2 +1,2 @@
-/** The output of a run: progress while it runs, a summary for people, a verdict for machines. */
+/** The output of a run: progress, text summaries, the HTML report and CI formats. Start with {@code Verdict}. */
 package dev.rollcall.conformance.report;

@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reduces the problems of a run to their cause, in few enough lines to fit a screen. Immutable. */
+/** Summarizes the problems of a run as their root cause, in few enough lines to fit on a screen. Immutable. */
 final class Answers {
   private static final int MAX_LINES = 25;
-  /** A failed proof leaves more room, as no stage has passed before it. */
+  /** A failed proof may use more lines, because no passed stage is printed above it. */
   private static final int MAX_LINES_OF_PROOF = 30;
   private static final int MIN_STEPS = 7;
   private static final int MAX_NAMES = 6;
@@ -43,7 +43,7 @@ final class Answers {
     this.advice = advice;
   }
 
-  /** @param problems at least one, the causes first */
+  /** Describes the root cause. There must be at least one problem, and causes must precede their consequences. */
   Answer of(List<Problem> problems, SpecFindings found) throws IOException {
     Kind kind = problems.get(0).kind();
     if (kind == Kind.OUTDATED) {
@@ -74,7 +74,7 @@ final class Answers {
       head.addAll(wrapped(verdict + trace.get().header().notes().getOrDefault("divergence", text.get(0))));
       body = steps(trace.get());
       head.addAll(changedDefinitions());
-      // Where a behaviour that violates liveness goes on.
+      // Keep the line that says how a liveness counterexample continues: by looping or by stuttering.
       text.stream().filter(line -> line.stripLeading().startsWith("then ")).forEach(tail::add);
       int room = MAX_LINES - head.size() - Math.min(MIN_STEPS, body.size()) - 3;
       tail.addAll(isCode ? divergence(trace.get(), Math.max(2, room)) : List.of());
@@ -103,7 +103,7 @@ final class Answers {
         : abridged(wrapped("Changed definitions: " + some(changes.stream().map(Change::text).toList())), 3);
   }
 
-  /** One line for each step. */
+  /** Formats each step of the trace as one line, with the variables that it changes. */
   private static List<String> steps(Trace trace) {
     List<String> lines = new ArrayList<>();
     for (TraceState state : trace.states().subList(1, trace.states().size())) {
@@ -114,7 +114,7 @@ final class Answers {
     return lines;
   }
 
-  /** The guard that the implementation lacks, or else what it did; then where to look. */
+  /** Describes the guard that the implementation lacks, or else the mismatch, and names the Java class to edit. */
   private List<String> divergence(Trace trace, int room) {
     Map<String, String> notes = trace.header().notes();
     String tried = notes.getOrDefault("tried", "");
@@ -138,7 +138,7 @@ final class Answers {
     return shown;
   }
 
-  /** Returns what differs from the pins and the committed traces, summed over the models. */
+  /** Describes how the results differ from the pinned counts, summed over all models, and the committed traces. */
   List<String> behaviour(List<Problem> outdated, SpecFindings found) {
     List<String> names = outdated.stream().map(Problem::subject).distinct().toList();
     List<String> lines = new ArrayList<>(changedDefinitions());
@@ -163,7 +163,7 @@ final class Answers {
       lines.addAll(wrapped("Models: " + some(models)));
       lines.add(counts("states", states));
       lines.add(counts("transitions", transitions));
-      // The actions that were edited change most; the others only follow the states.
+      // Sort by relative change: edited actions change most, while the others only scale with the state count.
       List<String> rows = actions.entrySet().stream().filter(each -> each.getValue()[0] != each.getValue()[1])
           .sorted(Comparator.comparingDouble(each -> -Math.abs(Math.log(
               (each.getValue()[1] + 1.0) / (each.getValue()[0] + 1.0)))))
@@ -184,13 +184,13 @@ final class Answers {
     return String.format(Locale.ROOT, "    %-32s %,10d -> %,d", what, both[0], both[1]);
   }
 
-  /** Lists the first few names. */
+  /** Joins the first few names and says how many were omitted. */
   static String some(List<String> names) {
     return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
         + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
   }
 
-  /** Keeps the beginning and, above all, the end. */
+  /** Shortens a text to {@code max} lines: one third from its start, and the rest from its end. */
   private static List<String> abridged(List<String> lines, int max) {
     if (lines.size() <= max) {
       return lines;

@@ -25,11 +25,11 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * Writes the traces of a model that are replayed on other stores, where each takes long: those that take every transition,
- * or a sample of them. Stateless.
+ * Exports the traces of a model for replay on other stores: a suite that covers every transition or, because those
+ * stores are slow, a sample of that suite. Stateless.
  */
 final class CoveringJob {
-  /** Traces of a sample, unless it takes more to show all that the whole suite shows. */
+  /** Default sample size in traces. A sample grows beyond it if needed to cover every action and refusal. */
   private static final int SAMPLE = 50;
 
   private final VerifyOptions options;
@@ -39,17 +39,13 @@ final class CoveringJob {
     this(options, SAMPLE);
   }
 
-  /**
-   * @param sample how many traces a sample has at least, if there are so many
-   */
+  /** @param sample the minimum number of sampled traces, unless the suite has fewer */
   CoveringJob(VerifyOptions options, int sample) {
     this.options = options;
     this.sample = sample;
   }
 
-  /**
-   * @param production that takes the steps of the model, on the store where that takes the least time
-   */
+  /** @param production starts the implementation on its fastest store, to measure what each trace covers */
   SpecFindings.Covering run(Manifest.Model model, SystemUnderTest.Factory production, ProgressListener progress)
       throws IOException {
     CoveringTraces traces = new CoveringTraces();
@@ -75,7 +71,7 @@ final class CoveringJob {
         List.of(Problem.Kind.WEAK_SPEC.of(model.name(), "model " + model.name() + " has no covering suite: " + why)));
   }
 
-  /** Walks drawn with the seed, which take each action and meet each refusal that the whole suite does. */
+  /** Returns a seeded random sample of walks that covers the same actions and refusals as the whole suite. */
   private List<Walk> sample(
       CoveringTraces traces, CoveringSuite suite, TraceHeader header, SystemUnderTest.Factory production) {
     List<Walk> drawn = new ArrayList<>(suite.walks());

@@ -12,13 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Hashes all that a result of TLC depends on: while the hash is the same, so is the result. Thread-safe. */
+/** Computes the cache key of a job by hashing all inputs that its result depends on. Thread-safe. */
 final class Dependencies {
   private final Path specDir;
   private final String tlc;
   private final String production;
 
-  /** Hashes of this process, whose classes do not change while it runs. */
+  /** Hashes of the running code, computed once because classes do not change while the JVM runs. */
   private static final class OfThisProcess {
     static final String TLC = Hash.of(Tlc.jar(), engine());
     static final String CLASS_PATH = Hash.of(
@@ -29,7 +29,6 @@ final class Dependencies {
     this(specDir, OfThisProcess.TLC, OfThisProcess.CLASS_PATH);
   }
 
-  /** With the hashes of TLC and this engine, and of the class path. */
   Dependencies(Path specDir, String tlc, String production) {
     this.specDir = specDir;
     this.tlc = tlc;
@@ -37,13 +36,13 @@ final class Dependencies {
   }
 
   /**
-   * The hash of a job of TLC alone: its entry in the manifest, the modules that it is made of, its configuration, TLC and
-   * this engine.
+   * Returns the key of a job that does not run the implementation. It covers the manifest entry, its modules and
+   * configuration, TLC and this engine.
    *
-   * @param others files and values on which it depends besides
+   * @param others additional files and values that the job depends on
    */
   String hash(Manifest.Configured entry, Object... others) {
-    // Accepting a change rewrites the pins, and must not repeat the work.
+    // Pins are not part of the key: accepting a change rewrites them, and must not invalidate the results.
     Object question = entry instanceof Manifest.Model model ? model.unpinned() : entry;
     List<Object> parts = new ArrayList<>(List.of(tlc, question, Configurations.in(specDir).contents(entry.cfg())));
     for (Path module : ModuleFiles.of(specDir, entry.module())) {
@@ -53,12 +52,12 @@ final class Dependencies {
     return Hash.of(Hash.of(parts.toArray()), Hash.of(others));
   }
 
-  /** The same for a job in which production takes part, which is somewhere on the class path. */
+  /** Returns the key of a job that runs the implementation. It also covers the class path and the Java version. */
   String hashWithProduction(Manifest.Configured entry, Object... others) {
     return Hash.of(hash(entry, others), Runtime.version(), production);
   }
 
-  /** The classes of this engine, which may be together with others. */
+  /** Returns the engine's package directory, or else the jar that contains it. */
   private static Path engine() {
     try {
       Path classes = Path.of(Dependencies.class.getProtectionDomain().getCodeSource().getLocation().toURI());

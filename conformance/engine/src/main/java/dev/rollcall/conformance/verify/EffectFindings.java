@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the models of one system show together of the effects of its actions. Immutable. */
+/** Combines the effect coverage of one system's actions over all its models. Immutable. */
 final class EffectFindings {
   private final String system;
   private final EffectCoverage coverage;
   private final Map<String, String> impossible;
 
-  /** @param impossible situations and mutants that no model can show, each with the reason */
+  /** @param impossible maps each coverage goal or mutant that no model can reach or kill to the reason */
   EffectFindings(String system, List<SpecFindings.Explored> explorations, Map<String, String> impossible) {
     this.system = system;
     this.coverage = explorations.stream().map(EffectFindings::withModel)
@@ -28,7 +28,7 @@ final class EffectFindings {
     return new EffectCoverage(explored.effects().situations(), mutants);
   }
 
-  /** Returns the problems: what no model shows, and what is listed as impossible although a model shows it. */
+  /** Returns a problem for each missed coverage goal, surviving mutant, and entry wrongly listed as impossible. */
   List<String> missing() {
     List<String> problems = new ArrayList<>();
     String remedy =

@@ -9,29 +9,29 @@ import java.util.Set;
 /**
  * An implementation that is verified against the spec.
  *
- * @param factory starts it
- * @param mutants variants that are wrong on purpose, all of which must be noticed
- * @param otherStores on which traces are replayed, too, if a run asks for it
+ * @param factory starts the implementation
+ * @param mutants deliberately faulty variants, all of which must be killed
+ * @param otherStores additional stores on which a run can replay traces
  */
 public record Implementation(
     ExplorableSystem.Factory factory, List<Mutant> mutants, List<OtherStore> otherStores) {
 
-  /** An implementation that knows one store, or uses none. */
+  /** Creates an implementation without additional stores. */
   public Implementation(ExplorableSystem.Factory factory, List<Mutant> mutants) {
     this(factory, mutants, List.of());
   }
 
   /**
-   * A variant of the implementation that is wrong on purpose.
+   * A deliberately faulty variant of the implementation.
    *
-   * @param replayable whether traces can show it; not if it differs only when a store fails
+   * @param replayable whether trace replay can kill the mutant; false if it differs only when the store fails
    */
   public record Mutant(Variant variant, boolean replayable) {
     /**
-     * @param name the name for the report; that of the spec mutant which is wrong in the same way, if there is one
-     * @param factory starts it
-     * @param actions the actions in which it differs
-     * @param checks the checks that may notice it
+     * @param name the name in reports; by convention that of the spec mutant with the same fault, if there is one
+     * @param factory starts the mutant
+     * @param actions the actions that the mutation affects
+     * @param checks the checks that may kill the mutant
      */
     public Mutant(String name, ExplorableSystem.Factory factory, Set<String> actions, Check... checks) {
       this(new Variant(name, factory, actions, Set.of(checks)), List.of(checks).contains(Check.TRANSITION));

@@ -12,16 +12,16 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
-/** Runs independent jobs side by side and hands back their results in order. */
+/** Runs independent tasks on a thread pool. */
 final class Jobs {
   private Jobs() {}
 
   /**
-   * Runs them to their end, or until there is enough: then those that still run are interrupted, and their results left
-   * out.
+   * Runs the tasks and returns their results in task order. After an early stop, the remaining tasks are interrupted
+   * and their results are omitted.
    *
-   * @param isEnough asked after each job
-   * @throws RuntimeException whatever the first failing job threw
+   * @param isEnough returns true to stop early; polled after each task
+   * @throws RuntimeException the exception of the first task that fails
    */
   static <T> List<T> run(int threads, List<? extends Callable<T>> jobs, BooleanSupplier isEnough)
       throws InterruptedException {

@@ -15,11 +15,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Results of earlier runs, each in a file that is named by the hash of all that it depends on: a line with the hash of
- * the rest, then the result as JSON. A damaged file counts as none. Thread-safe, and safe between processes.
+ * A disk cache of job results. Each file is named after its key and has two lines: a checksum, and the result as JSON.
+ * A corrupt file is a cache miss. Safe for concurrent threads and processes.
  */
 final class KeptResults {
-  /** Enough for several versions of a spec with some hundred models and mutants: about 10 MB. */
+  /** Default cache capacity, about 10 MB: enough for several versions of a spec with hundreds of jobs. */
   private static final int MOST = 4000;
   private static final JsonMapper JSON = new JsonMapper();
 
@@ -30,9 +30,6 @@ final class KeptResults {
     this(directory, MOST);
   }
 
-  /**
-   * @param most results that {@link #prune} leaves
-   */
   KeptResults(Path directory, int most) {
     this.directory = directory;
     this.most = most;
@@ -48,7 +45,7 @@ final class KeptResults {
         return Optional.of(result);
       }
     } catch (IOException e) {
-      // As if it had never been kept: the result is found again.
+      // An unreadable file is a cache miss, so the result is computed again.
     }
     return Optional.empty();
   }
@@ -60,7 +57,7 @@ final class KeptResults {
     Files.move(written, directory.resolve(hash), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Deletes those that were used the longest ago, if there are too many. */
+  /** Evicts the least recently used results that exceed the capacity. */
   void prune() throws IOException {
     record Kept(File file, long lastUsed) {}
     List<Kept> all;

@@ -19,14 +19,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Tries mutants of an implementation by themselves, with the models and checks of a quick verification. */
+/** Runs only the mutation tests of an implementation, with the models and checks of a quick verification. */
 public final class MutantStage {
   private MutantStage() {}
 
   /**
-   * Explores the quick models of a system that take mutants, smallest first, until all these mutants are killed.
+   * Explores the system's quick models that enable mutants, smallest first, until all mutants are killed.
    *
-   * @param traces replayed first; the unmutated code must pass them
+   * @param traces traces to replay before exploring; the unmutated code must pass them
    * @throws BadSpecException if the spec does not parse
    */
   public static List<Verdict.MutantRow> run(Path specDir, String system, Implementation implementation,

@@ -4,13 +4,13 @@ import dev.rollcall.conformance.replay.SystemUnderTest;
 import java.util.Optional;
 
 /**
- * A store that the implementation can run on besides the one it is explored on: traces are replayed there, too.
+ * An additional store on which traces are replayed, besides the store that exploration uses.
  *
- * @param name what people call it
- * @param asking how a run asks for it, with all that it takes; empty if every run has it
- * @param factory starts the implementation on it; empty if this run did not ask
- * @param threads traces replayed at the same time: more than processors, where the store is waited for
- * @param replayCommand what replays a trace there, given the trace
+ * @param name the display name
+ * @param asking the command or options that enable the store; empty if it is always enabled
+ * @param factory starts the implementation on the store; empty if the store is not enabled in this run
+ * @param threads the number of concurrent replays, which may exceed the processor count for a remote store
+ * @param replayCommand the command that replays a trace on the store, without the trace argument
  */
 public record OtherStore(
     String name, String asking, Optional<SystemUnderTest.Factory> factory, int threads, String replayCommand) {}

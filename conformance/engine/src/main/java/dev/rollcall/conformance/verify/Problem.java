@@ -4,16 +4,16 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Something that keeps a run from passing. Immutable.
+ * A reason why a verification fails. Immutable.
  *
- * @param subject the name of the model, proof, mutant or other entry in which it was found; empty if there is none
- * @param text the first line says what is wrong, the others show it
- * @param trace the file of its counterexample; empty if there is none
+ * @param subject the name of the affected model, proof, mutant or other entry; may be empty
+ * @param text a one-line summary, followed by details
+ * @param trace the path of the counterexample; may be empty
  */
 record Problem(Kind kind, String subject, String text, String trace) {
-  /** In the order of causes: a problem of one kind often explains those of the later kinds. */
+  /** Problem kinds in root-cause order: a problem of one kind often explains those of later kinds. */
   enum Kind {
-    /** Files were edited during the run, so the other problems may be about no version at all. */
+    /** Files were edited during the run, so the other results may mix two versions. */
     INCONSISTENT,
     /** TLC finds a violation or an error. */
     VIOLATED,

@@ -20,13 +20,13 @@ final class Problems {
   private boolean awaitsProof;
   private boolean areModelsChecked;
 
-  /** @param listener gets each problem the moment it is found */
+  /** @param listener receives each problem as soon as it is found */
   Problems(boolean failFast, Consumer<String> listener) {
     this.failFast = failFast;
     this.listener = listener;
   }
 
-  /** Adds what one check found; ignores it once there are enough, since a cancelled check has found nothing. */
+  /** Adds a check's problems, unless the run is stopping: the failures of cancelled checks are meaningless. */
   synchronized void add(Collection<Problem> found) {
     if (!areEnough()) {
       all.addAll(found);
@@ -46,22 +46,22 @@ final class Problems {
     areModelsChecked = true;
   }
 
-  /** Returns whether there is a problem of this kind or of an earlier one. */
+  /** Returns whether any problem has the given kind, or one that precedes it in root-cause order. */
   synchronized boolean reach(Kind kind) {
     return all.stream().anyMatch(problem -> problem.kind().compareTo(kind) <= 0);
   }
 
-  /** Returns whether the run has failed, and goes on only to see whether the spec is wrong. */
+  /** Returns whether a fail-fast run has failed, and continues only to determine whether the spec is at fault. */
   synchronized boolean areWindingUp() {
     return failFast && reach(Kind.UNTESTED);
   }
 
-  /** Returns whether nothing else is to be checked. */
+  /** Returns whether a fail-fast run knows the root cause and must skip all remaining checks. Stays true. */
   synchronized boolean areEnough() {
     return areWindingUp() && (reach(Kind.VIOLATED) || (reach(Kind.UNPROVED) ? areModelsChecked : !awaitsProof));
   }
 
-  /** Returns the causes first. What TLC refutes cannot be proved, so the advice to rewrite or waive it is left out. */
+  /** Returns the problems in root-cause order. If TLC found a violation, advice to waive a proof is omitted. */
   synchronized List<Problem> all() {
     return all.stream().filter(problem -> !(problem.text().contains(GapReport.WAIVER) && reach(Kind.VIOLATED)))
         .sorted(Comparator.comparing(Problem::kind)).toList();

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CancellationException;
 
-/** Proves the properties of models for any values of their constants, and has TLC cross-check the proofs. Stateless. */
+/** Proves a model's properties for all values of its constants, and cross-checks the proof with TLC. Stateless. */
 final class ProofJob {
   private static final int MOST_WORKERS = 4;
 
@@ -34,7 +34,7 @@ final class ProofJob {
     this.options = options;
   }
 
-  /** Returns where Z3 comes from, which names its version. */
+  /** Returns the location of Z3's classes, which identifies the Z3 version in cache keys. */
   static String library() {
     return String.valueOf(ProofJob.class.getResource("/com/microsoft/z3/Context.class"));
   }
@@ -43,7 +43,7 @@ final class ProofJob {
     return set.includes(ModelSet.FULL) ? Effort.FULL : set.includes(ModelSet.STANDARD) ? Effort.STANDARD : Effort.QUICK;
   }
 
-  /** @param workers more than a few only take time to prepare */
+  /** Runs one proof. The worker count is capped, because more workers only add setup time. */
   SpecFindings.Proof run(Manifest.Proof entry, int workers) throws IOException {
     TlcRun run = entry.runIn(options.specDir());
     Thread job = Thread.currentThread();
@@ -64,12 +64,12 @@ final class ProofJob {
     }
   }
 
-  /** Tries the proofs on mutants: without a guard that a proof needs, it has a gap. */
+  /** Checks that the proofs fail on spec mutants, which shows that they depend on the mutated guards. */
   SpecFindings.MutantProofs run(List<Manifest.Proof> proofs, List<Manifest.Mutant> mutants) {
     ProofMutants runner = new ProofMutants(options.specDir(), proofs, options.workDir().resolve("proofs"));
     try {
       Z3Library.require();
-      // One worker: other jobs run beside it.
+      // Use one worker, because other jobs run concurrently.
       return new SpecFindings.MutantProofs(true, runner.runWithoutBaseline(mutants, 1, result -> {}).stream()
           .filter(result -> !result.passed())
           .map(result -> Kind.WEAK_SPEC.of(result.mutant().name(), "proof of mutant " + result.mutant().name() + ": "
@@ -77,7 +77,7 @@ final class ProofJob {
               + result.mutant().name()))
           .toList());
     } catch (LinkageError e) {
-      // The proofs themselves say so, too.
+      // The proof jobs already report that Z3 cannot be loaded.
       return new SpecFindings.MutantProofs(false, List.of());
     }
   }
@@ -96,13 +96,13 @@ final class ProofJob {
             SpecJobs.refuted(entry, check.outcome(), problem + "\nto see it again: " + command, options)));
     String advice = "\nto see it again: " + command
         + (Inference.mayHelp(proof) ? "\nto search for the missing invariants: " + command + " --infer" : "");
-    // Without a list of what may be left to TLC, the gaps of a proof that holds are only advice.
+    // Without a "left" list in the manifest, properties that fall back to TLC do not fail the proof.
     List<Gap> gaps = entry.left() == null ? proof.gaps() : GapReport.shown(entry, proof);
     for (Gap gap : gaps) {
       GapReport.write(entry, gap, options.counterexamplesDir(), command);
       String file = gap.counterexample().isEmpty() ? ""
           : options.counterexamplesDir().resolve(GapReport.fileName(entry, gap)).toString();
-      // The first has its picture; what comes after it mostly has the same cause.
+      // Only the first counterexample to induction is shown in full; later ones usually have the same cause.
       problems.add(check.failed() || !gap.equals(gaps.get(0))
           ? Kind.UNPROVED.of(entry.name(), GapReport.summary(entry, gap))
           : Kind.UNPROVED.of(entry.name(), GapReport.text(entry, GapReport.narrowed(gap,
@@ -112,7 +112,7 @@ final class ProofJob {
     problems.addAll(Kind.UNPROVED.of(entry.name(), GapReport.unlisted(entry, proof)));
     List<Verdict.ProvedProperty> properties = proof.properties().stream().map(property -> new Verdict.ProvedProperty(
         property.name(), property.status().name().toLowerCase(Locale.ROOT), property.reason())).toList();
-    // A result is not cached if another run may get further.
+    // Any timeout keeps the result out of the cache, because another run may get further.
     boolean isTimedOut =
         !check.failed() && check.instances().stream().anyMatch(run -> run.result().equals("timed_out"));
     Verdict.CrossCheckRow checked = new Verdict.CrossCheckRow(

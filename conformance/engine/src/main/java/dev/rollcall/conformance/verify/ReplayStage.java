@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 
-/** Drives an implementation with suites of traces, and describes the shortest divergence in full. */
+/** Replays suites of traces on an implementation, and reports the shortest divergence in full. Not thread-safe. */
 public final class ReplayStage {
   private static final int SHRINKING_REPLAYS = 200;
 
@@ -35,14 +35,14 @@ public final class ReplayStage {
   private boolean hasDiverged;
 
   /**
-   * @param failuresDir where failing prefixes are written
-   * @param command what replays a trace alone, given the trace
+   * @param failuresDir the directory for the failing prefixes of traces
+   * @param command the command that replays a single trace, without the trace argument
    */
   public ReplayStage(SystemUnderTest.Factory factory, int threads, Path failuresDir, String command) {
     this(factory, threads, failuresDir, trace -> command + " " + trace);
   }
 
-  /** @param command returns what replays a trace alone, given its name */
+  /** @param command maps the name of a trace to the command that replays it */
   public ReplayStage(SystemUnderTest.Factory factory, int threads, Path failuresDir, UnaryOperator<String> command) {
     this.factory = factory;
     this.threads = threads;
@@ -60,12 +60,7 @@ public final class ReplayStage {
     return failuresDir.resolve(suite.replace(' ', '-') + ItfWriter.SUFFIX);
   }
 
-  /**
-   * Replays one suite.
-   *
-   * @return how it diverged, with the picture of the shortest divergence unless an earlier suite had one; empty if it
-   *     did not
-   */
+  /** Replays one suite and describes its divergence, if any. Only the first failing suite gets a full report. */
   public List<String> replay(String name, String note, List<TraceSource> traces, Progress progress)
       throws IOException, InterruptedException {
     progress.at(name, "");

@@ -47,9 +47,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Makes pages from files: those that a run left, or traces that a user names. Not thread-safe. */
+/** Builds the HTML report from the output files of a run, or from traces that the user names. Not thread-safe. */
 public final class RunPage {
-  /** Larger state graphs are unreadable. */
+  /** Maximum size of a state graph in the report; larger graphs are unreadable. */
   private static final int MOST_STATES = 600;
 
   private final Path specDir;
@@ -73,7 +73,7 @@ public final class RunPage {
     this.page = new ReportPage(tracks);
   }
 
-  /** A page for traces of a single model, which needs no manifest. It draws all variables. */
+  /** Creates a page for traces of a single model, without a manifest. The page draws all variables. */
   public RunPage(TlcRun model) {
     this.specDir = model.specDir();
     this.manifest = new Manifest(List.of(), List.of(), List.of(), List.of(), List.of());
@@ -83,10 +83,10 @@ public final class RunPage {
   }
 
   /**
-   * Adds all that a run found.
+   * Adds the verdict, failures, witnesses and state graphs of a run.
    *
    * @param tracesDir directory of the committed witness traces
-   * @param outDir where the run wrote its verdict and what failed
+   * @param outDir the run's output directory
    */
   public void addRun(Path tracesDir, Path outDir) throws IOException {
     Path file = outDir.resolve("verdict.json");
@@ -97,7 +97,7 @@ public final class RunPage {
     if (verdict.get("verified").asBoolean()) {
       addGraphs(outDir);
     } else {
-      // Older files are of other runs.
+      // Ignore failure traces that earlier runs left behind.
       Instant begun = ended.minus(Duration.ofMillis((long) (1000 * verdict.get("seconds").asDouble()) + 1000));
       addFailures(outDir.resolve("failures"), begun);
       addFailures(outDir.resolve("counterexamples"), begun);
@@ -115,10 +115,10 @@ public final class RunPage {
   }
 
   /**
-   * The code that takes an action of the spec.
+   * The Java class that implements an action of the spec.
    *
-   * @param type the name of its class
-   * @param refusals the reason for which each guard refuses, by the guard's name in the mutants
+   * @param type the class name
+   * @param refusals maps the name of each guard, as used by mutants, to its refusal reason
    */
   public record ActionCode(String action, String type, Map<String, String> refusals) {}
 
@@ -137,7 +137,7 @@ public final class RunPage {
   }
 
   private void addGraphs(Path outDir) throws IOException {
-    // The model in which the first witness is found is small, too.
+    // Also draw the model of the first witness, which is usually small.
     Stream<Manifest.Configured> small = Stream.concat(manifest.witnesses().stream().limit(1),
         manifest.models().stream().filter(model -> !model.liveness() && model.distinct() <= MOST_STATES));
     KeptResults kept = new KeptResults(outDir.resolve("kept"));
@@ -170,7 +170,7 @@ public final class RunPage {
     return ItfReader.readAll(file);
   }
 
-  /** Adds a trace; if its last step was tried although the spec forbids it, also the guard that forbids it. */
+  /** Adds a trace. If it ends with a step that the spec forbids, the page also shows the violated guard. */
   public void add(String name, Trace trace, String group) throws IOException {
     String tried = trace.header().notes().getOrDefault("tried", "");
     if (tried.isEmpty()) {
@@ -196,7 +196,7 @@ public final class RunPage {
     return guard.formula().replaceAll("\\s+", " ") + " (" + guard.module() + ".tla, line " + guard.line() + ")";
   }
 
-  /** Returns the guards that forbid a step in the last state of a trace; empty if TLC cannot tell. */
+  /** Returns the guards that forbid a step in the last state of a trace; empty if TLC cannot evaluate them. */
   static List<FalseConjunct> falseConjuncts(TlcRun run, Trace trace, String tried) {
     try {
       return Tlc.evaluate(run, spec -> falseConjuncts(spec, trace.states().get(trace.steps()), tried));
@@ -212,7 +212,7 @@ public final class RunPage {
         .findFirst().map(label -> spec.falseConjuncts(state, label)).orElse(List.of());
   }
 
-  /** The state graph of a model, with no state if it is large; under SYMMETRY, one state stands for all its permutations. */
+  /** Returns a model's state graph, reduced by its SYMMETRY if any, or an empty object if it is too large. */
   private JsonNode graph(Manifest.Configured model) throws IOException {
     GraphRecorder found = new GraphRecorder();
     TlcRun run = model.runIn(specDir).withoutProperties().withWorkers(1);
@@ -223,7 +223,7 @@ public final class RunPage {
         : JsonNodeFactory.instance.objectNode();
   }
 
-  /** The states in the order in which they are found, by one worker. */
+  /** Records states and edges in discovery order. Requires a single TLC worker. */
   private static final class GraphRecorder implements TransitionListener {
     final List<TraceState> states = new ArrayList<>();
     final List<Integer> before = new ArrayList<>();
@@ -262,7 +262,7 @@ public final class RunPage {
     }
   }
 
-  /** Returns the guard that forbids the step tried in the first such trace, and its place; empty if there is none. */
+  /** Returns the first violated guard in the added traces, with its source location; empty if there is none. */
   public String brokenGuard() {
     return brokenGuard;
   }
@@ -273,11 +273,11 @@ public final class RunPage {
     return file;
   }
 
-  /** The definitions in modules, as they are written. Immutable. */
+  /** An index of the source text of TLA+ definitions. Immutable. */
   private static final class SpecText {
     private final List<Definition> definitions = new ArrayList<>();
 
-    /** @param words all that the definition mentions */
+    /** @param words all identifiers that occur in the definition */
     private record Definition(String name, Excerpt excerpt, Set<String> words) {
       boolean has(int line) {
         return line >= excerpt.line() && line < excerpt.line() + excerpt.text().lines().count();
@@ -291,18 +291,18 @@ public final class RunPage {
               new HashSet<>(List.of(each.text().split("\\W+"))))));
     }
 
-    /** The definition that this line belongs to. */
+    /** Returns the definition that contains the given line. */
     Optional<Excerpt> at(String module, int line) {
       return definitions.stream().filter(d -> d.excerpt().module().equals(module) && d.has(line))
           .map(Definition::excerpt).findFirst();
     }
 
-    /** The definitions of this name, in whatever modules. */
+    /** Returns the definitions with the given name in all modules. */
     List<Excerpt> of(String name) {
       return definitions.stream().filter(d -> d.name().equals(name)).map(Definition::excerpt).toList();
     }
 
-    /** The actions that a definition is part of: itself, or those that use it, directly or not. */
+    /** Returns the actions that use a definition, directly or transitively, or the definition if it is an action. */
     Set<String> actionsWith(String name, Collection<String> actions) {
       Set<String> found = new TreeSet<>();
       Set<String> seen = new TreeSet<>(Set.of(name));

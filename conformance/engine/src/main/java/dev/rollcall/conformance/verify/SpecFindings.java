@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What TLC's jobs found, each as it goes into the verdict.
+ * The results of a run's jobs, from which the verdict is built.
  *
- * @param compared how many models were compared with an unpatched TLC
- * @param kept the names of those that an earlier run did
+ * @param compared the number of models that were compared with an unpatched TLC
+ * @param kept the names of the jobs whose results came from the cache
  */
 record SpecFindings(
     List<Model> models, List<Explored> explorations, List<Witness> witnesses, List<Walk> walks, List<Mutant> mutants,
@@ -23,33 +23,32 @@ record SpecFindings(
   static final SpecFindings NONE =
       new SpecFindings(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
 
-  /** What one job found. */
+  /** The result of one job. It is cached as JSON. */
   interface Finding {
-    /** Returns what is wrong. */
     List<Problem> problems();
 
-    /** Returns whether the result will be the same until something that it depends on changes. */
+    /** Returns whether the result may be reused until the job's inputs change. */
     default boolean mayBeKept() {
       return problems().stream().allMatch(problem -> problem.kind() == Problem.Kind.OUTDATED);
     }
   }
 
   /**
-   * A model, whatever its pins say.
+   * The result of model checking, before the comparison with the pins.
    *
-   * @param isSpecError whether the problem is the spec's text rather than what it says
+   * @param isSpecError whether TLC could not parse or evaluate the spec
    */
   record Model(String system, Verdict.ModelRow row, Pin pin, boolean isSpecError, List<Problem> problems)
       implements Finding {}
 
   /**
-   * A model that production was taken through.
+   * The result of exploring the implementation within the bounds of a model.
    *
-   * @param digest of the spec's state graph with which it was compared; empty if it ran beside TLC
-   * @param performed steps by action
-   * @param refused refused tries by action and reason
-   * @param noticed variant to check to the first step at which that check noticed it
-   * @param effects what its steps showed of the effects of actions
+   * @param digest the digest of the spec's state graph that was expected; empty if TLC ran in lockstep instead
+   * @param performed step counts by action
+   * @param refused refusal counts by action and reason
+   * @param noticed for each mutant and check, the first step at which the check killed the mutant
+   * @param effects the effect coverage of the explored steps
    */
   record Explored(
       String system, Verdict.ExplorationRow row, String digest, Map<String, Long> performed,
@@ -57,35 +56,35 @@ record SpecFindings(
       EffectCoverage effects, List<Problem> problems)
       implements Finding {}
 
-  /** A model that was also checked by an unpatched TLC. */
+  /** The result of comparing a model's verdict and counts with those of an unpatched TLC. */
   record Comparison(List<Problem> problems) implements Finding {}
 
-  /** The unmutated spec along the counterexamples of mutants. */
+  /** The result of checking the unmutated spec along a mutant's stored counterexample. */
   record Suspicion(List<Problem> problems) implements Finding {}
 
-  /** @param renewed the hash of the trace that was written because the committed one is outdated; else empty */
+  /** @param renewed the hash of the trace that replaces an outdated committed trace; otherwise empty */
   record Witness(Verdict.WitnessRow row, String renewed, List<Problem> problems) implements Finding {
     boolean hasNewTrace() {
       return !renewed.isEmpty();
     }
   }
 
-  /** Random walks, with the hash of the traces that were written. */
+  /** The result of exporting random walks; {@code traces} is the hash of the written files. */
   record Walk(Verdict.WalkRow row, String traces, List<Problem> problems) implements Finding {}
 
   /**
-   * Traces for other stores.
+   * The result of exporting covering traces for other stores.
    *
-   * @param written how many there are now
-   * @param suite how many it takes for every transition of the model
-   * @param traces the hash of the traces that were written
+   * @param written the number of exported traces
+   * @param suite the number of traces needed to cover every transition of the model
+   * @param traces the hash of the written files
    */
   record Covering(String model, int written, int suite, String traces, List<Problem> problems) implements Finding {}
 
-  /** @param steps of its counterexample */
+  /** @param steps the steps of the counterexample that killed the spec mutant */
   record Mutant(Verdict.MutantRow row, List<String> steps, List<Problem> problems) implements Finding {}
 
-  /** A proof, with the reason if it was not run; empty if it was. */
+  /** @param notRun the reason why the proof was skipped; empty if it ran */
   record Proof(Verdict.ProofRow row, String notRun, List<Problem> problems) implements Finding {
     @Override
     public boolean mayBeKept() {
@@ -94,11 +93,7 @@ record SpecFindings(
     }
   }
 
-  /**
-   * What became of the proofs of mutants.
-   *
-   * @param isRun false if there is no prover
-   */
+  /** The result of running the proofs on spec mutants; {@code isRun} is false if Z3 is unavailable. */
   record MutantProofs(boolean isRun, List<Problem> problems) implements Finding {
     @Override
     public boolean mayBeKept() {
@@ -106,7 +101,7 @@ record SpecFindings(
     }
   }
 
-  /** Returns what concerns the models of one system. */
+  /** Returns a copy whose models and explorations are restricted to one system. */
   SpecFindings of(String system) {
     return new SpecFindings(
         models.stream().filter(m -> m.system().equals(system)).toList(),
@@ -114,19 +109,19 @@ record SpecFindings(
         compared, kept);
   }
 
-  /** Transitions by action, over all models. */
+  /** Returns the number of transitions of each action, summed over all models. */
   Map<String, Long> taken() {
     Map<String, Long> taken = new TreeMap<>();
     models.forEach(model -> model.pin().actions().forEach((action, count) -> taken.merge(action, count, Long::sum)));
     return taken;
   }
 
-  /** Actions that no model took: a run in which an action never fires shows nothing about it. */
+  /** Returns the actions that fired in no model, and are therefore unchecked. */
   Collection<String> neverTaken() {
     return taken().entrySet().stream().filter(action -> action.getValue() == 0).map(Map.Entry::getKey).toList();
   }
 
-  /** Steps performed and refused by production while it was explored. */
+  /** Returns the steps that the implementation performed and refused during exploration. */
   ActionCoverage coverage() {
     ActionCoverage coverage = new ActionCoverage();
     for (Explored explored : explorations) {
@@ -137,7 +132,7 @@ record SpecFindings(
     return coverage;
   }
 
-  /** For every mutant of production the checks that noticed it, each with the first step. */
+  /** Returns, for each implementation mutant, the checks that killed it and the first step at which each did. */
   Map<String, Map<Check, String>> noticed() {
     Map<String, Map<Check, String>> all = new TreeMap<>();
     explorations.forEach(explored -> explored.noticed().forEach((mutant, checks) -> {

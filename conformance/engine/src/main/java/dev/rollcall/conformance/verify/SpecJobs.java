@@ -54,10 +54,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * What TLC is asked about a spec, each question a job of its own; production takes the transitions of models as TLC
- * finds them. Thread-safe.
- */
+/** Implements the jobs that run TLC or explore the implementation, for {@link SpecStage}. Thread-safe. */
 final class SpecJobs {
   private static final int SMALL_MODEL = 1000;
 
@@ -82,7 +79,7 @@ final class SpecJobs {
     this.covers = new Covers(options.specDir(), options.workDir().resolve("covers"));
   }
 
-  /** Returns whether the files of a finding are as they were written. */
+  /** Returns whether the trace files of a cached result are unchanged since its job wrote them. */
   boolean isWhole(Finding finding) {
     if (finding instanceof SpecFindings.Covering covering) {
       return covering.traces().equals(Hash.of(options.coveringDir(covering.model())));
@@ -94,12 +91,11 @@ final class SpecJobs {
         || walk.traces().equals(Hash.of(options.walksDir(walk.row().name())));
   }
 
-  /** The file in which the trace of a witness is committed. */
   Path committed(Manifest.Witness witness) {
     return witnessFiles.file(witness);
   }
 
-  /** @param proofs with their proved properties, which TLC skips if the model is an instance of the proof */
+  /** @param proofs maps proofs to their proved properties, which TLC skips if the model is an instance of the proof */
   SpecFindings.Model check(Manifest.Model model, Map<Manifest.Proof, Set<String>> proofs, ProgressListener progress)
       throws IOException {
     List<Problem> problems = new ArrayList<>();
@@ -125,7 +121,7 @@ final class SpecJobs {
         checked.pin(), checked.isSpecError(), problems);
   }
 
-  /** Returns what TLC has found wrong, with the counterexample that was written for it, if any. */
+  /** Returns the problem for a failed TLC run, with the path of its counterexample if there is one. */
   static Problem refuted(Manifest.Configured entry, Outcome outcome, String text, VerifyOptions options) {
     Problem problem = Problem.Kind.VIOLATED.of(entry.name(), text);
     return outcome instanceof Outcome.Violated violated && !violated.counterexample().steps().isEmpty()
@@ -137,7 +133,7 @@ final class SpecJobs {
     return !definitions.isEmpty() && definitions.contains(mutants.definitionOf(mutant));
   }
 
-  /** Checks whether the spec itself has the violation of a mutant. Often no model has the mutant's configuration. */
+  /** Checks the unmutated spec along a mutant's counterexample, whose configuration is often in no model. */
   SpecFindings.Suspicion suspect(Manifest.Mutant mutant) throws IOException {
     Optional<CheckResult> found =
         counterexamples.of(mutant.name()).flatMap(steps -> mutants.violationAlong(mutant, steps));
@@ -149,7 +145,7 @@ final class SpecJobs {
         + ModelCheck.describe(outcome) + counterexample(mutant, found.get().spec(), outcome), options)));
   }
 
-  /** Checks all properties of a model twice: as the engine does, and with an unpatched TLC. */
+  /** Checks a model with both the engine's TLC and an unpatched TLC, and reports any difference. */
   SpecFindings.Comparison compare(Manifest.Model model, ProgressListener progress) throws IOException {
     CheckResult patched = ModelCheck.run(options.specDir(), model, progress).result();
     return new SpecFindings.Comparison(
@@ -160,7 +156,7 @@ final class SpecJobs {
             .toList());
   }
 
-  /** Takes production through a model, and tries variants on the way. The digest is that of the spec's state graph. */
+  /** Explores the implementation and its mutants in a model; {@code digest} identifies the spec's state graph. */
   SpecFindings.Explored explore(
       Manifest.Model model, Optional<GraphDigest> digest, ExploreOptions checks, List<Variant> variants,
       ProgressListener progress) throws IOException {
@@ -174,7 +170,7 @@ final class SpecJobs {
       problems.add(DIVERGED.of(model.name(), described(found.divergence().get()))
           .withTrace(found.divergence().get().file(options.failuresDir())));
     } else if (!explored.contradiction().isEmpty()) {
-      // Without a pinned digest, production would only be explored beside TLC.
+      // Without a pinned digest, the explore command runs in lockstep with TLC and cannot reproduce this.
       String pin = model.digestOf(options.specDir()).isPresent() ? ""
           : "\nonce the spec is as it should be: " + options.command() + " check --pin " + model.name();
       problems.add(DIVERGED.of(model.name(),
@@ -193,22 +189,21 @@ final class SpecJobs {
         found.noticed(), found.effects(), problems);
   }
 
-  /** Mutants of production that are tried in this model. */
+  /** Returns the implementation mutants to try in this model. */
   List<Variant> variantsOf(Manifest.Model model) {
     return model.mutants() ? systems.of(model).variants() : List.of();
   }
 
-  /** Returns whether this model checks more of production than the steps of the spec. */
+  /** Returns whether the model needs a second exploration, with injected failures or mutants. */
   boolean isThorough(Manifest.Model model) {
     return options.set() == ModelSet.FULL || model.faults() || model.mutants() || model.covering();
   }
 
-  /** Returns what this model checks of production. */
   ExploreOptions checksOf(Manifest.Model model) {
     return checksOf(model, options.set());
   }
 
-  /** Returns what the standard set checks in this model, if this run checks only a part of that. */
+  /** Returns the standard set's checks if this is a quick run, whose checks are a subset of them. */
   Optional<ExploreOptions> widerChecksOf(Manifest.Model model) {
     return options.set() == ModelSet.QUICK ? Optional.of(checksOf(model, ModelSet.STANDARD)) : Optional.empty();
   }
@@ -231,8 +226,8 @@ final class SpecJobs {
   }
 
   /**
-   * Returns whether this run replays traces of the model on another store. Unless it was asked for one, a quick run
-   * does so only for small models: their traces show that such a replay works.
+   * Returns whether this run replays traces of the model on another store. Unless a store was explicitly enabled, a
+   * quick run replays only small models, as a smoke test.
    */
   boolean isReplayedElsewhere(Manifest.Model model) {
     boolean isWanted = options.set() != ModelSet.QUICK || options.everyTransition() || model.distinct() <= SMALL_MODEL;
@@ -240,7 +235,7 @@ final class SpecJobs {
         .anyMatch(store -> store.factory().isPresent() && (isWanted || !store.asking().isEmpty()));
   }
 
-  /** The first divergence has its picture; what comes after it mostly has the same cause. */
+  /** Describes a divergence. Only the first gets a full report, because later ones usually have the same cause. */
   private String described(Divergence divergence) throws IOException {
     String model = divergence.trace().header().model();
     String command = options.command() + " explore " + model;
@@ -249,7 +244,7 @@ final class SpecJobs {
         + (hasDiverged.getAndSet(true) ? " as well; to see it: " + command : ":\n\n" + report);
   }
 
-  /** How a violated property comes about, to be put after the sentence that says so; empty if none is. */
+  /** Writes the counterexample and returns its text after a line break; empty if no property is violated. */
   private String counterexample(Manifest.Configured entry, SpecInfo spec, Outcome outcome) throws IOException {
     return Counterexamples.write(entry, spec, outcome, options.counterexamplesDir(), options.command() + " check")
         .map(text -> "\n" + text)
@@ -258,7 +253,7 @@ final class SpecJobs {
 
   SpecFindings.Witness find(Manifest.Witness witness) throws IOException {
     Witnesses.Result found = witnessFiles.find(witnesses, witness);
-    // Only a search shows that no trace is shorter.
+    // The full set searches again, because following the committed trace cannot reveal a shorter one.
     Witnesses.Result shortest = found.passed() && options.set() == ModelSet.FULL ? witnesses.find(witness) : found;
     Problem.Kind kind = shortest.trace().isPresent() ? OUTDATED : WEAK_SPEC;
     List<Problem> problems = new ArrayList<>();
@@ -288,7 +283,7 @@ final class SpecJobs {
               StoredCounterexamples.steps(violated.counterexample()), List.of())
           : survived(mutant, result.what(), result.finding());
     } catch (BadManifestException e) {
-      // A finding like any other: the rest of the run shows more.
+      // Report a malformed mutant as an ordinary problem, so that the other jobs still run.
       return survived(mutant, "it does not fit the spec", e.getMessage());
     }
   }
@@ -318,8 +313,8 @@ final class SpecJobs {
   }
 
   /**
-   * Models as TLC reads them before production is explored. It takes TLC longer to read a small one than production to
-   * take all its steps, so what was read is kept until the spec changes. Thread-safe.
+   * Caches the model data that exploration needs from TLC until the spec changes. Loading a small model takes longer
+   * than exploring the implementation in it. Thread-safe.
    */
   static final class ClosedModelCache {
     private final VerifyOptions options;
@@ -332,7 +327,7 @@ final class SpecJobs {
       this.earlier = earlier;
     }
 
-    /** Returns a model with the sets that the system asks for; empty if production can only be explored beside TLC. */
+    /** Returns the model with the given sets evaluated; empty if it can only be explored in lockstep with TLC. */
     Optional<ClosedModel> read(Manifest.Model model, Set<String> sets) throws IOException {
       String asked = version(model, sets);
       Optional<String> kept = options.fresh() ? Optional.empty() : earlier.find(asked, String.class);
@@ -342,14 +337,13 @@ final class SpecJobs {
         }
       }
       Optional<ClosedModel> read = ModelExploration.read(options.specDir(), model, sets);
-      // If the spec was edited meanwhile, it is not known which version was read.
+      // Do not cache the model if the spec was edited while TLC was reading it.
       if (read.isPresent() && asked.equals(version(model, sets))) {
         earlier.keep(asked, ItfWriter.toString(read.get().toTrace(), ItfWriter.Layout.COMPACT));
       }
       return read;
     }
 
-    /** The hash of all that the model is read from, as it is now. */
     private String version(Manifest.Model model, Set<String> sets) {
       return on.hash(model, "as it is read", new TreeSet<>(sets));
     }

@@ -42,8 +42,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Explores production, proves the spec and has TLC check it, as jobs side by side. What an earlier run found is taken
- * from there, if nothing that it depends on has changed.
+ * Runs the stages of a {@link Verification} that consist of parallel, cacheable jobs. {@link #jobs(Dependencies)} lists
+ * the jobs; {@link ProofJob} and {@link SpecJobs} do their work. A job is skipped if the cache has a result for its
+ * current inputs, and a stage does nothing once {@link Problems#areEnough} is true.
  */
 final class SpecStage {
   /** The kinds of jobs, the cheapest first; see {@link #turns}. */
@@ -67,10 +68,10 @@ final class SpecStage {
   }
 
   /**
-   * One question about the spec or about production.
+   * A cacheable unit of work, such as one proof or one TLC run.
    *
-   * @param hash of all that the answer depends on now
-   * @param wider the same for a question with more checks, whose cached result answers this one, too
+   * @param hash computes the cache key from the current inputs
+   * @param wider computes the key of a job with a superset of the checks, whose cached result is also accepted
    */
   private record Job(
       String name, Manifest.Configured entry, Turn turn, Class<? extends Finding> type, Supplier<String> hash,
@@ -98,7 +99,7 @@ final class SpecStage {
   private final boolean isEdited;
   private final GeneratedFiles generated;
   private final int workersOfProof;
-  /** By the names of jobs, the hashes of what they depend on as the run began. */
+  /** The hashes of all inputs at the start of the run, by job or file name. */
   private final Map<String, String> version;
 
   SpecStage(VerifyOptions options, Systems systems, Manifest manifest, BiFunction<String, Integer, Progress> progress,
@@ -135,7 +136,7 @@ final class SpecStage {
     return changes;
   }
 
-  /** Returns whether the spec has changed since the pins of this set were written, as far as that is known. */
+  /** Returns whether the spec is known to have changed since the pins of this set were written. */
   boolean isEdited() {
     return isEdited;
   }
@@ -153,7 +154,7 @@ final class SpecStage {
     return earlier.find(hash, job.type).<Finding>map(finding -> finding).filter(jobs::isWhole);
   }
 
-  /** All that there is to do: the proofs, then for TLC the small models first. */
+  /** Lists all jobs of the run. Within a stage, jobs start in this order. */
   private List<Job> jobs(Dependencies on) {
     List<Job> all = new ArrayList<>();
     manifest.proofsOf(options.set()).forEach(proof -> all.add(new Job(proof.name(), proof, Turn.PROOFS,
@@ -185,7 +186,7 @@ final class SpecStage {
         progress -> jobs.find(witness))));
     addMutantProofs(on, all);
     Set<String> changed = changes.stream().map(Change::name).collect(Collectors.toSet());
-    // Any edit may let a mutant of the standard set survive, and CI would fail for it after a quick run has passed.
+    // After an edit, a quick run also tries the standard set's mutants; otherwise only CI would find survivors.
     for (Manifest.Mutant mutant : manifest.mutantsOf(options.set() == ModelSet.QUICK && isEdited ? ModelSet.STANDARD
         : options.set())) {
       if (jobs.concerns(mutant, changed)) {
@@ -214,7 +215,7 @@ final class SpecStage {
         proofsCovering(model).map(proof -> on.hash(proof, ProofJob.library()))).toArray());
   }
 
-  /** Returns the proofs that have passed by now and claim to cover this model, each with its proved properties. */
+  /** Returns the passed proofs that claim to cover this model, each with its proved properties. */
   private Map<Manifest.Proof, Set<String>> provedOf(Manifest.Model model) {
     Map<Manifest.Proof, Set<String>> proved = new LinkedHashMap<>();
     proofsCovering(model).forEach(proof -> {
@@ -225,7 +226,7 @@ final class SpecStage {
     return proved;
   }
 
-  /** One job for all mutants: to load TLC for each takes much longer than to try the proofs on it. */
+  /** Adds a single job for all mutants, because loading TLC takes much longer than trying a proof on a mutant. */
   private void addMutantProofs(Dependencies on, List<Job> all) {
     List<Manifest.Mutant> mutants = manifest.mutantsOf(options.set());
     if (options.set().includes(ModelSet.FULL) && !mutants.isEmpty() && !manifest.proofs().isEmpty()) {
@@ -237,12 +238,12 @@ final class SpecStage {
     }
   }
 
-  /** Quick models first, from small to large; then the others from large to small, so that all threads end together. */
+  /** Orders quick models first, smallest first; then the others, largest first, so that threads finish together. */
   private static long placeOnProduction(Manifest.Model model) {
     return model.set() == ModelSet.QUICK ? model.transitions() : Long.MAX_VALUE - model.transitions();
   }
 
-  /** Failing stores and mutants take much longer than the steps, so they have a turn of their own. */
+  /** Adds the plain exploration of a model and, for a later stage, the much slower one with failures and mutants. */
   private void addExplorations(Manifest.Model model, Dependencies on, List<Job> all) {
     ExploreOptions checks = jobs.checksOf(model);
     Set<Check> steps = ClosedExplorer.CHECKS;
@@ -270,15 +271,15 @@ final class SpecStage {
     return "traces of " + model.name();
   }
 
-  /** The digest of a model's graph, as TLC has found it by now or else as it is pinned. */
+  /** Returns the digest of a model's state graph: TLC's result if available, and otherwise the pinned digest. */
   private Optional<GraphDigest> digest(Manifest.Model model) {
     return found.get(model.name()) instanceof SpecFindings.Model checked && !checked.pin().digest().isEmpty()
         ? Optional.of(GraphDigest.parse(checked.pin().digest())) : model.digestOf(options.specDir());
   }
 
   /**
-   * One step shows in a second an error that every job would fail with. Where only production has changed, an earlier
-   * run has read the spec.
+   * Has TLC take one step, to report within a second an error that would fail every job. Skipped if only the
+   * implementation has changed, because the cached results show that the spec is readable.
    *
    * @throws BadSpecException if the spec does not parse
    */
@@ -333,8 +334,9 @@ final class SpecStage {
   }
 
   /**
-   * Returns the edited quick models in the order of the manifest, each with TLC and then with production. After
-   * the first come one proof about an edited module, and the counterexamples of the edited definitions' mutants.
+   * Selects the jobs most likely to expose a faulty edit: the model check and exploration of each edited quick model,
+   * in manifest order. One proof of an edited module, and the stored counterexamples of the edited definitions'
+   * mutants, are inserted after the first job.
    */
   private List<Job> firstAfterEdit() {
     List<Job> first = new ArrayList<>();
@@ -372,7 +374,7 @@ final class SpecStage {
       Finding finding = job.work.run(shown.tlc(job.name));
       found.put(job.name, finding);
       problems.add(finding.problems());
-      // If the spec was edited meanwhile, it is not known which version this is about.
+      // Do not cache the result if the spec was edited while the job was running.
       if (finding.mayBeKept() && asked.equals(job.hash.get())) {
         earlier.keep(asked, finding);
       }
@@ -385,7 +387,7 @@ final class SpecStage {
     shown.done(job.name);
   }
 
-  /** After an edit, an action or a variable that production lacks is a divergence, and not bad input. */
+  /** Reports a trace that does not fit the adapter as a divergence after a spec edit; otherwise rethrows it. */
   void unfit(String subject, UnreplayableTraceException e) {
     if (!isEdited) {
       throw e;
@@ -394,7 +396,7 @@ final class SpecStage {
         + "\ndocs/guides/changing-the-specification.md lists the places that a new action or variable needs.")));
   }
 
-  /** A job is left out only after a failure, when it could add nothing. */
+  /** Returns false if an earlier failure makes the job pointless. */
   private boolean isNeeded(Job job) {
     if (job.type == SpecFindings.Explored.class) {
       return !problems.areWindingUp()
@@ -413,7 +415,7 @@ final class SpecStage {
     return hashes;
   }
 
-  /** Jobs that ran before and after an edit verify no version as a whole. */
+  /** Fails the run if its inputs were edited while it ran, because its results would mix two versions. */
   void requireSameVersion() {
     if (!version.equals(version())) {
       problems.add(List.of(Problem.Kind.INCONSISTENT.of("", "the spec or its traces were edited during this run, so no "
@@ -431,7 +433,7 @@ final class SpecStage {
         found.values().stream().filter(SpecFindings.Comparison.class::isInstance).count(), kept);
   }
 
-  /** The traces for other stores of one system, by model. */
+  /** Returns the covering traces that were exported for the models of a system. */
   List<SpecFindings.Covering> covering(String system) {
     return manifest.models().stream().filter(model -> model.system().equals(system))
         .map(model -> found.get(nameOfTraces(model))).filter(Objects::nonNull).map(SpecFindings.Covering.class::cast)

@@ -9,18 +9,17 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
- * A stage of a verification that has passed, for a display long before the verdict.
+ * A verification stage that has passed, reported while the run continues.
  *
- * @param stage its name
- * @param evidence what it has checked, with numbers
- * @param properties the properties of the spec that it has shown to hold
+ * @param stage the stage's display name
+ * @param evidence a summary of the checks, with counts
+ * @param properties the spec properties that the stage has shown to hold
  */
 public record StageResult(String stage, String evidence, Set<String> properties) {
   public StageResult {
     properties = Set.copyOf(properties);
   }
 
-  /** @param found all that is known when the turn has ended */
   static StageResult of(SpecStage.Turn turn, SpecFindings found) {
     List<SpecFindings.Explored> explored = found.explorations();
     return switch (turn) {

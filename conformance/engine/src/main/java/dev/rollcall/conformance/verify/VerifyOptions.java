@@ -4,28 +4,28 @@ import dev.rollcall.conformance.model.ModelSet;
 import java.nio.file.Path;
 
 /**
- * What to verify and where.
+ * The settings of a {@link Verification}.
  *
  * @param specDir directory of the spec and its manifest
  * @param tracesDir directory of the committed witness traces
- * @param outDir where traces, mutants and the verdict are written; for one run at a time
- * @param set how much to check
- * @param seed of the random walks
- * @param threads jobs at a time
- * @param command how its users call the command line, for the commands that messages name: {@code COMMAND replay FILE},
- *     {@code COMMAND explore MODEL}, {@code COMMAND check [--pin] MODEL}, {@code COMMAND mutants NAME --in spec}, {@code
- *     COMMAND export --witnesses}
- * @param failFast whether the first problem ends the run
- * @param fresh whether to run all, also what an earlier run with the same output directory has passed and whose spec,
- *     class path and options are still the same. An implementation that is not determined by these needs it.
- * @param everyTransition whether other stores get every transition of all covering models, rather than a sample of the
- *     traces of those in the set
+ * @param outDir directory for traces, mutants and the verdict; concurrent runs must not share it
+ * @param set the set of models to check
+ * @param seed the seed of the random walks
+ * @param threads the number of concurrent jobs
+ * @param command the name of the command-line tool, for the commands that messages suggest: {@code COMMAND replay
+ *     FILE}, {@code COMMAND explore MODEL}, {@code COMMAND check [--pin] MODEL}, {@code COMMAND mutants NAME --in
+ *     spec}, {@code COMMAND export --witnesses}
+ * @param failFast whether the run stops as soon as the cause of a failure is known
+ * @param fresh whether to ignore the results cached in the output directory. Required if the implementation's behaviour
+ *     depends on anything but the spec, the class path and these options.
+ * @param everyTransition whether other stores replay every transition of all covering models, rather than a sample of
+ *     the traces of the models in the set
  */
 public record VerifyOptions(
     Path specDir, Path tracesDir, Path outDir, ModelSet set, long seed, int threads, String command,
     boolean failFast, boolean fresh, boolean everyTransition) {
 
-  /** With every transition on other stores. */
+  /** Creates options that replay every transition on other stores. */
   public VerifyOptions(
       Path specDir, Path tracesDir, Path outDir, ModelSet set, long seed, int threads, String command, boolean failFast,
       boolean fresh) {
@@ -36,7 +36,7 @@ public record VerifyOptions(
     return outDir.resolve("work");
   }
 
-  /** Where results are kept for later runs. */
+  /** Returns the directory of the result cache. */
   public Path keptDir() {
     return outDir.resolve("kept");
   }

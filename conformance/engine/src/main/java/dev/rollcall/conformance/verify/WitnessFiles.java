@@ -16,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** The witness traces that are committed: written by one command, compared byte for byte by every run. */
+/** Reads and writes the committed witness traces, which every run compares with TLC's current output. */
 public final class WitnessFiles {
   private final Path directory;
 
@@ -28,14 +28,12 @@ public final class WitnessFiles {
     return directory.resolve(witness.name() + ItfWriter.SUFFIX);
   }
 
-  /** Returns where a run writes the trace of a witness whose committed one is outdated. */
+  /** Returns the file to which a run writes the replacement for an outdated witness trace. */
   static Path renewed(VerifyOptions options, String witness) {
     return options.workDir().resolve("renewed").resolve(witness + ItfWriter.SUFFIX);
   }
 
-  /**
-   * Returns what TLC finds along the committed trace; or by a search, if none is committed that can be read and fits.
-   */
+  /** Has TLC follow the committed trace, or search for a new one if it is missing, unreadable or outdated. */
   public Witnesses.Result find(Witnesses search, Manifest.Witness witness) {
     try {
       return search.follow(witness, ItfReader.readAll(file(witness)));
@@ -44,16 +42,16 @@ public final class WitnessFiles {
     }
   }
 
-  /** Writes a witness as it is committed. */
+  /** Writes a witness trace in the committed format, and returns its file. */
   public Path write(Manifest.Witness witness, Trace trace) throws IOException {
     Files.createDirectories(directory);
     return Files.writeString(file(witness), text(witness, trace));
   }
 
   /**
-   * Says how the committed trace differs from what TLC found now; empty if it does not.
+   * Returns a message if the committed trace is missing or differs from the one that TLC has found.
    *
-   * @param command writes the witnesses again
+   * @param command the command that regenerates the witness traces
    */
   public Optional<String> difference(Witnesses.Result found, String command) throws IOException {
     Path file = file(found.witness());
@@ -68,7 +66,7 @@ public final class WitnessFiles {
     return Optional.empty();
   }
 
-  /** Trace files in the directory that belong to no witness. */
+  /** Returns the trace files in the directory that belong to none of the witnesses. */
   public List<Path> strays(Collection<Manifest.Witness> witnesses) throws IOException {
     List<Path> strays = new ArrayList<>(TraceFiles.in(directory));
     witnesses.forEach(witness -> strays.remove(file(witness)));

@@ -1,5 +1,5 @@
 /**
- * The main job: models, witnesses and mutants of a spec, its traces on an implementation, and mutants of
- * that, in one run with one verdict. Works for any spec and any implementation.
+ * Verifies an implementation against a TLA+ specification in one run with one verdict. Start with
+ * {@link dev.rollcall.conformance.verify.Verification#run}, which calls the stages in order.
  */
 package dev.rollcall.conformance.verify;

@@ -1,4 +1,4 @@
-// What failed: the first failure in full, with the implementation's state beside the specification's.
+// The failure section: the first failure in full, with the implementation's state next to the specification's.
 
 const isFailure = ({notes}) => findingOf(notes);
 const violationsOf = ({notes}) => notes.violations ? notes.violations.split("\n") : [];
@@ -22,14 +22,14 @@ function headline({notes, states, comment}) {
   return words ? [words[0], element("code", {}, notes.tried ?? states.at(-1).step), words[1]] : [findingOf(notes)];
 }
 
-/** The command that reproduces a failure. */
+/** Renders the command that reproduces a failure, with a copy button. */
 function command(text) {
   const copy = element("button", {type: "button", onclick: () =>
     navigator.clipboard.writeText(text).then(() => copy.textContent = "Copied")}, "Copy");
   return element("p", {class: "command"}, "To reproduce: ", element("code", {}, text), " ", copy);
 }
 
-/** By lane, the places where two states differ, and for context the other values that the timeline draws. */
+/** Returns the differences between two states by timeline lane, plus the unchanged tracked values for context. */
 function comparedRows(specified, actual) {
   const names = lanesOf(specified);
   const lanes = new Map(["", ...names].map(name => [name, []]));
@@ -50,7 +50,7 @@ function comparedRows(specified, actual) {
   return [...lanes].filter(([, rows]) => rows.length);
 }
 
-/** Both states at the end of a trace; undefined if the trace does not record the implementation's. */
+/** Renders the final spec and implementation states side by side; undefined if the trace lacks the latter. */
 function comparison(trace) {
   const {implementation, kind, tried} = trace.notes;
   if (!implementation) {
@@ -96,7 +96,7 @@ function failures() {
       element("pre", {}, rest.join("\n").replace(/^\n+/, ""))) : line);
   }));
   const {text: answer, trace} = verdict?.answer ?? {};
-  // A trace that is not the cause is only one of the other problems.
+  // Show the failing trace only if it is the root cause; otherwise it appears in the list of problems.
   const cause = first && (trace || !answer) ? failure(first) : answer ? element("pre", {}, answer) : list;
   const changed = trace && answer.match(/^Changed definitions: .*(\n  \S.*)*/m);
   return (first || problems.length) && section("failures", "What failed",

@@ -9,7 +9,7 @@ function drawn(tag, attributes, ...children) {
   return made;
 }
 
-/** Places states in columns, each near the state from which it was found. */
+/** Lays out states in one column per depth, each near its predecessor. */
 function layout(states) {
   const depths = [];
   states.forEach(({from}) => depths.push(from < 0 ? 0 : depths[from] + 1));

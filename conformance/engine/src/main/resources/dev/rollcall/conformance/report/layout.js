@@ -1,4 +1,4 @@
-// The parts that sections are built from: marks, folds and tables.
+// Building blocks of the report: result icons, collapsible sections and tables.
 
 const data = JSON.parse(document.getElementById("data").textContent);
 const {verdict} = data;
@@ -8,7 +8,7 @@ const counted = (count, one, many = `${one}s`) => `${number(count)} ${count === 
 const sum = (rows, field) => rows.reduce((total, row) => total + row[field], 0);
 const linkTo = (trace, step, text) => element("a", {href: `#${encodeURIComponent(trace.name)}/${step}`}, text);
 
-/** A result: true if passed, false if failed, undefined if the run did not decide it. */
+/** Renders a result icon: true for passed, false for failed, undefined for undecided. */
 function mark(passed) {
   const [style, label, sign] = passed === undefined ? ["quiet", "undecided", "?"]
     : passed ? ["good", "ok", "\u2713"] : ["bad", "failed", "\u2717"];
@@ -17,18 +17,18 @@ function mark(passed) {
 
 const marked = (passed, name) => element("span", {}, mark(passed), " ", breakable(name));
 
-/** A section that is always visible. */
+/** Renders a section that is always expanded. */
 function section(id, heading, ...children) {
   return element("section", {id, "aria-labelledby": `${id}-h`}, element("h2", {id: `${id}-h`}, heading), ...children);
 }
 
-/** A section of which only the heading and a one-line summary are visible until it is opened. */
+/** Renders a collapsed section that shows its heading and a one-line summary. */
 function fold(id, heading, summary, ...children) {
   return element("details", {id, class: "fold"},
     element("summary", {}, element("h3", {}, heading), element("span", {}, summary)), ...children);
 }
 
-/** A table that becomes a list of labelled values where its columns do not fit. */
+/** Renders a table that becomes a list of labelled values on narrow screens. */
 function stackingTable(style, label, columns, heads, rows) {
   return element("table", {class: `stacks ${style}`, "aria-label": label}, element("thead", {}, element("tr", {}, heads)),
     element("tbody", {}, rows.map(cells => element("tr", {}, cells.map((cell, i) => element(i ? "td" : "th",
@@ -36,12 +36,7 @@ function stackingTable(style, label, columns, heads, rows) {
       typeof cell === "number" ? number(cell) : cell))))));
 }
 
-/**
- * A table whose rows can be sorted by each column, and filtered by any text.
- *
- * @param columns headings
- * @param rows of texts, numbers and elements
- */
+/** Renders a sortable, filterable table. Cells may be strings, numbers or elements. */
 function dataTable(label, columns, rows) {
   const isNumeric = i => rows.some(row => typeof row[i] === "number");
   const value = (row, i) => isNumeric(i) ? -row.cells[i].textContent.replaceAll(",", "") : row.cells[i].textContent;
@@ -66,19 +61,18 @@ function dataTable(label, columns, rows) {
   return [element("p", {class: "filter"}, filter, " ", left), table];
 }
 
-/** A count that opens to the names that it counts. */
+/** Renders a count that expands to the list of names. */
 function namesBehind(summary, names) {
   return names.length ? element("details", {}, element("summary", {}, summary), names.join(", ")) : "";
 }
 
-/** A definition of the specification, with the lines of the false guards marked. */
+/** Renders a TLA+ definition, and highlights the lines of violated guards. */
 function definition({module, line, text}, guards) {
   const isFalse = at => guards.some(guard => guard.module === module && guard.line === at);
   return element("pre", {}, text.split("\n").map((words, i) =>
     element(isFalse(line + i) ? "mark" : "span", {class: "line"}, `${`${line + i}`.padStart(4)}  ${words}\n`)));
 }
 
-/** Links to the sections. */
 function navigation(main) {
   return element("nav", {"aria-label": "Sections"}, [...main.querySelectorAll("#failures, #guarantees, .fold")].map(part =>
     element("a", {href: `#${part.id}`, onclick: () => part.open = true}, part.querySelector("h2, h3").textContent)));

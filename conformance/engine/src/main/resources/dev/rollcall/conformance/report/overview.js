@@ -1,10 +1,10 @@
 // The top of the page: the verdict, and the guarantees with their evidence.
 
-/** The names of the proved properties. A proof that failed establishes none, because its invariants depend on each other. */
+/** Returns the names of the proved properties. A failed proof has none, as its invariants depend on each other. */
 const provedBy = proof => proof.passed ? proof.properties.filter(p => p.status === "proved").map(p => p.name) : [];
 const provedProperties = () => new Set((verdict.proofs ?? []).flatMap(provedBy));
 
-/** What the run found about one property. */
+/** Collects the run's proofs, models and mutants for one property. */
 function evidenceOf(name) {
   const models = verdict.models.filter(model => model.properties.includes(name));
   const proofs = (verdict.proofs ?? []).filter(proof => proof.properties.some(property => property.name === name));
@@ -62,7 +62,7 @@ function guarantee({property, statement}, found) {
   const {violatedIn, provedIn, isOpen, checked, conforming, isViolatedByImplementation, mutants} = found;
   const hasFailed = isOpen || violatedIn.length > 0 || isViolatedByImplementation;
   return [
-    // What passed in a failed run says nothing about the parts that failed or were skipped.
+    // A failed run may have skipped checks, so a property without a violation is shown as undecided.
     [element("strong", {}, marked(hasFailed ? false : verdict.verified || undefined, property)),
       element("span", {class: "statement"}, statement)],
     isOpen ? cell("bad", "Not proved") : provedIn.length ? cell("", "For any size", `in ${counted(provedIn.length, "proof")}`)

@@ -1,6 +1,6 @@
-// Plays traces: the lanes of a timeline, and the state at one step beside it.
+// The trace player: a timeline with one lane per process, next to the state at the selected step.
 
-/** An element with attributes and children; attributes that begin with "on" are listeners. */
+/** Creates a DOM element. Attributes that start with "on" become event listeners. */
 function element(tag, attributes = {}, ...children) {
   const made = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) {
@@ -14,9 +14,9 @@ function element(tag, attributes = {}, ...children) {
   return made;
 }
 
-// Values are those of ITF: {"#set": []}, {"#map": [[key, value]]}, {"#bigint": ""}, [], records, texts and booleans.
+// Values use ITF: {"#set": []}, {"#map": [[key, value]]}, {"#bigint": ""}, arrays, records, strings and booleans.
 
-/** A value as TLA+ writes it. As in Value.literal, a plain name has no quotes. */
+/** Formats a value in TLA+ syntax. As in Value.literal, a plain name has no quotes. */
 function show(value) {
   if (typeof value === "string") {
     return /^("?)(?!(TRUE|FALSE|-?\d+)\1$)[\w.-]+\1$/.test(value) ? value : JSON.stringify(value);
@@ -33,7 +33,7 @@ function show(value) {
     ?? `[${Object.entries(value).map(([key, of]) => `${show(key)} |-> ${show(of)}`).join(", ")}]`;
 }
 
-/** The arguments and values of a function or record; undefined for anything else. */
+/** Returns the key-value pairs of a function or record; undefined for any other value. */
 function entries(value) {
   if (typeof value !== "object" || Array.isArray(value) || "#set" in value || "#bigint" in value
       || "#unserializable" in value) {
@@ -42,7 +42,7 @@ function entries(value) {
   return (value["#map"] ?? Object.entries(value)).map(([key, of]) => [show(key), of]);
 }
 
-/** A value in as few words as possible; empty if it says nothing: FALSE, 0, None, the empty set, a function of these. */
+/** Formats a value compactly. Returns "" for defaults: FALSE, 0, None, empty collections and functions of these. */
 function brief(value = "") {
   const parts = entries(value);
   if (parts) {
@@ -52,7 +52,7 @@ function brief(value = "") {
   return ["FALSE", "0", "None", "<<>>", '""'].includes(text) ? "" : text;
 }
 
-/** The narrowest places where two values differ. */
+/** Returns the innermost paths at which two values differ. */
 function differences(path, before, after) {
   if (show(before) === show(after)) {
     return [];
@@ -64,7 +64,7 @@ function differences(path, before, after) {
     : [{path, before: show(before), after: show(after)}];
 }
 
-/** The variables at each state of a trace, whose data has only what changes. */
+/** Expands a trace's per-step changes into complete states. */
 function statesOf(trace) {
   const states = [];
   for (const {from, vars} of trace.states) {
@@ -73,7 +73,7 @@ function statesOf(trace) {
   return states;
 }
 
-/** The names that most functions of the spec have as arguments, such as nodes, and names that are mixed with these. */
+/** Returns the lane names: the most common function domain, such as the nodes, and all domains that overlap it. */
 function lanesOf(state) {
   const domains = Object.values(state).map(entries).filter(Boolean).map(of => of.map(([key]) => key));
   const count = domain => domains.filter(other => String(other) === String(domain)).length;
@@ -82,8 +82,8 @@ function lanesOf(state) {
 }
 
 /**
- * Lanes with their tracks; a track has a text for each state, and says nothing where that is empty. Functions are drawn
- * in the lanes of their arguments, sets of lanes in these, and anything else in the lane of all, which has no name.
+ * Returns the tracks of each lane. A track has one string per state, which is empty where nothing is drawn. Functions
+ * are drawn in the lanes of their arguments, sets in the lanes of their members, and the rest in the shared lane "".
  */
 function drawing(states) {
   const end = states.at(-1);
@@ -116,12 +116,12 @@ function drawing(states) {
   return lanes;
 }
 
-/** A name that may be broken between its words. */
+/** Allows line breaks between the words of a camel-case name. */
 function breakable(name) {
   return name.split(/(?<=[a-z])(?=[A-Z])/).flatMap(word => [word, element("wbr")]);
 }
 
-/** The text of a step in a lane: its action in the first lane that it names, and that lane in the others. */
+/** Labels a step in a lane: the first lane among its parameters shows the action, the others refer to that lane. */
 function eventIn(lane, step, names) {
   const [action, rest = ""] = step.split(/\((.*)/);
   const named = (rest.match(/[\w.-]+/g) ?? []).flatMap(word => [word, show(word)].find(it => names.includes(it)) ?? []);
@@ -131,7 +131,7 @@ function eventIn(lane, step, names) {
   return named.includes(lane) ? [`\u2190 ${named[0]}`] : [];
 }
 
-/** The timeline as a table: time to the right, a group of rows for each lane. */
+/** Renders the timeline as a table, with a column per step and a group of rows per lane. */
 function timeline(states, steps, failed) {
   const lanes = drawing(states);
   const names = [...lanes.keys()].filter(Boolean);
@@ -150,7 +150,7 @@ function timeline(states, steps, failed) {
   return table;
 }
 
-/** One cell for as long as a track says the same. */
+/** Renders a track, merging consecutive equal values into one cell. */
 function bars({texts, style}, length) {
   const cells = [];
   for (let begin = 0, end; begin < length; begin = end) {
@@ -165,18 +165,17 @@ function bars({texts, style}, length) {
   return cells;
 }
 
-/** What is wrong at the end of a trace; undefined if nothing is. */
+/** Returns the failure message of a trace; undefined if the trace is not a failure. */
 function findingOf({unproved, divergence, violates}) {
   return unproved ?? divergence ?? (violates && `${violates} is violated`);
 }
 
-/** Rows of texts with headings. */
 function plainTable(headings, rows) {
   return element("table", {}, element("thead", {}, element("tr", {}, headings.map(text => element("th", {scope: "col"}, text)))),
     element("tbody", {}, rows.map(row => element("tr", {}, row.map(cell => element("td", {}, cell))))));
 }
 
-/** The guards that are false in the state in which the implementation took the step. */
+/** Renders the guards that were false when the implementation took the step. */
 function brokenGuards(guards) {
   return guards.map(({formula, module, line, values}) => element("p", {class: "guard"},
     element("strong", {class: "bad"}, "Broken guard: ", element("code", {}, formula)),
@@ -185,10 +184,10 @@ function brokenGuards(guards) {
 }
 
 /**
- * A player without a trace.
+ * Creates an empty trace player.
  *
  * @param onstep is called with each step that is shown
- * @returns {{element, play}} play(trace, step) plays a trace, from its last step on if none is given
+ * @returns {{element, play}} play(trace, step) shows a trace at the given step, by default the last
  */
 function createPlayer(label, onstep = () => {}) {
   const scroller = element("div", {class: "scroller", tabindex: 0, role: "region", "aria-label": `${label}: timeline`});
@@ -232,7 +231,7 @@ function createPlayer(label, onstep = () => {}) {
     }
   }
 
-  /** What there is to read of a step: what is wrong with it, what it changes, and the whole state. */
+  /** Renders the details of a step: its failure, if any, its changes, and the full state. */
   function state(step) {
     const now = states[Math.min(step, states.length - 1)];
     const before = step < states.length && states[trace.states[step].from];
@@ -250,7 +249,7 @@ function createPlayer(label, onstep = () => {}) {
           Object.entries(now).map(([name, value]) => [element("code", {}, breakable(name)), element("code", {}, show(value))])))];
   }
 
-  // A folded player has no width until it is opened.
+  // A collapsed player has no width, so centre the timeline again when it is resized.
   new ResizeObserver(centre).observe(scroller);
   scroller.addEventListener("click", event => {
     const columns = [...scroller.querySelectorAll("thead th")].slice(1);

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Two processes with a counter each, and one that they share. */
+/** Tests diagrams of a trace in which two processes each have a private counter and share a third. */
 class DiagramTest {
   private static final Value A = Value.of("a");
   private static final Value B = Value.of("b **");
@@ -35,7 +35,7 @@ class DiagramTest {
   }
 
   @Test
-  void aSequenceDiagramHasALifelineAProcessAndShowsWhatChanges() {
+  void a_sequence_diagram_has_one_lifeline_per_process_and_shows_state_changes() {
     assertThat(SequenceDiagram.of(trace())).isEqualTo("""
         @startuml
         hide footbox
@@ -65,7 +65,7 @@ class DiagramTest {
   }
 
   @Test
-  void when_a_step_is_about_more_than_two_processes_then_its_note_is_across_all_as_plantuml_takes_no_longer_list() {
+  void the_note_for_a_step_of_three_processes_spans_all_lifelines() {
     List<Value> three = List.of(Value.of("a"), Value.of("b"), Value.of("c"));
     Value counters =
         Value.funOf(Map.of(three.get(0), Value.of(0), three.get(1), Value.of(0), three.get(2), Value.of(0)));
@@ -76,7 +76,7 @@ class DiagramTest {
   }
 
   @Test
-  void inAShivizLogAStepComesAfterTheChangesThatItMayHaveSeen() {
+  void a_shiviz_log_orders_a_step_after_the_writes_that_it_may_have_read() {
     assertThat(ShivizLog.of(trace(), new ShivizLog.SharedState(Set.of("shared"), Set.of("Count")))).isEqualTo("""
         (?<host>\\S+) (?<clock>\\S+) (?<event>.*) \\| (?<changes>.*)
 
@@ -90,7 +90,7 @@ class DiagramTest {
   }
 
   @Test
-  void whereNothingIsKnownToBeSharedEachChangeIsSeen() {
+  void a_shiviz_log_treats_all_variables_as_shared_if_none_is_declared_shared() {
     assertThat(ShivizLog.of(trace(), new ShivizLog.SharedState(Set.of("other"), Set.of("Count"))))
         .contains("b+** {\"a\":2,\"b+**\":1} Count");
   }

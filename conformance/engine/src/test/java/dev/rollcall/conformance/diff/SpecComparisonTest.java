@@ -40,7 +40,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void aGuardThatIsGoneAllowsAStepWhichProductionRefuses() throws IOException {
+  void removing_a_guard_allows_a_step_that_the_implementation_refuses() throws IOException {
     after.replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses");
     SpecDiff diff = compare();
     Path trace = temp.resolve("out/Acquire-after.itf.json");
@@ -75,7 +75,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void anotherEffectIsAStepLessAndAStepMore() throws IOException {
+  void a_changed_effect_is_reported_as_one_removed_and_one_added_step() throws IOException {
     after.replacing("Door.tla", "[uses EXCEPT ![c] = @ + 1]", "[uses EXCEPT ![c] = @ + 2]");
     assertThat(compare().steps()).extracting(SpecDiff.StepChange::allowed, step -> step.changes().get(1))
         .containsExactly(tuple("after", "uses[c1]: 0 -> 2"),
@@ -83,7 +83,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void anotherWayToSayTheSameChangesNoBehaviour() throws IOException {
+  void an_equivalent_rewrite_of_a_guard_changes_no_behaviour() throws IOException {
     after.replacing("Door.tla", "  /\\ c \\in holder", "  /\\ IsInside(c)   \\* Nobody else can.")
         .replacing("Door.tla", "Release(c) ==", "IsInside(c) == holder = {c}\n\nRelease(c) ==");
     SpecDiff diff = compare();
@@ -101,7 +101,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void aNewModelIsNotCountedAmongThoseThatDoNotDiffer() throws IOException {
+  void a_new_model_is_not_counted_as_unchanged() throws IOException {
     before.without("Small.cfg");
     assertThat(compare().text()).isEqualTo("""
         Small
@@ -112,7 +112,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void when_a_plain_configuration_became_a_derived_one_then_only_other_constants_are_a_change() throws IOException {
+  void converting_a_configuration_to_a_derived_one_is_a_change_only_if_constants_differ() throws IOException {
     Files.move(after.file("Small.cfg"), after.file("Base.cfg"));
     Files.createDirectory(after.file("configs"));
     after.with("configs/door.cfgs", "CONFIG Small EXTENDS Base");
@@ -122,7 +122,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void aModelThatIsGoneIsNamed() throws IOException {
+  void a_removed_model_is_reported() throws IOException {
     before.replacing("models.json", "\"name\": \"Small\"", "\"name\": \"Large\"");
     assertThat(compare().text()).isEqualTo("""
         Large
@@ -133,13 +133,13 @@ class SpecComparisonTest {
   }
 
   @Test
-  void commentsAndLayoutChangeNothing() throws IOException {
+  void changes_to_comments_and_layout_are_ignored() throws IOException {
     after.replacing("Door.tla", "  /\\ c \\in holder", "  \\* That one is inside.\n  /\\ c\n    \\in holder");
     assertThat(compare().text()).isEqualTo("No behaviour differs in 1 model.\n");
   }
 
   @Test
-  void whereTheVariablesDifferStepsAreNotCompared() throws IOException {
+  void steps_are_not_compared_if_the_spec_versions_have_different_variables() throws IOException {
     after.replacing("Door.tla", "VARIABLES\n", "VARIABLES\n  mood,\n")
         .replacing("Door.tla", "vars == <<", "vars == <<mood, ")
         .replacing("Door.tla", "Init ==\n", "Init ==\n  /\\ mood = 0\n")
@@ -151,7 +151,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void aModelWithoutEndIsComparedAsFarAsItShouldGo() throws IOException {
+  void an_infinite_model_is_compared_up_to_the_state_limit() throws IOException {
     after.replacing("Door.tla", "  /\\ uses[c] < MaxUses\n", "");
     SpecDiff diff = compare();
     assertThat(diff.models()).singleElement().satisfies(
@@ -160,7 +160,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void aVersionThatDoesNotParseIsNamed() {
+  void a_spec_version_that_does_not_parse_is_reported_with_file_and_line() {
     before.replacing("Door.tla", "/\\ UNCHANGED uses", "/\\ UNCHANGED usse");
     assertThatThrownBy(this::compare).isInstanceOf(BadSpecException.class).hasMessageContaining("Door.tla, line 25");
   }
@@ -170,7 +170,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void aNewActionThatNeverFiresMakesTheComparisonInconclusive() throws IOException {
+  void a_new_action_that_never_fires_makes_the_comparison_inconclusive() throws IOException {
     after.replacing("Door.tla", "Next == \\E c \\in Clients :",
         kick("uses[c] > MaxUses") + "Next == \\E c \\in Clients : Kick(c) \\/");
     assertThat(compare().text()).endsWith("""
@@ -182,7 +182,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void anActionThatNeverFiresIsNamedOnlyIfItUsesAChangedDefinition() throws IOException {
+  void an_action_that_never_fires_is_reported_only_if_it_uses_a_changed_definition() throws IOException {
     for (DoorSpec door : List.of(before, after)) {
       door.replacing("Door.tla", "Next == \\E c \\in Clients :", "IsGreedy(c) == uses[c] > 7\n" + kick("IsGreedy(c)")
           + "Wait == holder = Clients /\\ UNCHANGED vars\nNext == \\E c \\in Clients : Kick(c) \\/ Wait \\/");
@@ -192,7 +192,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void newActionsOfWhichNextHasNoInstanceNeverFireButPropertiesAndWitnessesAreNoActions() throws IOException {
+  void actions_missing_from_next_are_reported_as_never_firing_but_properties_are_not() throws IOException {
     after.replacing("Door.tla", "Next == ", kick("TRUE") + "Forgotten == holder' = {} /\\ UNCHANGED uses\n"
         + "Grows == uses' # uses\nLive == []<><<Grows>>_vars\nNext == (\\E c \\in {} : Kick(c)) \\/ ")
         .replacing("Door.tla", "SomeoneComesOut == ", "SomeoneComesOut == TRUE /\\ ");
@@ -203,7 +203,7 @@ class SpecComparisonTest {
   }
 
   @Test
-  void aChangedModuleThatNoModelUsesIsNamed() throws IOException {
+  void a_changed_module_that_no_model_uses_is_reported() throws IOException {
     after.with("Gate.tla", "---- MODULE Gate ----", "====");
     assertThat(compare().text()).startsWith("changed, but used by none of these models: Gate.tla\n");
   }

@@ -28,7 +28,7 @@ class ConfigurationsTest {
   }
 
   @Test
-  void when_a_configuration_extends_another_then_it_overrides_values_adds_to_lists_and_removes_by_name() {
+  void a_derived_configuration_can_override_add_and_remove_entries_of_its_base() {
     door.with("Base.cfg", "SPECIFICATION Spec (* (* VIEW *) V *)", "CONSTANT A = {\"x = 1\", \"VIEW\"} B=1",
         "  C <- Other \\* D = 4", "CONSTRAINTS Low High", "SYMMETRY Same", "INVARIANT I J", "PROPERTY P");
     Configurations all = with("\\* Two levels.", "CONFIG One EXTENDS Base", "  WITHOUT SYMMETRY",
@@ -49,7 +49,7 @@ class ConfigurationsTest {
   }
 
   @Test
-  void when_a_plain_file_becomes_a_derived_configuration_then_only_its_entries_are_compared() throws IOException {
+  void plain_and_derived_configurations_are_compared_by_their_entries() throws IOException {
     DoorSpec earlier = DoorSpec.in(Files.createDirectory(temp.resolve("earlier")))
         .with("Mine.cfg", "CONSTANT B = 2 A = 1", "CONSTRAINTS Low High");
     Configurations plain = Configurations.in(earlier.directory());
@@ -71,7 +71,7 @@ class ConfigurationsTest {
       "CONFIG Mine;CONFIG Mine | it is also defined in",
       "CONFIG Mine;CONFIG Small | CONFIG Small: there is also a file Small.cfg",
       "CONFIG Mine;CONFIG Spare | line 2: CONFIG Spare: no entry of models.json uses it"})
-  void when_a_configuration_cannot_be_derived_or_is_unused_then_its_line_is_reported(String lines, String message) {
+  void an_invalid_or_unused_configuration_is_reported_with_its_line(String lines, String message) {
     door.with("configs/door.cfgs", lines.split(";"))
         .replacing("models.json", "\"models\": [", "\"models\": [{\"name\": \"Mine\", \"module\": \"Door\"},");
     assertThatThrownBy(door::manifest).isInstanceOf(BadManifestException.class)
@@ -79,7 +79,7 @@ class ConfigurationsTest {
   }
 
   @Test
-  void when_a_file_is_a_scratch_copy_for_an_editor_then_it_need_not_be_listed() {
+  void a_local_scratch_configuration_need_not_be_listed_in_the_manifest() {
     assertThat(door.with("Small.local.cfg", "SPECIFICATION Spec").manifest().models()).hasSize(1);
   }
 }

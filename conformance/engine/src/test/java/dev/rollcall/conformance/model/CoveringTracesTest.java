@@ -66,7 +66,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void when_traces_are_written_then_they_take_every_transition_of_the_model_and_no_other() throws IOException {
+  void covering_traces_take_exactly_the_transitions_of_the_model() throws IOException {
     Set<Step> inModel = new HashSet<>();
     Tlc.check(run.withWorkers(1).withTransitions(new TransitionListener() {
       @Override
@@ -90,7 +90,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void when_traces_always_tell_then_every_state_says_what_is_enabled_in_it() throws IOException {
+  void traces_can_list_the_enabled_steps_in_every_state() throws IOException {
     for (List<TraceState> states : read(write(temp.resolve("traces")))) {
       assertThat(states.get(0).action()).isEqualTo(TraceState.INIT);
       for (int i = 0; i + 1 < states.size(); i++) {
@@ -104,7 +104,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void when_traces_tell_once_a_state_then_only_the_first_to_come_there_does() throws IOException {
+  void traces_can_list_the_enabled_steps_only_on_the_first_visit_of_a_state() throws IOException {
     List<Map<String, Value>> told = new ArrayList<>();
     Set<Map<String, Value>> met = new HashSet<>();
     for (List<TraceState> states : read(
@@ -118,7 +118,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void when_a_model_has_symmetry_then_it_is_refused() {
+  void a_model_with_symmetry_is_rejected_for_covering_traces() {
     Path specs = Path.of("src/test/resources/tlc");
     assertThatThrownBy(() -> new CoveringTraces().explore(TlcRun.of(specs, "Lock", specs.resolve("LockSymmetric.cfg"))))
         .isInstanceOf(IllegalArgumentException.class)
@@ -126,7 +126,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void when_the_directory_has_traces_then_they_are_replaced_and_other_files_are_kept() throws IOException {
+  void writing_traces_replaces_old_traces_and_keeps_other_files() throws IOException {
     Path directory = Files.createDirectories(temp.resolve("traces"));
     Path old = Files.writeString(directory.resolve("99999.itf.json"), "old");
     Path note = Files.writeString(directory.resolve("README"), "kept");
@@ -139,7 +139,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void when_the_language_has_digits_of_its_own_then_files_are_still_named_in_ascii() throws IOException {
+  void trace_file_names_use_ascii_digits_in_every_locale() throws IOException {
     Locale before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.forLanguageTag("ar-EG"));
@@ -150,7 +150,7 @@ class CoveringTracesTest {
   }
 
   @Test
-  void when_a_model_is_written_twice_then_the_files_are_the_same() throws IOException {
+  void writing_the_traces_twice_produces_identical_files() throws IOException {
     List<Path> first = write(temp.resolve("first"));
     List<Path> second = write(temp.resolve("second"));
     assertThat(second).hasSameSizeAs(first);

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A copy of the small spec of these tests with its manifest, for each test to spoil in its own way. */
+/** A temporary copy of the small Door spec and its manifest, which a test may modify. */
 public final class DoorSpec {
-  /** As seen from every module below this one's parent. */
+  /** The path of the Door spec, valid from this Maven module and its siblings. */
   private static final Path ORIGINAL = Path.of("../engine/src/test/resources/door");
 
   private final Path directory;
@@ -46,7 +46,7 @@ public final class DoorSpec {
     return manifest().model("Small").orElseThrow();
   }
 
-  /** Puts a file in. */
+  /** Creates or overwrites a file in the spec directory. */
   public DoorSpec with(String name, String... lines) {
     try {
       Files.write(file(name), List.of(lines));
@@ -65,7 +65,7 @@ public final class DoorSpec {
     }
   }
 
-  /** Changes a text that must be there. */
+  /** Replaces text in a file, and fails if the file does not contain it. */
   public DoorSpec replacing(String name, String old, String text) {
     try {
       String before = Files.readString(file(name));

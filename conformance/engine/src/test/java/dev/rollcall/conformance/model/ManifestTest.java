@@ -28,7 +28,7 @@ class ManifestTest {
   }
 
   @Test
-  void when_a_manifest_fits_its_files_then_it_is_read() {
+  void a_valid_manifest_is_read() {
     Manifest manifest = door.manifest();
     assertThat(manifest.model("Small")).contains(
         new Manifest.Model(
@@ -45,7 +45,7 @@ class ManifestTest {
   }
 
   @Test
-  void when_a_set_is_chosen_then_it_holds_those_before_it_and_not_those_after_it() {
+  void a_model_set_includes_the_smaller_sets_but_not_the_larger_ones() {
     door.replacing("models.json", "\"set\": \"quick\", \"violates\": \"Mutual",
         "\"set\": \"standard\", \"violates\": \"Mutual")
         .replacing("models.json", "\"set\": \"quick\", \"count\"", "\"set\": \"full\", \"count\"");
@@ -58,31 +58,31 @@ class ManifestTest {
   }
 
   @Test
-  void when_there_is_no_manifest_then_the_option_for_its_directory_is_named() {
+  void the_error_for_a_missing_manifest_suggests_the_spec_option() {
     door.without("models.json");
     isRejected("no such file", "--spec");
   }
 
   @Test
-  void when_the_json_is_broken_then_its_line_is_reported() {
+  void malformed_json_is_reported_with_its_line() {
     door.replacing("models.json", "\"walks\": [", "\"walks\": [,");
     isRejected("line 5: ");
   }
 
   @Test
-  void when_a_field_is_unknown_then_its_line_is_reported() {
+  void an_unknown_field_is_reported_with_its_line() {
     door.replacing("models.json", "\"workers\": 1", "\"workers\": 1, \"wrokers\": 1");
     isRejected("line 3: ", "wrokers");
   }
 
   @Test
-  void when_a_field_is_missing_then_it_is_named() {
+  void a_missing_field_is_reported_by_name() {
     door.replacing("models.json", "\"count\": 3, ", "");
     isRejected("line 6: walk Wander: \"count\" is missing; add the number of walks");
   }
 
   @Test
-  void when_there_are_several_problems_then_all_are_reported_with_their_entry_and_field() {
+  void all_manifest_errors_are_reported_together_with_their_entry_and_field() {
     door.replacing("models.json", "\"models\": [", "\"models\": [{\"name\": \"New\", \"workers\": \"two\"},")
         .replacing("models.json", "\"violates\": \"UsesAreLimited\"", "\"violate\": \"UsesAreLimited\"")
         .replacing("models.json", "\"count\": 3", "\"count\": 0");
@@ -93,65 +93,65 @@ class ManifestTest {
   }
 
   @Test
-  void when_a_list_is_unknown_or_holds_no_objects_then_it_is_named() {
+  void unknown_lists_and_non_object_entries_are_rejected() {
     door.replacing("models.json", "\"walks\"", "\"wlaks\"").replacing("models.json", "\"models\": [",
         "\"models\": [1,");
     isRejected("line 5: \"wlaks\" is not one of the lists", "line 2: an entry of \"models\" must be an object");
   }
 
   @Test
-  void when_a_set_is_unknown_then_it_is_named() {
+  void an_unknown_model_set_is_rejected() {
     door.replacing("models.json", "\"set\": \"quick\", \"workers\"", "\"set\": \"tiny\", \"workers\"");
     isRejected("line 3: ", "tiny");
   }
 
   @Test
-  void when_two_entries_have_one_name_then_they_are_rejected_across_kinds() {
+  void duplicate_names_are_rejected_even_across_different_lists() {
     door.replacing("models.json", "\"name\": \"Wander\"", "\"name\": \"Small\"");
     isRejected("two entries are named Small");
   }
 
   @Test
-  void when_a_module_is_not_there_then_it_is_named() {
+  void a_missing_module_is_reported_by_name() {
     door.replacing("models.json", "\"module\": \"Door\", \"cfg\": \"Small.cfg\", \"set\": \"quick\", \"workers\"",
         "\"module\": \"Gate\", \"cfg\": \"Small.cfg\", \"set\": \"quick\", \"workers\"");
     isRejected("Small needs Gate.tla, which is not there");
   }
 
   @Test
-  void when_a_configuration_is_not_there_then_it_is_named() {
+  void a_missing_configuration_is_reported_by_name() {
     door.replacing("models.json", "\"cfg\": \"Small.cfg\", \"set\": \"quick\", \"count\"",
         "\"cfg\": \"Large.cfg\", \"set\": \"quick\", \"count\"");
     isRejected("Wander needs Large.cfg, which is not there");
   }
 
   @Test
-  void when_a_configuration_is_not_listed_then_it_is_named_wherever_it_is() {
+  void an_unlisted_configuration_is_reported_even_in_a_subdirectory() {
     door.with("mutants/Forgotten.cfg", "SPECIFICATION Spec");
     isRejected("does not list", "Forgotten.cfg", "list them with what they must show, or delete them");
   }
 
   @Test
-  void when_the_file_of_a_mutant_is_not_listed_then_it_is_named() {
+  void an_unlisted_mutant_file_is_reported() {
     door.with("mutants/Release.holder.mutant", "What: x");
     isRejected("does not list", "Release.holder.mutant", "or delete them");
   }
 
   @Test
-  void when_a_mutant_has_neither_a_file_nor_a_conjunct_then_it_is_named() {
+  void a_mutant_without_a_file_or_a_dropped_conjunct_is_rejected() {
     door.without("mutants/Acquire.free.mutant");
     isRejected("Acquire.free needs mutants/Acquire.free.mutant, which is not there");
   }
 
   @Test
-  void when_a_mutant_is_not_named_for_an_action_and_a_guard_then_it_is_rejected() {
+  void a_mutant_name_must_consist_of_an_action_and_a_guard() {
     door.replacing("models.json", "Acquire.free", "AcquireFree")
         .with("mutants/AcquireFree.mutant", "What: x").without("mutants/Acquire.free.mutant");
     isRejected("AcquireFree", "Action.guard");
   }
 
   @Test
-  void when_an_entry_says_which_conjunct_a_mutant_drops_then_it_needs_no_file() {
+  void a_mutant_that_names_its_dropped_conjunct_needs_no_file() {
     door.replacing("models.json", "\"Acquire.free\",", "\"Acquire.free\", \"drops\": \"holder = {}\",")
         .without("mutants/Acquire.free.mutant");
     Manifest.Mutant mutant = door.manifest().mutants().get(0);
@@ -160,7 +160,7 @@ class ManifestTest {
   }
 
   @Test
-  void when_a_witness_has_no_story_then_the_comment_above_its_definition_tells_it() {
+  void a_witness_description_defaults_to_the_comment_above_its_definition() {
     door.replacing("models.json", ", \"story\": \"Each client goes through.\"", "")
         .replacing("Door.tla", "EachWasInside ==", "\n\\* Each client\n\\* was inside.\nEachWasInside ==");
     assertThat(door.manifest().witnesses()).extracting(Manifest.Witness::story)
@@ -168,7 +168,7 @@ class ManifestTest {
   }
 
   @Test
-  void when_another_module_defines_a_witness_then_the_comment_there_tells_its_story() {
+  void a_witness_description_can_come_from_a_comment_in_an_imported_module() {
     door.replacing("models.json", ", \"story\": \"Each client goes through.\"", "")
         .replacing("Door.tla", "EachWasInside ==", "LOCAL INSTANCE Situations\nOther ==")
         .with("Situations.tla", "---- MODULE Situations ----", "\\* All were inside.", "EachWasInside == TRUE", "====");
@@ -177,7 +177,7 @@ class ManifestTest {
   }
 
   @Test
-  void when_a_model_is_pinned_then_its_entry_has_short_lines_and_the_rest_stays() throws IOException {
+  void pinning_a_model_wraps_its_entry_and_leaves_the_rest_of_the_manifest_unchanged() throws IOException {
     String before = Files.readString(door.file("models.json"));
     Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
     String after = Files.readString(door.file("models.json"));
@@ -191,7 +191,7 @@ class ManifestTest {
   }
 
   @Test
-  void when_a_model_is_pinned_then_its_texts_stay_as_they_are() throws IOException {
+  void pinning_a_model_preserves_punctuation_inside_its_strings() throws IOException {
     door.replacing("models.json", "\"mutants\": true, \"about\": \"2 clients\"",
         "\"mutants\": true, \"about\": \"so: \\\"2\\\",\"");
     Manifest.Model model = door.small();

@@ -49,7 +49,7 @@ class ModelCheckTest {
   }
 
   @Test
-  void when_a_model_has_the_pinned_numbers_then_it_passes() {
+  void a_model_that_matches_its_pinned_counts_passes() {
     ModelCheck.Result verdict = check();
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.passed()).isTrue();
@@ -58,7 +58,7 @@ class ModelCheckTest {
   }
 
   @Test
-  void when_numbers_differ_from_the_pinned_ones_then_both_are_shown() {
+  void a_count_mismatch_reports_both_the_found_and_the_pinned_value() {
     door.replacing("models.json", "\"distinct\": 21, \"transitions\": 24", "\"distinct\": 20, \"transitions\": 30")
         .replacing("models.json", "\"Acquire\": 12, \"Release\": 12}, \"depth\": 9",
             "\"Acquire\": 17, \"Knock\": 1, \"Release\": 12}, \"depth\": 8");
@@ -73,14 +73,14 @@ class ModelCheckTest {
   }
 
   @Test
-  void when_several_workers_explore_then_the_depth_is_not_compared() {
+  void the_depth_is_not_compared_when_tlc_has_several_workers() {
     assertThat(ModelCheck.compare(model(1, 0, false), passed()).problems())
         .singleElement().asString().startsWith("depth: found 9, the manifest says 0");
     assertThat(ModelCheck.compare(model(2, 0, false), passed()).problems()).isEmpty();
   }
 
   @Test
-  void when_a_property_is_violated_then_it_is_named_and_no_numbers_are_compared() {
+  void a_violated_property_is_reported_without_comparing_counts() {
     door.replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses");
     ModelCheck.Result verdict = check();
     assertThat(verdict.problems()).containsExactly("MutualExclusion is violated after 2 steps");
@@ -88,7 +88,7 @@ class ModelCheckTest {
   }
 
   @Test
-  void when_a_spec_does_not_parse_then_its_error_has_a_place() {
+  void a_parse_error_is_reported_with_file_and_line() {
     door.replacing("Door.tla", "/\\ UNCHANGED uses", "/\\ UNCHANGED usse");
     ModelCheck.Result verdict = check();
     assertThat(verdict.isSpecError()).isTrue();
@@ -96,26 +96,26 @@ class ModelCheckTest {
   }
 
   @Test
-  void when_an_assumption_is_false_then_no_steps_are_counted() {
+  void a_false_assumption_is_reported_without_a_step_count() {
     door.replacing("Door.tla", "Init ==", "ASSUME Small == MaxUses < 2\nInit ==");
     assertThat(check().problems()).singleElement().asString().contains("Door", "is false").doesNotContain("-1 steps");
   }
 
   @Test
-  void when_a_step_has_no_name_of_its_own_then_it_is_a_problem() {
+  void an_unnamed_action_in_next_is_reported() {
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)",
         "Acquire(c) \\/ (c \\in holder /\\ holder' = {} /\\ UNCHANGED uses)");
     assertThat(check().problems()).singleElement().asString().contains("has no name of its own");
   }
 
   @Test
-  void when_a_model_is_one_of_liveness_then_it_does_not_count_in_the_coverage() {
+  void a_liveness_model_does_not_count_towards_action_coverage() {
     assertThat(verdict(false, row("Acquire", 3)).pin().actions()).isEqualTo(Map.of("Acquire", 3L));
     assertThat(verdict(true, row("Acquire", 5), row("FairNext", 0)).pin().actions()).isEmpty();
   }
 
   @Test
-  void when_an_outcome_has_a_place_then_its_description_names_it() {
+  void the_description_of_a_tlc_outcome_includes_its_location_if_known() {
     assertThat(ModelCheck.describe(new Outcome.SpecError("broken", Optional.of("A.tla"), 0, 0, List.of())))
         .isEqualTo("A.tla: broken");
     assertThat(ModelCheck.describe(new Outcome.SpecError("broken", Optional.empty(), 0, 0, List.of())))
@@ -125,7 +125,7 @@ class ModelCheckTest {
   }
 
   @Test
-  void when_a_run_is_beyond_its_limit_then_it_is_cancelled_and_still_shows_its_progress() {
+  void a_run_that_exceeds_its_state_limit_is_cancelled_and_still_reports_progress() {
     List<Long> shown = new ArrayList<>();
     TlcRun run = TlcRun.of(Path.of("tla"), "Any", Path.of("Any.cfg")).withProgress(p -> shown.add(p.distinct()));
     TlcRun limited = ModelCheck.upTo(100, run);

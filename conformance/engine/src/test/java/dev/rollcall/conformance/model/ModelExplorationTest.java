@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ModelExplorationTest {
-  /** A door with a flaw where it is explored alone, the second time that one is made, and never again. */
+  /** Creates correct doors, except for the second instance, which is the one explored without TLC. */
   private static final class BrokenOnce implements ExplorableSystem.Factory {
     private final Door.Flaw flaw;
     private final ExplorableSystem.Factory right = Door.factory();
@@ -62,14 +62,14 @@ class ModelExplorationTest {
   }
 
   @Test
-  void what_goes_wrong_only_once_is_told() throws IOException {
+  void a_divergence_is_reported_even_if_it_cannot_be_reproduced() throws IOException {
     ModelExploration explored = explore(new BrokenOnce(Door.Flaw.THROWS));
     assertThat(explored.passed()).isFalse();
     assertThat(explored.exploration().divergence()).isPresent();
   }
 
   @Test
-  void another_state_graph_is_told_though_no_step_diverges_beside_tlc() throws IOException {
+  void a_different_state_graph_is_reported_even_if_no_step_diverges_in_lockstep_with_tlc() throws IOException {
     ModelExploration explored = explore(new BrokenOnce(Door.Flaw.TOO_STRICT));
     assertThat(explored.exploration().divergence()).isEmpty();
     assertThat(explored.contradiction()).contains("another state graph");
@@ -77,12 +77,12 @@ class ModelExplorationTest {
   }
 
   @Test
-  void where_refusals_are_not_checked_more_steps_than_the_spec_has_are_no_contradiction() throws IOException {
+  void extra_implementation_steps_are_tolerated_if_refusals_are_not_checked() throws IOException {
     assertThat(explore(Door.factory(Door.Flaw.NO_LIMIT), Set.of(Check.TRANSITION)).passed()).isTrue();
   }
 
   @Test
-  void a_right_system_passes() throws IOException {
+  void a_correct_implementation_passes_exploration() throws IOException {
     assertThat(explore(Door.factory()).passed()).isTrue();
   }
 }

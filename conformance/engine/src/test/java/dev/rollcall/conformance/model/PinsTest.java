@@ -33,14 +33,14 @@ class PinsTest {
   }
 
   @Test
-  void when_a_model_has_only_a_name_and_a_module_then_the_rest_is_derived() {
+  void a_model_with_only_a_name_and_a_module_gets_defaults_for_its_other_fields() {
     assertThat(larger()).extracting(Manifest.Model::system, Manifest.Model::cfg, Manifest.Model::set,
         Manifest.Model::workers, Manifest.Model::liveness, Manifest.Model::isPinned)
         .containsExactly("door", "Larger.cfg", ModelSet.STANDARD, 1, false, false);
   }
 
   @Test
-  void when_a_model_is_not_pinned_then_it_fails_and_names_the_command() {
+  void an_unpinned_model_fails_with_the_command_that_pins_it() {
     ModelCheck.Result found = check();
     assertThat(found.result().passed()).isTrue();
     assertThat(found.passed()).isFalse();
@@ -48,7 +48,7 @@ class PinsTest {
   }
 
   @Test
-  void when_it_is_pinned_then_it_passes_until_its_base_changes_and_the_manifest_is_untouched() throws IOException {
+  void pins_are_written_to_their_own_file_and_hold_until_the_base_configuration_changes() throws IOException {
     String manifest = Files.readString(door.file("models.json"));
     assertThat(Pins.write(door.directory(), check())).isEqualTo(door.file(Pins.FILE));
     assertThat(door.file("models.json")).hasContent(manifest);
@@ -61,14 +61,14 @@ class PinsTest {
   }
 
   @Test
-  void when_a_model_is_gone_then_the_next_pin_drops_its_pins() throws IOException {
+  void writing_pins_drops_those_of_removed_models() throws IOException {
     door.with(Pins.FILE, "{\"Gone\": {\"distinct\": 1}}");
     Pins.write(door.directory(), check());
     assertThat(door.file(Pins.FILE)).content().contains("Larger").doesNotContain("Gone");
   }
 
   @Test
-  void when_pins_are_malformed_or_in_both_files_then_the_model_is_named() {
+  void malformed_or_duplicated_pins_are_reported_with_their_model() {
     door.with(Pins.FILE, "{\"Small\": {\"distinct\": 21}, \"Larger\": {\"depth\": []}}");
     assertThatThrownBy(door::manifest).hasMessageContainingAll("model Small: it has pins both here and in pins.json",
         "pins.json: model Larger: \"depth\" is malformed");

@@ -25,7 +25,7 @@ class WitnessesTest {
   }
 
   @Test
-  void aStateIsReachedOnTheShortestWay() {
+  void a_state_witness_gets_the_shortest_trace() {
     Witnesses.Result found = find("EachWasInside", Manifest.Kind.state, 4);
     assertThat(found.problems()).isEmpty();
     assertThat(found.trace().orElseThrow().states()).extracting(TraceState::step)
@@ -33,7 +33,7 @@ class WitnessesTest {
   }
 
   @Test
-  void aStepIsReachedWithTheStepItself() {
+  void the_trace_of_a_step_witness_ends_with_that_step() {
     Witnesses.Result found = find("SomeoneComesOut", Manifest.Kind.step, 3);
     assertThat(found.passed()).isTrue();
     assertThat(found.trace().orElseThrow().states()).extracting(TraceState::step)
@@ -41,7 +41,7 @@ class WitnessesTest {
   }
 
   @Test
-  void theTraceNamesItsModelAndConstantsAndWhatIsEnabled() {
+  void a_witness_trace_records_its_model_constants_and_enabled_steps() {
     var trace = find("SomeoneComesOut", Manifest.Kind.step, 3).trace().orElseThrow();
     assertThat(trace.header().module()).isEqualTo("Door");
     assertThat(trace.header().model()).isEqualTo("SomeoneComesOut");
@@ -53,14 +53,14 @@ class WitnessesTest {
   }
 
   @Test
-  void anotherDepthThanThePinnedOneIsAProblemAndTheTraceIsKept() {
+  void an_unexpected_witness_depth_is_reported_and_the_trace_is_still_returned() {
     Witnesses.Result found = find("EachWasInside", Manifest.Kind.state, 5);
     assertThat(found.problems()).containsExactly("reached in 4 states, the manifest says 5");
     assertThat(found.trace()).isPresent();
   }
 
   @Test
-  void aSituationThatCannotAriseIsAProblem() {
+  void an_unreachable_witness_is_reported() {
     Witnesses.Result found = find("BothAreInside", Manifest.Kind.state, 3);
     assertThat(found.passed()).isFalse();
     assertThat(found.trace()).isEmpty();
@@ -68,13 +68,13 @@ class WitnessesTest {
   }
 
   @Test
-  void aSituationThatIsNotDefinedIsAnErrorOfTheSpec() {
+  void an_undefined_witness_is_reported_by_name() {
     assertThat(find("NobodyKnows", Manifest.Kind.state, 3).problems()).singleElement().asString()
         .contains("NobodyKnows");
   }
 
   @Test
-  void aFalseAssumptionIsNotTakenForTheSituation() {
+  void a_false_assumption_is_not_mistaken_for_a_witness_trace() {
     door.replacing("Door.tla", "Init ==", "ASSUME Small == MaxUses < 2\nInit ==");
     Witnesses.Result found = find("EachWasInside", Manifest.Kind.state, 4);
     assertThat(found.trace()).isEmpty();
@@ -82,7 +82,7 @@ class WitnessesTest {
   }
 
   @Test
-  void anEarlierTraceIsFollowedWhileItFitsAndSearchedForAgainWhenItDoesNot() {
+  void a_stored_witness_trace_is_reused_while_valid_and_otherwise_searched_again() {
     Witnesses.Result searched = find("EachWasInside", Manifest.Kind.state, 4);
     Witnesses witnesses = new Witnesses(door.directory(), temp.resolve("work"));
     Witnesses.Result followed = witnesses.follow(searched.witness(), searched.trace().orElseThrow());

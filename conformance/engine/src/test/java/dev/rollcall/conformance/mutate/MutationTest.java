@@ -59,21 +59,21 @@ class MutationTest {
   }
 
   @Test
-  void when_a_line_is_dropped_then_the_space_around_it_does_not_count() {
+  void whitespace_around_the_fields_of_a_mutant_file_is_ignored() {
     Mutation file = read("What:  It goes wrong: badly.", "", "In:  Take", "Drop:   /\\ free  ");
     assertThat(file).isEqualTo(
         new Mutation(temp.resolve("M.m.mutant"), "It goes wrong: badly.", "Take", "/\\ free", ""));
   }
 
   @Test
-  void when_a_line_is_replaced_then_it_is_read_with_what_stands_there_instead() {
+  void a_mutant_file_can_specify_a_replacement_line() {
     Mutation file = read("What: w", "In: Take", "Replace: /\\ a :> b", "With: /\\ c");
     assertThat(file.line()).isEqualTo("/\\ a :> b");
     assertThat(file.replacement()).isEqualTo("/\\ c");
   }
 
   @Test
-  void when_the_manifest_says_what_is_dropped_then_no_file_is_read() {
+  void no_mutant_file_is_read_if_the_manifest_names_the_dropped_conjunct() {
     Manifest.Mutant entry =
         new Manifest.Mutant("Take.free", "free", null, null, "M", "M.cfg", ModelSet.QUICK, "P", null);
     assertThat(Mutation.of(entry, temp))
@@ -81,14 +81,14 @@ class MutationTest {
   }
 
   @Test
-  void when_a_line_is_no_field_then_its_number_is_reported() {
+  void a_malformed_line_in_a_mutant_file_is_reported_with_its_number() {
     assertThatThrownBy(() -> read("What: w", "", "Into: Take")).isInstanceOf(BadManifestException.class)
         .hasMessageContainingAll("M.m.mutant: line 3: expected one each of", "'Into: Take'");
     assertThatThrownBy(() -> read("no colon")).hasMessageContaining("line 1: ");
   }
 
   @Test
-  void when_a_field_is_given_twice_then_its_line_is_reported() {
+  void a_duplicate_field_in_a_mutant_file_is_reported_with_its_line() {
     assertThatThrownBy(() -> read("What: w", "In: A", "Drop: x", "In: B")).isInstanceOf(BadManifestException.class)
         .hasMessageContainingAll("line 4: ", "'In: B'");
   }
@@ -96,7 +96,7 @@ class MutationTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "What: w", "What: w|In: A", "What: w|In: A|Replace: x", "What: w|In: A|With: x",
       "What: w|In: A|Drop: x|With: y", "In: A|Drop: x"})
-  void when_a_field_is_missing_then_the_file_is_rejected(String lines) {
+  void a_mutant_file_with_a_missing_field_is_rejected(String lines) {
     assertThatThrownBy(() -> read(lines.split("\\|"))).isInstanceOf(BadManifestException.class)
         .hasMessageContaining("needs What:, In:, and either Drop: or Replace: with With:");
   }
@@ -104,47 +104,47 @@ class MutationTest {
   @ParameterizedTest
   @ValueSource(strings = {"What:|In: A|Drop: x", "What: w|In:|Drop: x", "What: w|In: A|Drop:",
       "What: w|In: A|Replace:|With: y"})
-  void when_a_field_says_nothing_then_the_file_is_rejected(String lines) {
+  void a_mutant_file_with_an_empty_field_is_rejected(String lines) {
     assertThatThrownBy(() -> read(lines.split("\\|"))).isInstanceOf(BadManifestException.class);
   }
 
   @Test
-  void when_the_file_is_missing_then_it_is_named() {
+  void a_missing_mutant_file_is_reported_by_name() {
     assertThatThrownBy(() -> Mutation.read(temp.resolve("None.mutant"))).isInstanceOf(BadManifestException.class)
         .hasMessageContaining("None.mutant");
   }
 
   @Test
-  void when_a_line_is_dropped_then_an_empty_one_stays_so_that_line_numbers_do() {
+  void a_dropped_line_becomes_blank_so_that_line_numbers_are_preserved() {
     assertThat(applied(replace("TakeMore", "/\\ free", ""))).isEqualTo(moduleWith(9, ""));
     assertThat(applied(replace("Take", "/\\ taken' = TRUE", ""))).isEqualTo(moduleWith(7, ""));
   }
 
   @Test
-  void when_a_conjunct_is_dropped_then_its_bullet_and_comment_need_not_be_given() {
+  void a_dropped_conjunct_matches_without_its_bullet_and_comment() {
     assertThat(applied(replace("Take", "taken' = TRUE", ""))).isEqualTo(moduleWith(7, ""));
     assertThat(applied(replace("Take", "\\/ free \\* at last", ""))).isEqualTo(moduleWith(5, ""));
   }
 
   @Test
-  void when_a_line_is_replaced_then_its_indentation_stays() {
+  void a_replaced_line_keeps_its_indentation() {
     assertThat(applied(replace("Take", "/\\ \\/ tired", "/\\ \\/ TRUE"))).isEqualTo(moduleWith(4, "  /\\ \\/ TRUE"));
   }
 
   @Test
-  void when_a_definition_has_one_line_then_it_can_be_replaced_as_a_whole() {
+  void a_one_line_definition_can_be_replaced_entirely() {
     assertThat(applied(replace("Plain", "Plain == 1", "Plain == 2"))).isEqualTo(moduleWith(1, "Plain == 2"));
   }
 
   @Test
-  void when_the_definition_lacks_the_line_then_it_is_rejected() {
+  void a_mutation_is_rejected_if_its_line_is_not_in_the_definition() {
     isRejected(replace("Take", "/\\ unheard", ""), "'/\\ unheard' is no line of Take; if the spec has changed");
     isRejected(replace("TakeMore", "/\\ taken' = TRUE", ""), "is no line of TakeMore");
     isRejected(replace("TakeMore", "Give(n) ==", ""), "is no line of TakeMore");
   }
 
   @Test
-  void when_the_line_stands_twice_then_it_is_rejected() {
+  void a_mutation_is_rejected_if_its_line_occurs_twice() {
     isRejected(replace("Give", "/\\ free", ""), "'/\\ free' stands more than once in Give");
     isRejected(replace("Take", "free", ""), "'free' stands more than once in Take");
   }

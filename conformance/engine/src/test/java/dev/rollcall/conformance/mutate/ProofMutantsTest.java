@@ -41,12 +41,12 @@ class ProofMutantsTest {
   }
 
   @Test
-  void when_the_proof_needs_a_guard_then_its_mutant_leaves_a_gap() {
+  void dropping_a_guard_that_the_proof_needs_yields_a_counterexample_to_induction() {
     assertThat(run(FREE)).containsExactly(new Result(FREE, true, "OneIsInside may not hold after Acquire"));
   }
 
   @Test
-  void when_a_mutant_is_proved_then_it_fails_unless_the_manifest_says_why() {
+  void a_mutant_that_is_still_proved_fails_unless_the_manifest_gives_a_reason() {
     Manifest.Mutant unlisted = mutant("Acquire.limit", "UsesAreLimited", null);
     Manifest.Mutant listed = mutant("Acquire.limit", "UsesAreLimited", "not in this proof");
     assertThat(run(unlisted))
@@ -55,14 +55,14 @@ class ProofMutantsTest {
   }
 
   @Test
-  void when_the_manifest_says_that_a_mutant_is_proved_and_it_is_not_then_it_fails() {
+  void a_mutant_fails_if_the_manifest_wrongly_expects_its_proof_to_hold() {
     Manifest.Mutant listed = mutant("Acquire.free", "OneIsInside", "counts");
     assertThat(run(listed)).containsExactly(new Result(listed, false,
         "OneIsInside may not hold after Acquire, though models.json says why it is proved: counts"));
   }
 
   @Test
-  void when_a_property_may_fall_back_to_tlc_then_it_does_so_for_mutants_unless_a_proof_is_required() {
+  void a_property_of_a_mutant_falls_back_to_tlc_unless_the_manifest_requires_its_proof() {
     door.replacing("Door.tla", "UsesAreLimited ==", """
         Nested(S) == []((\\A a, b \\in S : a = b) /\\ \\A c \\in Clients : uses[c] > MaxUses => holder = {})
         NotInductive == Nested(holder)
@@ -80,7 +80,7 @@ class ProofMutantsTest {
   }
 
   @Test
-  void when_a_mutant_has_a_case_without_a_true_arm_then_it_leaves_a_gap() {
+  void a_mutant_with_a_non_exhaustive_case_expression_is_not_proved() {
     door.with("mutants/Acquire.case.mutant", "What: w", "In: Acquire", "Replace: /\\ holder = {}",
         "With: /\\ (CASE holder = {} -> holder' = {c})");
     assertThat(run(mutant("Acquire.case", "OneIsInside", null))).singleElement().extracting(Result::finding).asString()
@@ -88,20 +88,20 @@ class ProofMutantsTest {
   }
 
   @Test
-  void when_a_mutant_does_not_parse_then_it_fails_alone() {
+  void a_mutant_that_does_not_parse_does_not_affect_other_mutants() {
     door.with("mutants/Acquire.typo.mutant", "What: w", "In: Acquire", "Replace: /\\ holder = {}", "With: /\\ hodler");
     assertThat(run(mutant("Acquire.typo", "OneIsInside", null), FREE)).extracting(Result::passed)
         .containsExactly(false, true);
   }
 
   @Test
-  void when_no_proof_is_about_the_changed_module_then_the_mutant_is_left_out() {
+  void a_mutant_is_skipped_if_no_proof_uses_its_module() {
     ProofMutants none = new ProofMutants(door.directory(), List.of(), temp.resolve("work"));
     assertThat(none.run(List.of(FREE), 1, result -> {})).isEmpty();
   }
 
   @Test
-  void when_the_unmutated_spec_is_not_proved_either_then_the_mutant_fails() {
+  void a_mutant_is_inconclusive_if_the_unmutated_spec_is_not_proved_either() {
     door.replacing("Door.tla", "\\A a, b \\in holder : a = b", "holder = {}");
     assertThat(run(FREE)).containsExactly(new Result(FREE, false, "inconclusive: the unmutated spec is not proved "
         + "either: OneIsInside may not hold after Acquire. Complete that proof first"));

@@ -28,7 +28,7 @@ class SpecMutantsTest {
   }
 
   @Test
-  void when_a_guard_is_dropped_then_its_property_refutes_the_mutant() {
+  void a_mutant_with_a_dropped_guard_is_killed_by_its_property() {
     SpecMutants.Result verdict = run("Acquire.free", "MutualExclusion");
     assertThat(verdict.killed()).isTrue();
     assertThat(verdict.what()).isEqualTo("A client enters though another is inside.");
@@ -37,21 +37,21 @@ class SpecMutantsTest {
   }
 
   @Test
-  void when_the_property_speaks_of_steps_then_it_refutes_the_mutant_too() {
+  void an_action_property_can_kill_a_mutant() {
     door.with("mutants/Acquire.uses.mutant", "What: It counts down.", "In: Acquire",
         "Replace: /\\ uses' = [uses EXCEPT ![c] = @ + 1]", "With: /\\ uses' = [uses EXCEPT ![c] = 1 - @]");
     assertThat(run("Acquire.uses", "UsesNeverFall").killed()).isTrue();
   }
 
   @Test
-  void when_another_property_would_refute_the_mutant_then_it_is_not_asked() {
+  void a_mutant_is_checked_only_against_its_declared_property() {
     SpecMutants.Result verdict = run("Acquire.free", "UsesAreLimited");
     assertThat(verdict.killed()).isFalse();
     assertThat(verdict.finding()).startsWith("survived: TLC found nothing wrong in ").contains("vacuous");
   }
 
   @Test
-  void when_a_mutant_does_not_parse_then_it_is_not_killed() {
+  void a_mutant_that_does_not_parse_is_not_killed() {
     door.with("mutants/Acquire.typo.mutant", "What: w", "In: Acquire", "Replace: /\\ holder = {}", "With: /\\ hodler");
     SpecMutants.Result verdict = run("Acquire.typo", "MutualExclusion");
     assertThat(verdict.killed()).isFalse();
@@ -59,21 +59,21 @@ class SpecMutantsTest {
   }
 
   @Test
-  void when_the_configuration_does_not_check_the_property_then_the_mutant_is_rejected() {
+  void a_mutant_is_rejected_if_its_configuration_does_not_check_its_property() {
     assertThatThrownBy(() -> run("Acquire.free", "EachWasInside")).isInstanceOf(BadManifestException.class)
         .hasMessageContainingAll(door.file("models.json").toString(), "Acquire.free",
             "Small.cfg does not check EachWasInside", "[MutualExclusion, UsesAreLimited, UsesNeverFall]");
   }
 
   @Test
-  void when_no_module_has_the_definition_then_the_mutant_is_rejected() {
+  void a_mutant_of_an_unknown_definition_is_rejected() {
     door.with("mutants/Steal.free.mutant", "What: w", "In: Steal", "Drop: x");
     assertThatThrownBy(() -> run("Steal.free", "MutualExclusion")).isInstanceOf(BadManifestException.class)
         .hasMessageContainingAll("Steal.free.mutant", "no module that Door is made of defines Steal");
   }
 
   @Test
-  void when_the_unmutated_spec_violates_the_property_too_then_the_mutant_is_not_killed() {
+  void a_mutant_is_not_killed_if_the_unmutated_spec_violates_the_same_invariant() {
     door.replacing("Door.tla", "Cardinality(holder) <= 1", "\\A c \\in Clients : uses[c] = 0");
     SpecMutants.Result verdict = run("Acquire.free", "MutualExclusion");
     assertThat(verdict.killed()).isFalse();
@@ -82,14 +82,14 @@ class SpecMutantsTest {
   }
 
   @Test
-  void when_the_unmutated_spec_violates_a_temporal_property_too_then_the_mutant_is_not_killed() {
+  void a_mutant_is_not_killed_if_the_unmutated_spec_violates_the_same_temporal_property() {
     door.replacing("Door.tla", "UsesAreLimited ==", "IsEntered == <>(holder # {})\nUsesAreLimited ==")
         .replacing("Small.cfg", "  UsesNeverFall", "  IsEntered");
     assertThat(run("Acquire.free", "IsEntered").finding()).startsWith("inconclusive: ");
   }
 
   @Test
-  void when_the_unmutated_model_is_infinite_then_it_is_checked_as_far_as_the_counterexample_goes() {
+  void an_infinite_unmutated_model_is_checked_only_to_the_depth_of_the_counterexample() {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses\n", "");
     assertThat(run("Acquire.free", "MutualExclusion").killed()).isTrue();
   }

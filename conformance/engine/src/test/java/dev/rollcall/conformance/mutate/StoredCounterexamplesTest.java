@@ -49,25 +49,25 @@ class StoredCounterexamplesTest {
   }
 
   @Test
-  void steps_that_violate_nothing_kill_nothing() {
+  void stored_steps_that_violate_no_property_do_not_kill_the_mutant() {
     assertThat(mutants.follow(free, List.of("Acquire(c = c1)", "Release(c = c1)"))).isEmpty();
   }
 
   @Test
-  void steps_that_violate_the_property_without_the_mutation_kill_nothing() {
+  void stored_steps_that_also_fail_without_the_mutation_do_not_kill_the_mutant() {
     door.replacing("Door.tla", "Cardinality(holder) <= 1", "holder = {}");
     assertThat(mutants.follow(free, BOTH_ENTER)).isEmpty();
   }
 
   @Test
-  void a_file_in_another_encoding_reads_alike() throws IOException {
+  void a_counterexample_file_in_utf16_is_read_correctly() throws IOException {
     Files.writeString(door.file(FILE), "{\r\n\"Acquire.free\": [\"Step\"]\r\n}", StandardCharsets.UTF_16);
     assertThat(StoredCounterexamples.read(door.directory()).of("Acquire.free")).contains(List.of("Step"));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "null", "[]", "{\"a\": null}", "{\"a\": [null]}", "{\"a\": {}}", "<<<<<<< HEAD"})
-  void a_damaged_file_is_refused_with_the_remedy(String text) {
+  void a_corrupt_counterexample_file_is_rejected_with_the_command_that_regenerates_it(String text) {
     door.with(FILE, text);
     assertThatThrownBy(() -> StoredCounterexamples.read(door.directory())).isInstanceOf(BadManifestException.class)
         .hasMessageContainingAll("counterexamples.json", "mutants --pin");

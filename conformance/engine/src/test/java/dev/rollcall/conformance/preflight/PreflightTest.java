@@ -31,7 +31,7 @@ class PreflightTest {
   @TempDir
   private Path classes;
 
-  /** By module, as a look takes seconds. */
+  /** Preflight results cached by module, because each takes seconds. */
   private static final Map<String, Preflight> LOOKS = new ConcurrentHashMap<>();
 
   private static Preflight of(String module) {
@@ -56,7 +56,7 @@ class PreflightTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"FencedLock", "EvictingCache", "TicketQueue", "Office"})
-  void every_spec_gets_an_interface_that_compiles(String module) throws IOException {
+  void the_generated_adapter_interface_compiles(String module) throws IOException {
     Preflight preflight = of(module);
     assertThat(preflight.problem()).isEmpty();
     assertThat(preflight.adapter()).as("a class needs no copy method").doesNotContain("SpecState");
@@ -64,7 +64,7 @@ class PreflightTest {
   }
 
   @Test
-  void actions_keep_names_that_java_would_write_otherwise() throws IOException {
+  void the_adapter_annotates_action_names_that_differ_from_their_java_method_names() throws IOException {
     Files.write(classes.resolve("Lamp.tla"),
         List.of("---- MODULE Lamp ----", "VARIABLE on", "Press == on' = ~on", "===="));
     Files.write(classes.resolve("Room.tla"), List.of("---- MODULE Room ----", "VARIABLE light",
@@ -77,14 +77,14 @@ class PreflightTest {
   }
 
   @Test
-  void actions_and_variables_are_shown_with_what_they_take() {
+  void actions_and_variables_are_listed_with_example_values() {
     assertThat(of("FencedLock").text()).contains(
         "FencedLock: 1 initial, ", ", which are all\n", "Acquire  c = a, b\n", "holder    String ", "  None, a, b\n");
     assertThat(of("TicketQueue").text()).contains("Put     self = p1, p2  several successors: your class chooses\n");
   }
 
   @Test
-  void the_interface_has_the_types_and_sets_of_the_model() {
+  void the_generated_adapter_uses_the_types_and_parameter_sets_of_the_model() {
     assertThat(of("EvictingCache").adapter()).contains(
         "boolean put(@In(\"Keys\") String k, @In(\"Values\") int v);", "  @SpecVariable\n  Value entries();");
     assertThat(of("TicketQueue").adapter()).contains("List<Integer> items();",
@@ -92,7 +92,7 @@ class PreflightTest {
   }
 
   @Test
-  void actions_keep_their_names_and_parameters_the_sets_that_the_spec_writes() throws IOException {
+  void the_generated_adapter_copies_action_names_and_parameter_domains_from_the_spec() throws IOException {
     assertThat(adapter("""
         EXTENDS Naturals
         CONSTANT Rooms
@@ -120,20 +120,20 @@ class PreflightTest {
   }
 
   @Test
-  void when_loading_takes_longer_than_the_time_limit_then_a_small_model_is_still_explored_in_full() {
+  void a_small_model_is_fully_explored_even_if_loading_exceeds_the_time_limit() {
     TlcRun run = TlcRun.of(SPECS, "FencedLock", SPECS.resolve("FencedLock.cfg")).withTimeLimit(Duration.ofNanos(1));
     assertThat(Preflight.of(run).text()).contains(", which are all\n");
   }
 
   @Test
-  void when_a_model_is_infinite_then_the_time_limit_ends_the_look() throws IOException {
+  void the_time_limit_ends_the_preflight_of_an_infinite_model() throws IOException {
     Preflight preflight = Preflight.of(counter("n' = n + 1").withTimeLimit(Duration.ofNanos(1)));
     assertThat(preflight.problem()).isEmpty();
     assertThat(preflight.text()).contains("; there are more\n");
   }
 
   @Test
-  void when_a_spec_has_a_syntax_error_then_only_that_is_shown() throws IOException {
+  void the_preflight_of_a_spec_with_a_syntax_error_prints_only_that_error() throws IOException {
     assertThat(Preflight.of(counter("n' =" + Character.toString(0xA0) + "n")).text())
         .startsWith("the model is at fault: Count.tla, line 5, column 13: syntax error: the character U+00A0")
         .hasLineCount(1);
@@ -147,14 +147,14 @@ class PreflightTest {
   }
 
   @Test
-  void a_spec_without_behaviour_has_no_actions() throws IOException {
+  void a_spec_with_only_assumptions_passes_the_preflight() throws IOException {
     Files.writeString(classes.resolve("Sum.tla"), "---- MODULE Sum ----\nEXTENDS Naturals\nASSUME 1 + 1 = 2\n====\n");
     Path cfg = Files.writeString(classes.resolve("Sum.cfg"), "");
     assertThat(Preflight.of(TlcRun.of(classes, "Sum", cfg)).problem()).isEmpty();
   }
 
   @Test
-  void when_a_step_is_taken_after_the_end_of_the_look_then_it_is_not_noted() {
+  void the_sampler_ignores_steps_after_it_is_closed() {
     SpecSampler sampler = new SpecSampler();
     Map<String, Value> vars = Map.of("x", Value.of(0));
     ExplorableSystem system = sampler.start(

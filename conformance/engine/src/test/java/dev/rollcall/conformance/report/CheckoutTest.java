@@ -42,7 +42,7 @@ class CheckoutTest {
   }
 
   @Test
-  void when_a_file_outside_the_spec_changes_then_the_checkout_is_dirty() throws IOException, InterruptedException {
+  void a_changed_file_outside_the_spec_directory_makes_the_checkout_dirty() throws IOException, InterruptedException {
     String head = commit(".");
     assertThat(Checkout.of(spec)).isEqualTo(new Checkout(head, false));
     Files.writeString(root.resolve("Door.java"), "class Door {}");
@@ -50,19 +50,19 @@ class CheckoutTest {
   }
 
   @Test
-  void when_a_file_is_untracked_then_the_checkout_is_dirty() throws IOException, InterruptedException {
+  void an_untracked_file_makes_the_checkout_dirty() throws IOException, InterruptedException {
     String head = commit("tla");
     assertThat(Checkout.of(spec)).isEqualTo(new Checkout(head, true));
   }
 
   @Test
-  void when_there_is_no_repository_then_the_commit_is_unknown() throws InterruptedException {
+  void the_commit_is_unknown_outside_a_git_repository() throws InterruptedException {
     assertThat(Checkout.of(spec)).isEqualTo(Checkout.UNKNOWN);
     assertThat(Checkout.of(root.resolve("missing"))).isEqualTo(Checkout.UNKNOWN);
   }
 
   @Test
-  void when_an_archive_is_unpacked_in_another_repository_then_the_commit_is_unknown()
+  void the_commit_is_unknown_for_an_archive_unpacked_in_an_unrelated_repository()
       throws IOException, InterruptedException {
     commit("Door.java");
     assertThat(Checkout.of(spec)).isEqualTo(Checkout.UNKNOWN);

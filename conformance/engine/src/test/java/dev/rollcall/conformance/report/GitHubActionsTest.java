@@ -20,7 +20,7 @@ class GitHubActionsTest {
   private Path root;
 
   @BeforeEach
-  void aRepository() throws IOException {
+  void createRepository() throws IOException {
     Files.createDirectories(root.resolve(".git"));
     write("spec, old/Lock.tla", "VARIABLE holder\n\nAcquire(c) ==\n  holder = c\nSafe == TRUE\nSmall == 1\n");
     write("spec, old/models.json", "{\n{\"name\": \"Small\"}}");
@@ -49,13 +49,13 @@ class GitHubActionsTest {
       "Lock is not proved: after Acquire(c = c1), Safe may not hold (Lock.tla, line 5); Lock.tla,line=5",
       "model Small: distinct states: found 5, the manifest says 4; models.json,line=2",
       "spec mutant Acquire.free (It is taken.) was not refuted by Safe; Lock.tla,line=3"})
-  void aProblemOfTheSpecStandsAtItsLine(String problem, String place) throws IOException {
+  void a_spec_problem_is_annotated_at_its_source_line(String problem, String place) throws IOException {
     assertThat(tell(problem, Map.of("GITHUB_ACTIONS", "true")))
         .isEqualTo("::error file=spec%2C old/" + place + "::" + problem);
   }
 
   @Test
-  void aProblemOfProductionStandsAtTheClassOfTheAction() throws IOException {
+  void a_divergence_is_annotated_at_the_java_class_of_its_action() throws IOException {
     assertThat(tell("the implementation diverges from model Small:\n\nDIVERGED  in state 1, trying Acquire(c = "
         + "100%): Safe",
         Map.of("GITHUB_ACTIONS", "true"))).isEqualTo("::error file=src/Acquire.java,line=3::"
@@ -64,12 +64,12 @@ class GitHubActionsTest {
   }
 
   @Test
-  void aProblemWithoutAPlaceIsToldAllTheSame() throws IOException {
+  void a_problem_without_a_source_location_is_still_annotated() throws IOException {
     assertThat(tell("Release is nowhere", Map.of("GITHUB_ACTIONS", "true"))).isEqualTo("::error::Release is nowhere");
   }
 
   @Test
-  void theSummaryIsAppendedAndNothingIsPrintedElsewhere() throws IOException {
+  void the_job_summary_is_appended_to_its_file_without_printing_anything() throws IOException {
     write("summary.md", "before\n");
     assertThat(tell("a < b", Map.of("GITHUB_STEP_SUMMARY", root.resolve("summary.md").toString()))).isEmpty();
     assertThat(root.resolve("summary.md")).content().startsWith("before\n### NOT VERIFIED (quick)")

@@ -33,7 +33,7 @@ class JUnitReportTest {
   }
 
   @Test
-  void aStageIsASuiteAndARowIsACase() throws Exception {
+  void each_stage_becomes_a_junit_suite_and_each_result_a_test_case() throws Exception {
     Document report = write(Verdicts.verified());
     assertThat(elements(report, "testsuite")).extracting(suite -> suite.getAttribute("name")).containsExactly(
         "proofs", "models", "witnesses", "walks", "explorations", "replays", "spec-mutants", "production-mutants");
@@ -44,7 +44,7 @@ class JUnitReportTest {
   }
 
   @Test
-  void aFailureSaysWhatIsWrongAndNoProblemIsLost() throws Exception {
+  void every_problem_appears_as_a_junit_failure_with_its_message() throws Exception {
     Document report = write(Verdicts.failed());
     List<Element> failures = elements(report, "failure");
     assertThat(failures).extracting(JUnitReportTest::caseOf).containsExactly("rollcall.proofs Cluster",
@@ -56,7 +56,7 @@ class JUnitReportTest {
   }
 
   @Test
-  void whatXmlCannotHoldIsReplaced() throws Exception {
+  void characters_that_are_invalid_in_xml_are_replaced() throws Exception {
     Verdict odd = Verdict.unreadable("quick", 1, "]]> <&\" \u0000\u001b[1m \ud800 \ufffe 🙂");
     assertThat(elements(write(odd), "failure")).singleElement()
         .satisfies(

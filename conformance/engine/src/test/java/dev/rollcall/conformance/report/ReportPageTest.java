@@ -40,14 +40,14 @@ class ReportPageTest {
   }
 
   @Test
-  void no_value_breaks_out_of_the_data(@TempDir Path folder) throws IOException {
+  void a_trace_value_cannot_inject_a_script_into_the_page(@TempDir Path folder) throws IOException {
     String page = page(folder, trace(Value.of(HOSTILE), Value.of("")));
     assertThat(page).doesNotContain("<script>alert").doesNotContain("/*data*/", "/*script*/", "/*style*/");
     assertThat(data(page).at("/traces/0/states/0/vars/x").asText()).isEqualTo(HOSTILE);
   }
 
   @Test
-  void a_state_has_only_what_differs_from_the_one_before(@TempDir Path folder) throws IOException {
+  void the_page_stores_only_the_variables_that_each_step_changes(@TempDir Path folder) throws IOException {
     JsonNode states = data(page(folder, trace(Value.of(false), Value.of(true)))).at("/traces/0/states");
     assertThat(states.get(0).get("vars")).hasSize(2);
     assertThat(states.get(1)).hasToString("{\"from\":0,\"step\":\"Step(p = n1)\",\"vars\":{\"x\":true}}");

@@ -23,17 +23,17 @@ class SummaryTest {
   }
 
   @Test
-  void aVerifiedRunReadsLikeThis() throws IOException {
+  void the_summary_of_a_verified_run_matches_the_golden_file() throws IOException {
     assertThat(print(Verdicts.verified())).isEqualTo(Files.readString(GOLDEN.resolve("verified.txt")));
   }
 
   @Test
-  void aFailedRunReadsLikeThis() throws IOException {
+  void the_summary_of_a_failed_run_matches_the_golden_file() throws IOException {
     assertThat(print(Verdicts.failed())).isEqualTo(Files.readString(GOLDEN.resolve("failed.txt")));
   }
 
   @Test
-  void theVerdictLineSaysIfTheProofsDidNotRun() {
+  void the_verdict_line_mentions_skipped_proofs() {
     Verdict verdict = new Verdict(true, "quick", 1, List.of(), List.of(), List.of(), List.of(), List.of(), List.of(),
         List.of(Verdict.NotRun.ofProof("Cluster", "no Z3")), Map.of(), Map.of(), Map.of(), List.of(), List.of(),
         List.of(), false, List.of(), 2);
@@ -48,18 +48,18 @@ class SummaryTest {
   }
 
   @Test
-  void when_a_run_has_passed_then_the_brief_form_has_its_evidence_and_all_that_limits_it() throws IOException {
+  void the_brief_summary_of_a_passed_run_shows_its_evidence_and_limitations() throws IOException {
     assertThat(brief(Verdicts.verified())).isEqualTo(Files.readString(GOLDEN.resolve("brief.txt")));
   }
 
   @Test
-  void when_a_run_has_failed_then_the_brief_form_has_every_problem_and_nothing_that_passed() {
+  void the_brief_summary_of_a_failed_run_shows_every_problem_and_no_passed_check() {
     assertThat(brief(Verdicts.failed())).startsWith("\nNOT VERIFIED (quick)").doesNotContain("ok ")
         .contains("Cluster is not proved", "Safe is violated", "suite 'walks' diverges", "OtherStore not run");
   }
 
   @Test
-  void when_proofs_did_not_run_then_the_brief_form_claims_no_proof() {
+  void the_brief_summary_claims_no_proof_if_the_proofs_were_skipped() {
     Verdict verdict = new Verdict(true, "quick", 1, Verdicts.verified().models(), List.of(), List.of(), List.of(),
         List.of(), List.of(), List.of(Verdict.NotRun.ofProof("A", "no Z3"), Verdict.NotRun.ofProof("B", "no Z3")),
         Map.of(), Map.of(), Map.of(), List.of(), List.of(), List.of(), false, List.of(), 2);
@@ -68,7 +68,7 @@ class SummaryTest {
   }
 
   @Test
-  void numbersReadTheSameInEveryLocale() {
+  void numbers_are_formatted_the_same_in_every_locale() {
     Locale before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.GERMANY);
@@ -79,7 +79,7 @@ class SummaryTest {
   }
 
   @Test
-  void inMarkdownAFailedRunBeginsWithWhatIsWrong() throws IOException {
+  void the_markdown_summary_of_a_failed_run_starts_with_its_problems() throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     new Summary(Verdicts.failed(), new PrintStream(bytes, true, StandardCharsets.UTF_8)).printMarkdown();
     assertThat(bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n"))

@@ -15,7 +15,7 @@ public final class VerdictSchema {
 
   private VerdictSchema() {}
 
-  /** What is wrong with a verdict; empty if nothing is. */
+  /** Returns the schema violations of a verdict. */
   public static List<String> errors(Verdict verdict) {
     return errors(new ObjectMapper().<JsonNode>valueToTree(verdict));
   }

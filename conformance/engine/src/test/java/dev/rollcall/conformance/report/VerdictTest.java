@@ -15,7 +15,7 @@ class VerdictTest {
   private Path temp;
 
   @Test
-  void whatMachinesReadIsAllThere() throws IOException {
+  void the_json_verdict_contains_all_results() throws IOException {
     Path file = temp.resolve("not/there/yet/verdict.json");
     Verdicts.failed().write(file);
     JsonNode json = new ObjectMapper().readTree(file.toFile());
@@ -44,7 +44,7 @@ class VerdictTest {
   }
 
   @Test
-  void nothingIsLeftOutWhenItIsEmpty() throws IOException {
+  void the_json_verdict_includes_empty_fields() throws IOException {
     Path file = temp.resolve("verdict.json");
     Verdicts.verified().write(file);
     JsonNode json = new ObjectMapper().readTree(file.toFile());
@@ -55,7 +55,7 @@ class VerdictTest {
   }
 
   @Test
-  void aFieldThatIsMissingOrUnknownBreaksTheSchema() {
+  void a_missing_or_unknown_field_violates_the_verdict_schema() {
     assertThat(VerdictSchema.errors(Verdicts.failed())).isEmpty();
     ObjectNode lacking = new ObjectMapper().valueToTree(Verdicts.failed());
     ((ObjectNode) lacking.at("/models/0")).remove("depth");

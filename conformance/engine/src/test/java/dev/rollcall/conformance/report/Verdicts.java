@@ -3,7 +3,7 @@ package dev.rollcall.conformance.report;
 import java.util.List;
 import java.util.Map;
 
-/** Verdicts made by hand. */
+/** Sample verdicts for tests. */
 final class Verdicts {
   private Verdicts() {}
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An edit of an accepted specification ends in one of three answers, and only the third can be accepted. */
+/** A spec edit has three outcomes: wrong spec, diverging code, or changed behaviour. Only the last can be accepted. */
 class ChangeTest extends DoorVerification {
   private static final Implementation STRICT = new Implementation(Door.factory(Door.Flaw.TOO_STRICT),
       List.of(mutant("Acquire.free", Door.Flaw.TOO_STRICT, Door.Flaw.NO_FREE)));
@@ -54,7 +54,7 @@ class ChangeTest extends DoorVerification {
             new Verification.Advice("ACCEPT", (system, action) -> action + ".java", manifest -> unmatched, witnessed));
   }
 
-  /** Runs with accept, which must write nothing. */
+  /** Runs with {@code --accept}, and asserts that the run fails and changes no file. */
   private Verdict.Answer refused(Implementation code, boolean failFast) throws Exception {
     Map<Path, String> before = files();
     Verdict verdict = verification(code, ModelSet.QUICK, failFast).accept();
@@ -74,7 +74,7 @@ class ChangeTest extends DoorVerification {
     return all;
   }
 
-  /** Adds the guard that {@link #STRICT} has. */
+  /** Adds the extra guard of {@link #STRICT} to the spec. */
   private void addGuard() {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses",
         "  /\\ uses[c] < MaxUses\n  /\\ \\A other \\in Clients \\ {c} : uses[c] + uses[other] # 3");
@@ -82,7 +82,8 @@ class ChangeTest extends DoorVerification {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_violation_is_the_cause_although_the_implementation_diverges_too(boolean failFast) throws Exception {
+  void a_spec_violation_is_reported_as_the_cause_even_if_the_implementation_diverges(boolean failFast)
+      throws Exception {
     door.replacing("Door.tla", "uses[c] < MaxUses", "uses[c] <= MaxUses");
     Verdict.Answer answer = refused(RIGHT, failFast);
     assertThat(answer.kind()).isEqualTo("specification");
@@ -93,7 +94,7 @@ class ChangeTest extends DoorVerification {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_new_guard_is_named_with_its_variable_and_its_class(boolean failFast) throws Exception {
+  void an_unimplemented_guard_is_reported_with_its_variable_and_java_class(boolean failFast) throws Exception {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1");
     Verdict.Answer answer = refused(RIGHT, failFast);
     assertThat(answer.kind()).isEqualTo("implementation");
@@ -104,7 +105,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_new_action_that_the_implementation_lacks_is_a_difference() throws Exception {
+  void an_unimplemented_new_action_is_reported_as_a_divergence() throws Exception {
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)", "Acquire(c) \\/ Release(c) \\/ Wait(c)")
         .replacing("Door.tla", "Next ==", "Wait(c) == UNCHANGED vars\n\nNext ==");
     assertThat(refused(RIGHT, false).text()).startsWith("The implementation differs: ").contains("Wait (new, Door.tla");
@@ -139,7 +140,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_violation_that_no_model_has_is_found_in_the_configuration_of_a_mutant() throws Exception {
+  void a_violation_that_no_model_checks_is_found_with_the_configuration_of_a_mutant() throws Exception {
     door.with("Unchecked.cfg", Files.readString(door.file("Small.cfg")).replace("  MutualExclusion\n", ""))
         .replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c]", "  /\\ uses[c]");
     Files.writeString(door.file("models.json"),
@@ -149,7 +150,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_larger_model_is_checked_directly_until_its_pins_are_renewed() throws Exception {
+  void a_larger_model_with_stale_pins_is_checked_against_tlc_until_they_are_renewed() throws Exception {
     addGuard();
     verification(STRICT, ModelSet.QUICK, true).accept();
     assertThat(ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}).problems())
@@ -164,14 +165,14 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void an_edit_that_only_a_larger_model_shows_does_not_fail_it_for_its_pins() throws Exception {
+  void an_edit_that_affects_only_a_larger_model_does_not_fail_on_outdated_pins() throws Exception {
     door.replacing("Door.tla", "Next ==", "Few == \\A c \\in Clients : uses[c] < 2\n\nNext ==")
         .replacing("Larger.cfg", "INVARIANTS", "CONSTRAINT Few\nINVARIANTS");
     assertThat(verification(RIGHT, ModelSet.STANDARD, true).run().problems()).isEmpty();
   }
 
   @Test
-  void an_always_true_disjunction_is_no_change() throws Exception {
+  void adding_an_always_true_disjunction_does_not_count_as_a_behaviour_change() throws Exception {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses",
         "  /\\ uses[c] < MaxUses\n  /\\ uses[c] >= 0 \\/ uses[c] < 5");
     Verdict verdict = verification(RIGHT, ModelSet.QUICK, true).run();
@@ -180,7 +181,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_surviving_mutant_is_never_accepted() throws Exception {
+  void a_change_is_not_accepted_while_a_mutant_survives() throws Exception {
     addGuard();
     Implementation blind =
         new Implementation(STRICT.factory(), List.of(mutant("Acquire.nothing", Door.Flaw.TOO_STRICT)));
@@ -199,14 +200,14 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_violation_of_liveness_says_how_the_behaviour_goes_on() throws Exception {
+  void a_liveness_violation_reports_that_the_behaviour_stutters_forever() throws Exception {
     door.replacing("Door.tla", "UsesNeverFall == ", "Served == <>(holder # {})\nUsesNeverFall == ")
         .replacing("Small.cfg", "  UsesNeverFall", "  UsesNeverFall Served");
     assertThat(refused(RIGHT, true).text()).contains("Served is violated", "then it stutters forever");
   }
 
   @Test
-  void a_variable_that_an_action_omits_is_named() {
+  void an_action_that_leaves_a_variable_unassigned_is_reported_with_that_variable() {
     door.replacing("Door.tla", "  /\\ uses' = [uses EXCEPT ![c] = @ + 1]\n", "");
     assertThatThrownBy(() -> verification(RIGHT, ModelSet.QUICK, true).run()).isInstanceOf(BadSpecException.class)
         .hasMessageContaining("action Acquire gives no next value to [uses]");
@@ -238,7 +239,7 @@ class ChangeTest extends DoorVerification {
         """);
     assertThat(verification(code, ModelSet.QUICK, true).accept().answer().text()).contains("Exhausted.itf.json");
 
-    // The renewed trace counts, not the committed one, although no action was edited.
+    // The regenerated trace is checked instead of the committed one, although no action was edited.
     door.replacing("Door.tla", "uses[c] = MaxUses", "uses[c] = 1");
     assertThat(refused(code, true).text())
         .startsWith("The specification is wrong: no witness trace kills the mutant Acquire.limit");
@@ -250,7 +251,7 @@ class ChangeTest extends DoorVerification {
   }
 
   @Test
-  void a_pinned_digest_that_is_not_the_specs_does_not_vouch_for_the_implementation() throws Exception {
+  void a_wrong_pinned_digest_does_not_let_a_diverging_implementation_pass() throws Exception {
     String oldHash = door.small().specHash();
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1")
         .replacing("models.json", oldHash, door.small().specHash(door.directory()));

@@ -25,7 +25,7 @@ class ClosedModelCacheTest {
   }
 
   @Test
-  void aModelIsReadOnceForEachVersionOfTheSpec() throws IOException {
+  void a_model_is_loaded_once_per_version_of_the_spec() throws IOException {
     DoorSpec door = DoorSpec.in(temp);
     Optional<ClosedModel> first = read(door);
     assertThat(first).isPresent();

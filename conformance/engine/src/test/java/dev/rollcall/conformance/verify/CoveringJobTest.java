@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class CoveringJobTest {
   @Test
-  void when_traces_are_sampled_then_fewer_show_every_action_and_refusal(@TempDir Path temp) throws IOException {
+  void a_sample_of_the_covering_traces_still_covers_every_action_and_refusal(@TempDir Path temp) throws IOException {
     DoorSpec door = DoorSpec.in(temp);
     VerifyOptions options = new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"),
         ModelSet.QUICK, 1, 1, "rollcall", false, false, false);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each thing that a result depends on changes its hash, and nothing else does. */
+/** A cache key changes if and only if an input of its job changes. */
 class DependenciesTest {
   @TempDir
   private Path temp;
@@ -55,7 +55,7 @@ class DependenciesTest {
   }
 
   @Test
-  void theModulesThatItReachesTheConfigurationTlcAndTheEngineCount() throws IOException {
+  void the_cache_key_depends_on_imported_modules_the_configuration_tlc_and_the_engine() throws IOException {
     assertThat(ofTlc()).isEqualTo(ofTlc()).isNotEqualTo(withProduction());
     for (String file : List.of("door/Door.tla", "door/Hall.tla", "door/Bell.tla", "door/Small.cfg", "tlc.jar",
         "engine/Engine.class")) {
@@ -64,7 +64,7 @@ class DependenciesTest {
   }
 
   @Test
-  void otherModulesAndMutantsDoNotCount() {
+  void the_cache_key_ignores_unrelated_modules_and_mutants() {
     String before = withProduction();
     door.with("Wall.tla", "---- MODULE Wall ----", "EXTENDS Door", "====")
         .replacing("mutants/Acquire.free.mutant", "What:", "What: ");
@@ -72,14 +72,14 @@ class DependenciesTest {
   }
 
   @Test
-  void aModuleInPlaceOfOneOfTlcsOwnCounts() {
+  void overriding_a_standard_module_changes_the_cache_key() {
     String before = ofTlc();
     door.with("Naturals.tla", "---- MODULE Naturals ----", "====");
     assertThat(ofTlc()).isNotEqualTo(before);
   }
 
   @Test
-  void productionCountsOnlyWhereItTakesPart() throws IOException {
+  void a_code_change_invalidates_only_jobs_that_run_the_implementation() throws IOException {
     String tlc = ofTlc();
     String production = withProduction();
     Files.move(temp.resolve("production/deep/Service.class"), temp.resolve("production/deep/Other.class"));
@@ -88,7 +88,7 @@ class DependenciesTest {
   }
 
   @Test
-  void theEntryOfTheManifestCountsAndThoseOfOthersDoNot() {
+  void the_cache_key_depends_on_its_own_manifest_entry_but_not_on_pins_or_other_entries() {
     String before = ofTlc();
     door.replacing("models.json", "\"count\": 3", "\"count\": 4");
     assertThat(ofTlc()).isEqualTo(before);
@@ -99,7 +99,7 @@ class DependenciesTest {
   }
 
   @Test
-  void whatElseAJobDependsOnCounts() {
+  void the_cache_key_depends_on_the_extra_files_and_values_of_a_job() {
     Manifest.Mutant mutant = door.manifest().mutants().get(0);
     Path file = mutant.file(door.directory());
     String before = dependencies().hash(mutant, file, 1);

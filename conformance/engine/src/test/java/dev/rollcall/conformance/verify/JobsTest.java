@@ -16,7 +16,7 @@ class JobsTest {
   };
 
   @Test
-  void resultsComeInTheOrderOfTheJobs() throws InterruptedException {
+  void results_are_returned_in_task_order() throws InterruptedException {
     CountDownLatch secondHasEnded = new CountDownLatch(1);
     List<Callable<String>> jobs = List.of(() -> {
       secondHasEnded.await();
@@ -29,14 +29,14 @@ class JobsTest {
   }
 
   @Test
-  void onceThereIsEnoughTheRestIsInterruptedAndLeftOut() throws InterruptedException {
+  void an_early_stop_interrupts_the_remaining_tasks_and_omits_their_results() throws InterruptedException {
     AtomicInteger asked = new AtomicInteger();
     List<Callable<String>> jobs = List.of(ENDLESS, () -> "one", () -> "two", ENDLESS);
     assertThat(Jobs.run(2, jobs, () -> asked.incrementAndGet() > 2)).containsExactly("one", "two");
   }
 
   @Test
-  void aFailureIsThrownThoughAnEarlierJobStillRuns() {
+  void a_task_failure_is_thrown_without_waiting_for_earlier_tasks() {
     assertThatThrownBy(() -> Jobs.run(2, List.of(ENDLESS, () -> {
       throw new IllegalArgumentException("wrong");
     }), () -> false)).isInstanceOf(IllegalArgumentException.class).hasMessage("wrong");

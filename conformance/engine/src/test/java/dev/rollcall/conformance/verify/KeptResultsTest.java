@@ -30,7 +30,7 @@ class KeptResultsTest {
   private Path temp;
 
   @Test
-  void aResultComesBackAsItWas() throws IOException {
+  void a_cached_result_is_read_back_unchanged() throws IOException {
     new KeptResults(temp.resolve("new")).keep("a1", MODEL);
     assertThat(new KeptResults(temp.resolve("new")).find("a1", SpecFindings.Model.class)).contains(MODEL);
     assertThat(new KeptResults(temp.resolve("new")).find("b2", SpecFindings.Model.class)).isEmpty();
@@ -39,7 +39,7 @@ class KeptResultsTest {
   }
 
   @Test
-  void aDamagedResultCountsAsNoneAndIsReplaced() throws IOException {
+  void a_corrupt_cache_file_is_a_miss_and_can_be_replaced() throws IOException {
     KeptResults results = new KeptResults(temp);
     results.keep("a1", MODEL);
     String whole = Files.readString(temp.resolve("a1"));
@@ -55,7 +55,7 @@ class KeptResultsTest {
   }
 
   @Test
-  void whatWasUsedTheLongestAgoIsDeletedFirst() throws IOException {
+  void the_least_recently_used_result_is_evicted_first() throws IOException {
     KeptResults results = new KeptResults(temp, 2);
     for (String hash : List.of("a1", "b2", "c3")) {
       results.keep(hash, MODEL);

@@ -25,7 +25,8 @@ class MutantStageTest {
   }
 
   @Test
-  void without_traces_a_model_kills_the_mutants_that_differ() throws IOException, InterruptedException {
+  void exploration_without_traces_kills_only_the_mutants_that_behave_differently()
+      throws IOException, InterruptedException {
     List<MutantRow> rows = run(DoorSpec.in(temp));
     assertThat(rows).extracting(MutantRow::killed).containsExactly(true, false);
     assertThat(rows.get(0).by()).endsWith(" in Small");
@@ -33,7 +34,8 @@ class MutantStageTest {
   }
 
   @Test
-  void a_model_from_which_the_unmutated_code_diverges_kills_nothing() throws IOException, InterruptedException {
+  void no_mutant_is_killed_in_a_model_from_which_the_unmutated_code_diverges()
+      throws IOException, InterruptedException {
     assertThat(run(DoorSpec.in(temp), Door.Flaw.TOO_STRICT)).noneMatch(MutantRow::killed)
         .allMatch(row -> row.by().contains("Small (fails without the mutation"));
   }

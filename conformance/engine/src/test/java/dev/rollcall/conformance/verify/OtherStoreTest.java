@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** The replay of traces on a second store, as a part of the whole job. */
+/** Tests the replay of traces on a second store during a verification. */
 class OtherStoreTest extends DoorVerification {
   private static OtherStore elsewhere(Optional<SystemUnderTest.Factory> factory) {
     return new OtherStore("Elsewhere", "verify --store elsewhere", factory, 2, "replay --store elsewhere");
@@ -22,7 +22,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
-  void aStoreThatTheRunDoesNotAskForIsNotRunAndNoProblem() throws IOException {
+  void a_store_that_is_not_enabled_is_reported_as_skipped_without_failing_the_run() throws IOException {
     Verdict verdict = verifyOn(elsewhere(Optional.empty()));
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.notRun())
@@ -31,7 +31,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
-  void onAnotherStoreTheWitnessesAndACoveringSuiteAreReplayed() throws IOException {
+  void witnesses_and_covering_traces_are_replayed_on_a_second_store() throws IOException {
     Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory())));
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.notRun()).isEmpty();
@@ -40,18 +40,18 @@ class OtherStoreTest extends DoorVerification {
             "witnesses of door", "walks Wander", "Elsewhere witnesses of door", "Elsewhere covering Small");
     Verdict.SuiteRow covering = verdict.suites().get(3);
     assertThat(covering.steps()).isGreaterThanOrEqualTo(24);
-    // In each of the 21 states once: as many as exploration has tried.
+    // Refusals are checked once in each of the 21 states, so the count equals that of exploration.
     assertThat(covering.refused()).isEqualTo(60);
     assertThat(covering.note()).contains("once per state");
   }
 
   @Test
-  void when_a_covering_model_has_symmetry_then_another_store_still_takes_every_transition() throws IOException {
+  void a_second_store_replays_every_transition_even_if_the_model_uses_symmetry() throws IOException {
     door.replacing("Small.cfg", "INVARIANTS", "SYMMETRY Sym\nINVARIANTS")
         .replacing("Door.tla", "Naturals, FiniteSets", "Naturals, FiniteSets, TLC")
         .replacing("Door.tla", "Next ==", "Sym == Permutations(Clients)\nNext ==");
     Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory())));
-    // TLC finds fewer states than are pinned.
+    // With symmetry, TLC finds fewer states than the pinned count.
     assertThat(verdict.problems()).isNotEmpty().allSatisfy(problem -> assertThat(problem).startsWith("model Small: ")
         .containsAnyOf("the manifest says", "transitions by action"));
     Verdict.SuiteRow covering = verdict.suites().get(3);
@@ -61,7 +61,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
-  void when_a_covering_model_has_a_view_then_the_run_fails_and_says_so() throws IOException {
+  void a_model_with_a_tlc_view_cannot_provide_covering_traces_and_fails_the_run() throws IOException {
     door.replacing("Small.cfg", "INVARIANTS", "VIEW Seen\nINVARIANTS")
         .replacing("Door.tla", "Next ==", "Seen == <<holder, uses>>\nNext ==");
     assertThat(verifyOn(elsewhere(Optional.of(Door.factory()))).problems())
@@ -69,7 +69,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
-  void aDivergenceOnAnotherStoreFailsAndSaysHowToReplayItThere() throws IOException {
+  void a_divergence_on_a_second_store_is_reported_with_its_replay_command() throws IOException {
     Verdict verdict = verifyOn(elsewhere(Optional.of(Door.factory(Door.Flaw.NO_LIMIT))));
     assertThat(verdict.verified()).isFalse();
     assertThat(verdict.problems()).isNotEmpty().allSatisfy(p -> assertThat(p).contains("suite 'Elsewhere "))
@@ -77,7 +77,7 @@ class OtherStoreTest extends DoorVerification {
   }
 
   @Test
-  void anotherStoreWithoutACoveringModelIsNoEvidence() throws IOException {
+  void enabling_a_second_store_without_a_covering_model_fails_the_run() throws IOException {
     door.replacing("models.json", "\"covering\": true", "\"covering\": false");
     failsOnlyOf(verifyOn(elsewhere(Optional.of(Door.factory()))), "Elsewhere: ", "no model is marked as covering");
   }

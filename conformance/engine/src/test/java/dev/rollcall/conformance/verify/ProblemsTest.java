@@ -17,13 +17,13 @@ class ProblemsTest {
   }
 
   @Test
-  void an_outdated_file_ends_no_run() {
+  void an_outdated_generated_file_does_not_stop_a_fail_fast_run() {
     problems.modelsChecked();
     assertThat(areEnoughAfter(Kind.OUTDATED, "pins")).isFalse();
   }
 
   @Test
-  void a_divergence_ends_the_run_once_the_proof_of_the_edit_holds() {
+  void a_divergence_stops_a_fail_fast_run_only_after_the_pending_proof() {
     problems.awaitProof(true);
     assertThat(areEnoughAfter(Kind.DIVERGED, "step")).isFalse();
     problems.awaitProof(false);
@@ -31,14 +31,14 @@ class ProblemsTest {
   }
 
   @Test
-  void a_failed_proof_ends_the_run_once_the_models_have_no_trace() {
+  void a_failed_proof_stops_a_fail_fast_run_only_after_model_checking() {
     assertThat(areEnoughAfter(Kind.UNPROVED, "gap")).isFalse();
     problems.modelsChecked();
     assertThat(problems.areEnough()).isTrue();
   }
 
   @Test
-  void a_violation_ends_the_run_at_once_and_replaces_the_advice_to_waive_a_property() {
+  void a_violation_stops_a_fail_fast_run_at_once_and_suppresses_the_advice_to_waive_a_proof() {
     problems.awaitProof(true);
     areEnoughAfter(Kind.DIVERGED, "step");
     areEnoughAfter(Kind.UNPROVED, "Safe is not proved" + GapReport.WAIVER);

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The proofs of a run, of a room that one client at a time is in. */
+/** Tests the proof stage on the spec of a room that admits one client at a time. */
 class ProofsTest {
   private static final String ROOM = """
       ---- MODULE Room ----
@@ -105,7 +105,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_the_spec_is_proved_then_the_proof_is_kept_until_something_changes() throws IOException {
+  void a_successful_proof_is_cached_until_the_spec_changes() throws IOException {
     SpecFindings first = run(false);
     assertThat(first.proofs()).singleElement().satisfies(proof -> {
       assertThat(proof.problems()).isEmpty();
@@ -130,7 +130,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_a_guard_is_missing_then_the_step_that_needs_it_is_a_problem() throws IOException {
+  void a_missing_guard_fails_the_proof_at_the_action_that_needs_it() throws IOException {
     write("Room.tla", ROOM.replace("  /\\ holder = None\n", ""));
     SpecFindings.Proof proof = proof();
     assertThat(proof.row().passed()).isFalse();
@@ -151,7 +151,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_a_property_that_is_left_to_tlc_is_false_then_the_proof_fails_with_a_trace() throws IOException {
+  void a_false_property_left_to_tlc_fails_the_proof_with_a_trace() throws IOException {
     write("Room.tla", ROOM.replace("(inside) <= 1", "(inside) < 1"));
     SpecFindings.Proof proof = proof();
     assertThat(proof.row().passed()).isFalse();
@@ -163,7 +163,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_a_cross_check_reached_its_time_limit_then_the_proof_is_not_cached() {
+  void a_proof_is_not_cached_if_its_cross_check_timed_out() {
     Function<String, Boolean> isCached = result -> new SpecFindings.Proof(
         new ProofRow("Safety", true, List.of(), 1, 1, new CrossCheckRow(result, 1, 1, "")), "", List.of()).mayBeKept();
     assertThat(isCached.apply("bounded")).isTrue();
@@ -171,14 +171,14 @@ class ProofsTest {
   }
 
   @Test
-  void when_a_proof_covers_several_models_then_its_cache_key_is_the_same_in_every_process() {
+  void the_cache_key_of_a_proof_lists_its_covered_models_in_sorted_order() {
     Set<String> covers = Set.of("f", "b", "Z", "ab", "a", "zz", "k");
     assertThat(new Manifest.Proof("Safety", "Room", "Room.cfg", ModelSet.QUICK, null, covers).toString())
         .contains("[Z, a, ab, b, f, k, zz]");
   }
 
   @Test
-  void when_other_properties_are_left_to_tlc_than_the_manifest_lists_then_that_is_a_problem() throws IOException {
+  void the_properties_left_to_tlc_must_match_the_list_in_the_manifest() throws IOException {
     String manifest = "{\"proofs\": [{\"name\": \"Safety\", \"module\": \"Room\", \"cfg\": \"Room.cfg\", "
         + "\"set\": \"quick\", \"left\": [%s]}]}";
     write("models.json", manifest.formatted("\"Few\""));
@@ -191,7 +191,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_a_property_that_counts_is_not_inductive_then_it_is_a_problem_only_if_left_omits_it() throws IOException {
+  void a_non_inductive_cardinality_property_fails_only_if_the_manifest_requires_its_proof() throws IOException {
     String manifest = "{\"proofs\": [{\"name\": \"Safety\", \"module\": \"Room\", \"cfg\": \"Room.cfg\", "
         + "\"set\": \"quick\", \"left\": [%s]}]}";
     write("Room.tla", ROOM.replace("Few == Size", "Few == Cardinality"));
@@ -210,7 +210,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_a_proof_covers_a_model_then_tlc_checks_there_only_what_is_not_proved() throws IOException {
+  void tlc_skips_the_proved_properties_in_a_model_that_the_proof_covers() throws IOException {
     String manifest =
         """
             {"models": [{"name": "Small", "system": "room", "module": "Room", "cfg": "Room.cfg", "set": "quick", "workers": 1,
@@ -234,7 +234,7 @@ class ProofsTest {
     });
     Files.delete(temp.resolve("spec/Rush.cfg"));
     write("models.json", manifest);
-    // Without a whole proof, TLC checks all, and finds the run that leads to the gap.
+    // If the proof fails, TLC checks all properties and finds a trace to the violation.
     write("Room.tla", ROOM.replace("  /\\ holder = None\n", ""));
     assertThat(run(false).models().get(0).row().violated()).isEqualTo("HolderIsInside");
     write("models.json", manifest.replace("[\"Small\"]", "[\"Smal\"]"));
@@ -242,7 +242,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_the_prover_cannot_read_the_spec_then_that_is_a_problem() throws IOException {
+  void a_spec_that_the_prover_cannot_translate_fails_the_proof() throws IOException {
     write("Room.tla", ROOM.replace("inside \\cup {c}", "LET RECURSIVE Same(_) Same(S) == Same(S) IN Same(inside)"));
     SpecFindings.Proof proof = proof();
     assertThat(proof.row().passed()).isFalse();
@@ -251,7 +251,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_a_run_that_has_enough_problems_interrupts_a_proof_then_it_ends() {
+  void an_interrupted_proof_stops() {
     VerifyOptions options = options(temp, false);
     Manifest.Proof entry = Manifest.read(options.specDir()).proofs().get(0);
     Thread.currentThread().interrupt();
@@ -263,7 +263,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_there_are_mutants_then_a_run_tries_the_proofs_on_them_once() throws IOException {
+  void the_proofs_of_spec_mutants_are_cached() throws IOException {
     write("models.json", """
         {"proofs": [{"name": "Safety", "module": "Room", "cfg": "Room.cfg", "set": "quick"}],
          "mutants": [{"name": "Enter.free", "drops": "holder = None", "module": "Room", "cfg": "Room.cfg",
@@ -274,7 +274,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_a_proof_of_a_mutant_is_not_as_the_manifest_says_then_that_is_a_problem() {
+  void a_failing_mutant_proof_is_reported_if_the_manifest_expects_it_to_hold() {
     VerifyOptions options = options(temp, false);
     List<Manifest.Proof> proofs = Manifest.read(options.specDir()).proofs();
     Function<String, List<String>> run = unproved -> new ProofJob(options).run(proofs, List.of(new Manifest.Mutant(
@@ -287,7 +287,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_Z3_is_not_on_the_class_path_then_the_proof_is_not_run_and_not_kept() throws Exception {
+  void without_z3_on_the_class_path_a_proof_is_skipped_and_not_cached() throws Exception {
     assertThat(notRun(new WithoutZ3(false)).apply(temp)).startsWith("Z3 is not on the class path")
         .contains("add the dependency tools.aqua:z3-turnkey");
     try (Stream<Path> kept = Files.list(temp.resolve("out/kept"))) {
@@ -296,7 +296,7 @@ class ProofsTest {
   }
 
   @Test
-  void when_the_native_library_of_Z3_does_not_load_then_each_proof_gives_that_cause() throws Exception {
+  void each_skipped_proof_reports_that_the_native_z3_library_cannot_be_loaded() throws Exception {
     Function<Path, String> run = notRun(new WithoutZ3(true));
     String first = run.apply(temp);
     assertThat(first).startsWith("Z3's native library cannot be loaded (java.lang.UnsatisfiedLinkError: ")
@@ -309,7 +309,7 @@ class ProofsTest {
     return (Function<Path, String>) loader.loadClass(NotRun.class.getName()).getDeclaredConstructor().newInstance();
   }
 
-  /** Says why a proof is not run. */
+  /** Runs the proof inside another class loader, and returns why it was skipped. */
   public static final class NotRun implements Function<Path, String> {
     @Override
     public String apply(Path temp) {
@@ -317,7 +317,7 @@ class ProofsTest {
     }
   }
 
-  /** Loads the classes of this project again, so that they do not find Z3, or only its classes and empty libraries. */
+  /** Reloads the project's classes, either without Z3 or with Z3's classes but empty native libraries. */
   private static final class WithoutZ3 extends ClassLoader {
     private final boolean hasClasses;
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In a covering model, the standard set checks all that the quick set does, and walks on live objects. */
+/** Tests cache reuse between sets. The standard set runs all checks of the quick set, plus walks on live objects. */
 class ResultsOfAnotherSetTest {
   private static final String JOB = "Small with faults and mutants";
 
@@ -29,14 +29,14 @@ class ResultsOfAnotherSetTest {
   }
 
   @Test
-  void when_the_standard_set_has_run_then_the_quick_set_uses_its_result() throws Exception {
+  void the_quick_set_reuses_cached_results_of_the_standard_set() throws Exception {
     DoorSpec door = DoorSpec.in(temp);
     assertThat(cachedJobs(door, ModelSet.STANDARD)).isEmpty();
     assertThat(cachedJobs(door, ModelSet.QUICK)).contains(JOB);
   }
 
   @Test
-  void when_the_quick_set_has_run_then_the_standard_set_still_walks_on_live_objects() throws Exception {
+  void the_standard_set_does_not_reuse_the_weaker_exploration_of_the_quick_set() throws Exception {
     DoorSpec door = DoorSpec.in(temp);
     assertThat(cachedJobs(door, ModelSet.QUICK)).isEmpty();
     assertThat(cachedJobs(door, ModelSet.STANDARD)).contains("Small").doesNotContain(JOB);

@@ -21,7 +21,7 @@ class SpecFindingsTest {
   }
 
   @Test
-  void anActionMustFireInOneOfTheModelsOfItsSystem() {
+  void an_action_must_fire_in_a_model_of_its_own_system() {
     SpecFindings.Model one = model("door", Map.of("Acquire", 3L, "Release", 0L, "Steal", 0L));
     SpecFindings.Model other = model("door", Map.of("Acquire", 0L, "Release", 4L, "Steal", 0L));
     SpecFindings both = found(one, other, model("gate", Map.of("Steal", 1L)));

@@ -40,7 +40,7 @@ class StageResultTest {
   }
 
   @Test
-  void eachStageIsReportedWhenItHasPassed() throws IOException, InterruptedException {
+  void each_stage_is_reported_when_it_passes() throws IOException, InterruptedException {
     List<StageResult> stages = passed(Door.Flaw.NO_FREE);
     assertThat(stages).extracting(StageResult::stage).containsExactly("model check", "conformance", "store failures",
         "the checker");
@@ -49,13 +49,13 @@ class StageResultTest {
   }
 
   @Test
-  void theCheckerHasNotPassedIfAMutantOfProductionSurvives() throws IOException, InterruptedException {
+  void the_mutant_stage_does_not_pass_if_an_implementation_mutant_survives() throws IOException, InterruptedException {
     assertThat(passed(Door.Flaw.STUCK)).extracting(StageResult::stage).containsExactly("model check", "conformance",
         "store failures");
   }
 
   @Test
-  void noStageIsReportedOnceSomethingIsWrong() throws IOException, InterruptedException {
+  void no_stage_is_reported_as_passed_after_a_failure() throws IOException, InterruptedException {
     assertThat(passed(Door.Flaw.NO_FREE, Door.Flaw.STUCK)).isEmpty();
   }
 }

@@ -20,7 +20,8 @@ class StepPropertyCopiesTest extends DoorVerification {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void a_quick_run_names_the_property_whether_or_not_the_digest_is_pinned(boolean isPinned) throws IOException {
+  void an_outdated_java_copy_of_a_property_is_reported_with_or_without_a_pinned_digest(boolean isPinned)
+      throws IOException {
     if (isPinned) {
       Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
     }
@@ -34,7 +35,7 @@ class StepPropertyCopiesTest extends DoorVerification {
   }
 
   @Test
-  void it_is_found_beside_tlc_only_in_a_model_that_checks_the_property() {
+  void an_outdated_java_copy_of_a_property_fails_only_models_that_check_the_property() {
     assertThat(besideTlc().exploration().divergence().orElseThrow().text("")).contains("UsesNeverFall");
     door.replacing(door.small().cfg(), "UsesNeverFall", "");
     assertThat(besideTlc().passed()).isTrue();

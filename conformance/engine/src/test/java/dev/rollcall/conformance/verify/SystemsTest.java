@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class SystemsTest {
   @Test
-  void when_a_manifest_asks_for_a_system_that_is_not_there_then_those_that_are_are_named() {
+  void the_error_for_an_unknown_system_lists_the_known_systems() {
     Systems systems = new Systems(Map.of("door", new Implementation(Door.factory(), List.of())));
     assertThatThrownBy(() -> systems.of("gate")).isInstanceOf(UnknownSystemException.class)
         .hasMessage("no implementation is named \"gate\"; set \"system\" in the manifest to one of [door]");

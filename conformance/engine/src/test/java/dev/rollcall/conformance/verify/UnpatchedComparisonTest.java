@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** The full set compares the quick models with a TLC that has none of the engine's patches. */
 class UnpatchedComparisonTest extends DoorVerification {
-  /** True, but false for the bundled TLC without its patches. */
+  /** A true formula that the unpatched TLC wrongly evaluates to false. */
   private static final String CORRECTED = "IsFiniteSet([{} -> Nat])";
   private static final Systems SYSTEMS = new Systems(Map.of("door", RIGHT));
 
@@ -29,7 +29,7 @@ class UnpatchedComparisonTest extends DoorVerification {
   }
 
   @Test
-  void when_both_agree_then_the_full_set_says_so() throws IOException, InterruptedException {
+  void the_full_set_reports_that_patched_and_unpatched_tlc_agree() throws IOException, InterruptedException {
     keepOneSpecMutant();
     List<StageResult> stages = new ArrayList<>();
     assertThat(new Verification(full(), SYSTEMS, (stage, jobs) -> Progress.NONE, problem -> {}).reporting(stages::add)
@@ -39,14 +39,15 @@ class UnpatchedComparisonTest extends DoorVerification {
   }
 
   @Test
-  void when_the_verdicts_differ_then_both_are_reported() throws IOException, InterruptedException {
+  void different_verdicts_of_patched_and_unpatched_tlc_are_both_reported() throws IOException, InterruptedException {
     door.replacing("Door.tla", "Cardinality(holder) <= 1", "holder = {} \\/ " + CORRECTED);
     assertThat(differences()).singleElement().asString().contains("model Small", "engine:   no violation",
         "tlc2.TLC: a violation", "MutualExclusion is violated");
   }
 
   @Test
-  void when_only_the_counts_differ_then_both_are_reported() throws IOException, InterruptedException {
+  void different_state_counts_of_patched_and_unpatched_tlc_are_both_reported()
+      throws IOException, InterruptedException {
     door.replacing("Door.tla", "/\\ c \\in holder", "/\\ c \\in holder /\\ " + CORRECTED);
     assertThat(differences()).singleElement().asString().contains(
         "engine:   no violation, 25 states generated, 21 distinct states found, depth 9",

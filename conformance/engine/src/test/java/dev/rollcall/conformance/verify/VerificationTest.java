@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The whole job on a spec of a few states, and on everything that must make it fail. */
+/** Runs complete verifications of a small spec, including every kind of failure. */
 class VerificationTest extends DoorVerification {
   @Test
-  void eachSystemTakesWhatTheManifestSaysIsItsOwn() throws IOException {
+  void each_system_is_checked_only_against_its_own_manifest_entries() throws IOException {
     Implementation wrong = new Implementation(Door.factory(Door.Flaw.NO_LIMIT), List.of());
     Verdict verdict = verifyTwo(wrong);
     assertThat(verdict.verified()).isFalse();
@@ -32,7 +32,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void aSpecAndAnImplementationThatAgreeAreVerified() {
+  void an_implementation_that_conforms_to_its_spec_is_verified() {
     Verdict verdict = verify();
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.verified()).isTrue();
@@ -45,7 +45,7 @@ class VerificationTest extends DoorVerification {
     assertThat(verdict.suites()).extracting(Verdict.SuiteRow::name)
         .containsExactly("witnesses of door", "walks Wander");
     assertThat(verdict.explorations()).containsExactly(
-        // Of 104 unknown outcomes, 48 are settled at once and 56 after a step of the other.
+        // Of 104 unknown commit outcomes, 48 are resolved at once and 56 after a step of the other client.
         new Verdict.ExplorationRow("Small", true, 24, 0, 60, 104, 72, 21, 1, 0));
     assertThat(verdict.suites()).allMatch(Verdict.SuiteRow::passed).allMatch(suite -> suite.refused() > 0);
     assertThat(verdict.specTaken()).isEqualTo(Map.of("Acquire", 12L, "Release", 12L));
@@ -59,20 +59,20 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void allOfNoMutantsIsNoEvidence() throws IOException {
+  void verification_fails_without_implementation_mutants() throws IOException {
     keepOneSpecMutant();
     failsOnlyOf(verify(new Implementation(Door.factory(), List.of())), "has no implementation mutant");
   }
 
   @Test
-  void aNumberOtherThanThePinnedOneFails() throws IOException {
+  void verification_fails_if_the_state_count_differs_from_the_pinned_count() throws IOException {
     keepOneSpecMutant();
     door.replacing("models.json", "\"distinct\": 21", "\"distinct\": 22");
     failsOnlyOf(verify(), "model Small: distinct states: found 21, the manifest says 22");
   }
 
   @Test
-  void when_a_model_is_not_pinned_then_verification_fails_and_names_the_command() throws IOException {
+  void an_unpinned_model_fails_verification_with_the_command_that_pins_it() throws IOException {
     keepOneSpecMutant();
     String pins =
         "\"distinct\": 21, \"transitions\": 24, \"actions\": {\"Acquire\": 12, \"Release\": 12}, \"depth\": 9,";
@@ -82,7 +82,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void aViolatedPropertyFailsWithItsCounterexample() throws IOException {
+  void a_violated_property_is_reported_with_its_counterexample() throws IOException {
     keepOneSpecMutant();
     door.replacing("Door.tla", "UsesAreLimited == \\A c \\in Clients : uses[c] <= MaxUses",
         "UsesAreLimited == \\A c \\in Clients : uses[c] < MaxUses");
@@ -96,14 +96,14 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void aWitnessOfAnotherDepthFails() throws IOException {
+  void verification_fails_if_a_witness_has_an_unexpected_depth() throws IOException {
     keepOneSpecMutant();
     door.replacing("models.json", "\"depth\": 4", "\"depth\": 7");
     failsOnlyOf(verify(), "witness EachWasInside: reached in 4 states, the manifest says 7");
   }
 
   @Test
-  void aSurvivingSpecMutantFails() {
+  void verification_fails_if_a_spec_mutant_survives() {
     door.replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");
     Verdict verdict = verify();
     failsOnlyOf(verdict, "spec mutant Acquire.free (A client enters though another is inside.) was not refuted by "
@@ -112,7 +112,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void aSurvivingProductionMutantFails() throws IOException {
+  void verification_fails_if_an_implementation_mutant_survives() throws IOException {
     keepOneSpecMutant();
     Implementation blind = new Implementation(Door.factory(), List.of(NO_FREE, mutant("Acquire.nothing")));
     Verdict verdict = verify(blind);
@@ -121,7 +121,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void aReasonToRefuseThatIsNeverGivenFails() throws IOException {
+  void verification_fails_if_a_declared_refusal_reason_never_occurs() throws IOException {
     keepOneSpecMutant();
     Implementation promising = new Implementation(Door.factory(Door.Flaw.PROMISES_MORE), List.of(NO_FREE));
     failsOnlyOf(verify(promising),
@@ -129,7 +129,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void aDivergingImplementationFailsWithThePrefixThatShowsIt() throws IOException {
+  void a_divergence_is_reported_with_the_failing_trace_prefix() throws IOException {
     keepOneSpecMutant();
     Verdict verdict = verify(new Implementation(Door.factory(Door.Flaw.STUCK), List.of(NO_FREE)));
     assertThat(verdict.verified()).isFalse();
@@ -141,7 +141,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void forContinuousIntegrationEachFailureStandsAtItsCaseAndAtTheLineOfTheAction() throws IOException {
+  void ci_reports_attribute_each_failure_to_its_test_case_and_source_line() throws IOException {
     keepOneSpecMutant();
     Verdict verdict = verify(new Implementation(Door.factory(Door.Flaw.STUCK), List.of(NO_FREE)));
     verdict.write(temp.resolve("verdict.json"));
@@ -160,7 +160,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void anImplementationThatLacksAGuardFailsThoughItFollowsEveryTrace() throws IOException {
+  void an_implementation_without_a_guard_fails_although_it_can_follow_every_trace() throws IOException {
     keepOneSpecMutant();
     Verdict verdict = verify(new Implementation(Door.factory(Door.Flaw.NO_HOLDER), List.of(NO_FREE)));
     assertThat(verdict.verified()).isFalse();
@@ -168,7 +168,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void anActionThatNeverFiresFails() throws IOException {
+  void verification_fails_if_an_action_never_fires() throws IOException {
     keepOneSpecMutant();
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)", "Acquire(c) \\/ Release(c) \\/ Steal(c)")
         .replacing("Door.tla", "Next ==", "Steal(c) ==\n  /\\ FALSE\n  /\\ UNCHANGED vars\n\nNext ==");
@@ -180,7 +180,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void aStaleWitnessFileFails() throws IOException {
+  void verification_fails_if_a_witness_file_is_outdated() throws IOException {
     keepOneSpecMutant();
     Path file = temp.resolve("traces/EachWasInside.itf.json");
     Files.writeString(file, Files.readString(file).replace("Each client goes through.", "Once upon a time."));
@@ -188,14 +188,14 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void aMissingWitnessFileFails() throws IOException {
+  void verification_fails_if_a_witness_file_is_missing() throws IOException {
     keepOneSpecMutant();
     Files.delete(temp.resolve("traces/EachWasInside.itf.json"));
     failsOnlyOf(verify(), "EachWasInside.itf.json is missing");
   }
 
   @Test
-  void withoutAnyTraceTheVerdictStillSaysWhatIsMissing() throws IOException {
+  void missing_witness_files_are_reported_even_if_no_trace_is_committed() throws IOException {
     keepOneSpecMutant();
     Files.delete(temp.resolve("traces/EachWasInside.itf.json"));
     Files.delete(temp.resolve("traces/SomeoneComesOut.itf.json"));
@@ -208,20 +208,20 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void aTraceThatBelongsToNoWitnessFails() throws IOException {
+  void verification_fails_if_a_trace_file_belongs_to_no_witness() throws IOException {
     keepOneSpecMutant();
     Files.copy(temp.resolve("traces/EachWasInside.itf.json"), temp.resolve("traces/Gone.itf.json"));
     failsOnlyOf(verify(), "Gone.itf.json belongs to no witness of the manifest");
   }
 
   @Test
-  void aSpecThatDoesNotParseIsBadInput() {
+  void a_spec_that_does_not_parse_is_rejected_as_bad_input() {
     door.replacing("Door.tla", "/\\ UNCHANGED uses", "/\\ UNCHANGED usse");
     assertThatThrownBy(this::verify).isInstanceOf(BadSpecException.class).hasMessageStartingWith("Door.tla, line 25: ");
   }
 
   @Test
-  void theSameSeedWalksTheSameWayToTheByteAndAnotherSeedDoesNot() throws IOException {
+  void the_seed_determines_the_random_walks_byte_for_byte() throws IOException {
     keepOneSpecMutant();
     List<Map<String, String>> walks = new ArrayList<>();
     for (int seed : new int[] {7, 7, 8}) {
@@ -235,7 +235,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void when_nothing_has_changed_then_results_are_taken_from_the_run_before() throws IOException {
+  void a_run_with_unchanged_inputs_reuses_the_cached_results() throws IOException {
     forgetEarlierTests();
     keepOneSpecMutant();
     Verdict first = verify(RIGHT);
@@ -251,7 +251,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void when_something_has_changed_then_only_what_depends_on_it_runs_again() throws IOException {
+  void only_jobs_whose_inputs_changed_run_again() throws IOException {
     forgetEarlierTests();
     keepOneSpecMutant();
     verify(RIGHT);
@@ -270,7 +270,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void anEditDuringTheRunIsNotVerified() throws IOException, InterruptedException {
+  void verification_fails_if_the_spec_is_edited_during_the_run() throws IOException, InterruptedException {
     keepOneSpecMutant();
     Verdict verdict = new Verification(options("out", 1), new Systems(Map.of("door", RIGHT)), (stage, jobs) -> {
       if (stage.startsWith("walks, ")) {
@@ -282,7 +282,8 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void when_the_first_problem_ends_the_run_then_it_was_reported_at_once() throws IOException, InterruptedException {
+  void a_fail_fast_run_reports_the_first_divergence_and_skips_the_remaining_stages()
+      throws IOException, InterruptedException {
     forgetEarlierTests();
     List<String> told = new ArrayList<>();
     Systems stuck = new Systems(Map.of("door", new Implementation(Door.factory(Door.Flaw.STUCK), List.of(NO_FREE))));
@@ -296,7 +297,7 @@ class VerificationTest extends DoorVerification {
   }
 
   @Test
-  void thePageNamesTheGuardThatTheImplementationLacks() throws IOException {
+  void the_html_report_names_the_guard_that_the_implementation_lacks() throws IOException {
     keepOneSpecMutant();
     verify(new Implementation(Door.factory(Door.Flaw.NO_FREE), List.of(NO_HOLDER)))
         .write(temp.resolve("out/verdict.json"));

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class VerifyOptionsTest {
   @Test
-  void when_a_run_writes_files_then_they_are_below_its_output_directory() {
+  void all_output_paths_are_inside_the_output_directory() {
     VerifyOptions options =
         new VerifyOptions(Path.of("s"), Path.of("t"), Path.of("o"), ModelSet.FULL, 1, 1, "rollcall", false, false);
     assertThat(List.of(options.workDir(), options.walksDir("M"), options.failuresDir()))

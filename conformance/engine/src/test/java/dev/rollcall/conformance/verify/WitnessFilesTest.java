@@ -39,26 +39,26 @@ class WitnessFilesTest {
   }
 
   @Test
-  void aTraceIsWrittenUnderTheNameOfItsWitnessWithItsStory() throws Exception {
+  void a_witness_file_is_named_after_its_witness_and_contains_its_description() throws Exception {
     Path file = files().write(WITNESS, TRACE);
     assertThat(file).isEqualTo(temp.resolve("traces/Happens.itf.json"));
     assertThat(file).content().contains("\"story\": \"It happens.\"");
   }
 
   @Test
-  void aTraceJustWrittenDoesNotDiffer() throws Exception {
+  void a_freshly_written_witness_file_is_up_to_date() throws Exception {
     files().write(WITNESS, TRACE);
     assertThat(files().difference(found(TRACE), "rollcall export --witnesses")).isEmpty();
   }
 
   @Test
-  void aMissingTraceIsADifference() throws Exception {
+  void a_missing_witness_file_is_reported() throws Exception {
     assertThat(files().difference(found(TRACE), "rollcall export --witnesses").orElseThrow())
         .contains("Happens.itf.json is missing", "export --witnesses");
   }
 
   @Test
-  void anyOtherByteIsADifference() throws Exception {
+  void an_extra_blank_line_makes_a_witness_file_outdated() throws Exception {
     Path file = files().write(WITNESS, TRACE);
     Files.writeString(file, Files.readString(file) + "\n");
     assertThat(files().difference(found(TRACE), "rollcall export --witnesses").orElseThrow())
@@ -66,7 +66,7 @@ class WitnessFilesTest {
   }
 
   @Test
-  void anotherStoryIsADifference() throws Exception {
+  void a_changed_description_makes_a_witness_file_outdated() throws Exception {
     Manifest.Witness retold =
         new Manifest.Witness("Happens", "s", "M", "M.cfg", Manifest.Kind.state, 1, "Once upon a time.");
     files().write(retold, TRACE);
@@ -74,12 +74,12 @@ class WitnessFilesTest {
   }
 
   @Test
-  void whatWasNotFoundIsNotComparedAsItIsAProblemAlready() throws Exception {
+  void an_unreachable_witness_is_not_compared_with_its_file() throws Exception {
     assertThat(files().difference(found(null), "rollcall export --witnesses")).isEmpty();
   }
 
   @Test
-  void tracesThatBelongToNoWitnessAreStraysAndOtherFilesAreNot() throws Exception {
+  void only_trace_files_without_a_witness_are_reported_as_stray() throws Exception {
     assertThat(files().strays(List.of(WITNESS))).isEmpty();
     files().write(WITNESS, TRACE);
     Path stray = Files.writeString(temp.resolve("traces/Gone.itf.json"), "{}");
