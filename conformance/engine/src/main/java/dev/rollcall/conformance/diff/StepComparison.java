@@ -36,38 +36,38 @@ final class StepComparison {
   }
 
   /** The same state in both versions, with its predecessor and the action that led to it. */
-  private record Both(StateHandle before, StateHandle after, Both from, ActionLabel by) {}
+  private record StatePair(StateHandle before, StateHandle after, StatePair from, ActionLabel by) {}
 
   /** Identifies an outgoing transition by value, so that it can be matched across versions. */
-  private record Step(String action, Collection<Value> params, Map<String, Value> to) {
-    static Step of(Transition transition) {
-      return new Step(transition.label().action(), List.copyOf(transition.label().params().values()),
+  private record StepKey(String action, Collection<Value> params, Map<String, Value> to) {
+    static StepKey of(Transition transition) {
+      return new StepKey(transition.label().action(), List.copyOf(transition.label().params().values()),
           transition.to().values());
     }
   }
 
-  private final long mostStates;
+  private final long maxStates;
   /** Whether to use the later version's fingerprints, because only the earlier one merges symmetric states. */
   private final boolean identifiedByAfter;
   private final Set<Long> seen = new HashSet<>();
-  private final Queue<Both> next = new ArrayDeque<>();
+  private final Queue<StatePair> next = new ArrayDeque<>();
   private final Map<String, OneSided> found = new LinkedHashMap<>();
 
-  private StepComparison(Evaluator before, Evaluator after, long mostStates) {
+  private StepComparison(Evaluator before, Evaluator after, long maxStates) {
     this.identifiedByAfter = before.spec().lacksStates() && !after.spec().lacksStates();
-    this.mostStates = mostStates;
+    this.maxStates = maxStates;
   }
 
   /**
    * Returns, for each action and version, a shortest trace to a step that only that version allows, if any.
    *
-   * @param mostStates the number of states after which the search stops
+   * @param maxStates the number of states after which the search stops
    * @throws Evaluator.SpecErrorException if either version cannot be evaluated
    */
-  static Collection<OneSided> of(TlcRun before, TlcRun after, long mostStates) {
+  static Collection<OneSided> of(TlcRun before, TlcRun after, long maxStates) {
     return Tlc.evaluate(before, old -> {
       List<StateHandle> starts = old.initialStates();
-      return Tlc.evaluate(after, now -> new StepComparison(old, now, mostStates).search(starts, now.initialStates()));
+      return Tlc.evaluate(after, now -> new StepComparison(old, now, maxStates).search(starts, now.initialStates()));
     });
   }
 
@@ -79,45 +79,45 @@ final class StepComparison {
       if (same == null) {
         add(null, state, null, false);
       } else {
-        reach(new Both(state, same, null, null));
+        reach(new StatePair(state, same, null, null));
       }
     }
     starts.values().forEach(state -> add(null, state, null, true));
-    while (!next.isEmpty() && seen.size() < mostStates) {
+    while (!next.isEmpty() && seen.size() < maxStates) {
       compare(next.remove());
     }
     return found.values();
   }
 
-  private void compare(Both state) {
-    Map<Step, Transition> after = new LinkedHashMap<>();
-    state.after.steps().forEach(step -> after.put(Step.of(step), step));
-    Set<Step> taken = new HashSet<>();
+  private void compare(StatePair state) {
+    Map<StepKey, Transition> after = new LinkedHashMap<>();
+    state.after.steps().forEach(step -> after.put(StepKey.of(step), step));
+    Set<StepKey> taken = new HashSet<>();
     for (Transition step : state.before.steps()) {
-      Step name = Step.of(step);
+      StepKey name = StepKey.of(step);
       Transition same = after.get(name);
       if (same == null) {
         add(state, step.to(), step.label(), false);
       } else if (taken.add(name) && !step.isExcluded() && !same.isExcluded()) {
-        reach(new Both(step.to(), same.to(), state, same.label()));
+        reach(new StatePair(step.to(), same.to(), state, same.label()));
       }
     }
     after.keySet().removeAll(taken);
     after.values().forEach(step -> add(state, step.to(), step.label(), true));
   }
 
-  private void reach(Both state) {
+  private void reach(StatePair state) {
     if (seen.add((identifiedByAfter ? state.after : state.before).fingerprint())) {
       next.add(state);
     }
   }
 
-  private void add(Both from, StateHandle to, ActionLabel by, boolean isNew) {
+  private void add(StatePair from, StateHandle to, ActionLabel by, boolean isNew) {
     found.computeIfAbsent((by == null ? TraceState.INIT : by.action()) + isNew,
         any -> new OneSided(isNew, trace(from, to, by)));
   }
 
-  private static List<TraceState> trace(Both from, StateHandle to, ActionLabel by) {
+  private static List<TraceState> trace(StatePair from, StateHandle to, ActionLabel by) {
     List<TraceState> trace = from == null ? new ArrayList<>() : trace(from.from, from.after, from.by);
     trace.add(by == null ? new TraceState(0, TraceState.INIT, Map.of(), to.values())
         : new TraceState(trace.size(), by.action(), by.params(), to.values()));

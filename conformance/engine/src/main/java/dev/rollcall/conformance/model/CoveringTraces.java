@@ -39,7 +39,7 @@ public final class CoveringTraces implements TransitionListener {
     /** Every state of every trace lists its enabled steps. */
     ALWAYS,
     /** A state lists its enabled steps only on its first visit in the suite. */
-    ONCE_A_STATE
+    ONCE_PER_STATE
   }
 
   private final TransitionGraphBuilder builder = new TransitionGraphBuilder();
@@ -117,35 +117,35 @@ public final class CoveringTraces implements TransitionListener {
   }
 
   /** Writes a trace file for each given walk, replacing the directory's traces, and returns the files in order. */
-  public List<Path> write(CoveringSuite suite, List<Walk> walks, TraceHeader header, Path directory, Enabled tells)
+  public List<Path> write(CoveringSuite suite, List<Walk> walks, TraceHeader header, Path directory, Enabled listsEnabled)
       throws IOException {
-    return TraceFiles.write(directory, traces(suite, walks, header, tells));
+    return TraceFiles.write(directory, traces(suite, walks, header, listsEnabled));
   }
 
   /** Returns the traces of the given walks, built lazily. */
-  public Iterable<Trace> traces(CoveringSuite suite, List<Walk> walks, TraceHeader header, Enabled tells) {
+  public Iterable<Trace> traces(CoveringSuite suite, List<Walk> walks, TraceHeader header, Enabled listsEnabled) {
     return () -> {
-      Set<Long> told = new HashSet<>();
+      Set<Long> visited = new HashSet<>();
       return walks.stream()
-          .map(walk -> trace(walk, suite.graph(), header, state -> told.add(state) || tells == Enabled.ALWAYS))
+          .map(walk -> trace(walk, suite.graph(), header, state -> visited.add(state) || listsEnabled == Enabled.ALWAYS))
           .iterator();
     };
   }
 
-  private Trace trace(Walk walk, TransitionGraph graph, TraceHeader header, Predicate<Long> tells) {
+  private Trace trace(Walk walk, TransitionGraph graph, TraceHeader header, Predicate<Long> listsEnabled) {
     List<TraceState> steps = new ArrayList<>();
-    steps.add(state(0, TraceState.INIT, Map.of(), graph.key(walk.start()), tells));
+    steps.add(state(0, TraceState.INIT, Map.of(), graph.key(walk.start()), listsEnabled));
     for (int step = 0; step < walk.length(); step++) {
       int edge = walk.edge(step);
       ActionLabel label = labels.get(graph.label(edge));
-      steps.add(state(step + 1, label.action(), label.params(), graph.key(graph.target(edge)), tells));
+      steps.add(state(step + 1, label.action(), label.params(), graph.key(graph.target(edge)), listsEnabled));
     }
     return new Trace(header, steps);
   }
 
-  private TraceState state(int index, String action, Map<String, Value> params, long key, Predicate<Long> tells) {
+  private TraceState state(int index, String action, Map<String, Value> params, long key, Predicate<Long> listsEnabled) {
     StateHandle state = states.get(key);
     TraceState reached = new TraceState(index, action, params, state.values());
-    return tells.test(key) ? reached.withEnabled(enabled.get(key)) : reached;
+    return listsEnabled.test(key) ? reached.withEnabled(enabled.get(key)) : reached;
   }
 }

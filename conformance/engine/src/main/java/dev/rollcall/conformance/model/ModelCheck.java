@@ -26,10 +26,10 @@ import java.util.stream.Stream;
 /** Checks models with TLC and compares the results with their pins. Stateless. */
 public final class ModelCheck {
   /** State limit for witness and mutant searches, which is more than any of them needs. */
-  private static final long MOST_OF_QUESTIONS = 200_000;
+  private static final long MAX_QUERY_STATES = 200_000;
 
   /** State limit for a model that is not pinned yet, and so may be infinite. */
-  private static final long MOST_OF_UNPINNED = 2_000_000;
+  private static final long MAX_UNPINNED_STATES = 2_000_000;
 
   private ModelCheck() {}
 
@@ -67,7 +67,7 @@ public final class ModelCheck {
     TlcRun run = model.runIn(specDir)
         .withWorkers(model.workers())
         .withProgress(progress);
-    return upTo(mostStates(model), run);
+    return upTo(maxStates(model), run);
   }
 
   /** Has TLC explore a model, and computes the digest of its state graph. */
@@ -92,15 +92,15 @@ public final class ModelCheck {
         graph.duplicates());
   }
 
-  /** Runs the TLC query that {@link #question} prepares. */
-  public static CheckResult ask(Path specDir, String module, Path overlay, String config) throws IOException {
-    return Tlc.check(question(specDir, module, overlay, config));
+  /** Runs the TLC query that {@link #query} prepares. */
+  public static CheckResult runQuery(Path specDir, String module, Path overlay, String config) throws IOException {
+    return Tlc.check(query(specDir, module, overlay, config));
   }
 
   /** Prepares a bounded, single-worker TLC run of a configuration text; {@code overlay} adds or replaces modules. */
-  public static TlcRun question(Path specDir, String module, Path overlay, String config) throws IOException {
+  public static TlcRun query(Path specDir, String module, Path overlay, String config) throws IOException {
     Path file = Files.writeString(overlay.resolve("Question.cfg"), config);
-    return upTo(MOST_OF_QUESTIONS, TlcRun.of(specDir, module, file).withOverlay(overlay).withWorkers(1));
+    return upTo(MAX_QUERY_STATES, TlcRun.of(specDir, module, file).withOverlay(overlay).withWorkers(1));
   }
 
   /**
@@ -168,17 +168,17 @@ public final class ModelCheck {
   }
 
   /** Returns the number of distinct states beyond which a run is cancelled, because the model may be infinite. */
-  public static long mostStates(Manifest.Model model) {
-    return model.isPinned() || model.set() == ModelSet.DEEP ? 10 * model.distinct() + 50_000 : MOST_OF_UNPINNED;
+  public static long maxStates(Manifest.Model model) {
+    return model.isPinned() || model.set() == ModelSet.DEEP ? 10 * model.distinct() + 50_000 : MAX_UNPINNED_STATES;
   }
 
   /** Returns a run that is cancelled about a second after it exceeds the given number of distinct states. */
-  public static TlcRun upTo(long most, TlcRun run) {
+  public static TlcRun upTo(long maxStates, TlcRun run) {
     AtomicBoolean beyond = new AtomicBoolean();
     ProgressListener shown = run.progress();
     return run
         .withProgress(progress -> {
-          beyond.compareAndSet(false, progress.distinct() > most);
+          beyond.compareAndSet(false, progress.distinct() > maxStates);
           shown.onProgress(progress);
         })
         .withCancellation(() -> beyond.get() || run.cancelled().getAsBoolean());

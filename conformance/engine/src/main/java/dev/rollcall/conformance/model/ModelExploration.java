@@ -61,8 +61,8 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
       Path specDir, Manifest.Model model, Optional<KnownSpec> spec, int threads, ExplorableSystem.Factory factory,
       ExploreOptions options, List<Variant> variants, ProgressListener progress) {
     Optional<GraphDigest> ofSpec = spec.map(KnownSpec::digest);
-    long most =
-        model.digestOf(specDir).equals(ofSpec) ? model.distinct() : ModelCheck.mostStates(model);
+    long maxStates =
+        model.digestOf(specDir).equals(ofSpec) ? model.distinct() : ModelCheck.maxStates(model);
     // Detects outdated Java copies of action properties. With a pinned digest, the run without mutants does so.
     boolean compares = model.set() == ModelSet.QUICK && (variants.isEmpty() || model.digestOf(specDir).isEmpty());
     ConfigFile config = model.config(specDir);
@@ -70,7 +70,7 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
         .collect(Collectors.toSet());
     Optional<Exploration> alone = spec.map(KnownSpec::model).filter(closed -> closed.fits(factory))
         .map(closed -> Explorer.run(closed, factory, options, variants,
-            ClosedExplorer.Options.DEFAULT.withThreads(threads).withProgress(progress).withStates(most)
+            ClosedExplorer.Options.DEFAULT.withThreads(threads).withProgress(progress).withStates(maxStates)
                 .withProperties(copies)));
     if (alone.filter(found -> found.passed() && found.digest().equals(ofSpec)).isPresent()) {
       Exploration found = alone.get();
@@ -85,7 +85,7 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
       return new ModelExploration(cutShort(beside.verdict), alone.get());
     }
     // An exploration that stopped early has no graph to compare, unless it stopped for having too many states.
-    boolean hasOtherGraph = alone.get().passed() || alone.get().tlc().stats().distinct() > most;
+    boolean hasOtherGraph = alone.get().passed() || alone.get().tlc().stats().distinct() > maxStates;
     return hasOtherGraph && options.checks().containsAll(ClosedExplorer.STEPS) && beside.passed()
         && beside.exploration.choices().isComplete()
             ? new ModelExploration(beside.verdict, beside.exploration, OTHER_GRAPH) : beside;

@@ -46,7 +46,7 @@ public final class Witnesses {
 
   /** Searches for the shortest trace. */
   public Result find(Manifest.Witness witness) {
-    return result(witness, Tlc.check(question(witness)));
+    return result(witness, Tlc.check(query(witness)));
   }
 
   /**
@@ -55,7 +55,7 @@ public final class Witnesses {
    */
   public Result follow(Manifest.Witness witness, Trace earlier) {
     List<String> steps = earlier.states().stream().skip(1).map(TraceState::step).toList();
-    Result followed = result(witness, Tlc.check(question(witness).along(steps)));
+    Result followed = result(witness, Tlc.check(query(witness).along(steps)));
     return followed.passed() ? followed : find(witness);
   }
 
@@ -77,7 +77,7 @@ public final class Witnesses {
     return new Result(witness, trace, result, List.copyOf(problems));
   }
 
-  private TlcRun question(Manifest.Witness witness) {
+  private TlcRun query(Manifest.Witness witness) {
     ConfigFile config = witness.config(specDir);
     boolean isState = witness.kind() == Manifest.Kind.state;
     String never = isState ? "~" + witness.name()
@@ -86,7 +86,7 @@ public final class Witnesses {
       Path directory = Files.createDirectories(workDir.resolve(witness.name()));
       Files.writeString(directory.resolve("Never.tla"),
           "---- MODULE Never ----\nEXTENDS " + witness.module() + "\nNever == " + never + "\n====\n");
-      return ModelCheck.question(specDir, "Never", directory, config.checkingOnly("Never", isState));
+      return ModelCheck.query(specDir, "Never", directory, config.checkingOnly("Never", isState));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write the question for " + witness.name() + " below " + workDir, e);
     }

@@ -55,24 +55,24 @@ public final class ProofMutants {
    *
    * @param progress receives each result as soon as it is available
    */
-  public List<Result> run(List<Manifest.Mutant> asked, int workers, Consumer<Result> progress) {
-    return run(asked, workers, true, progress);
+  public List<Result> run(List<Manifest.Mutant> selected, int workers, Consumer<Result> progress) {
+    return run(selected, workers, true, progress);
   }
 
   /** Runs the proofs only on the mutants, for callers that prove the unmutated spec themselves. */
-  public List<Result> runWithoutBaseline(List<Manifest.Mutant> asked, int workers, Consumer<Result> progress) {
-    return run(asked, workers, false, progress);
+  public List<Result> runWithoutBaseline(List<Manifest.Mutant> selected, int workers, Consumer<Result> progress) {
+    return run(selected, workers, false, progress);
   }
 
   private List<Result> run(
-      List<Manifest.Mutant> asked, int workers, boolean checksBaseline, Consumer<Result> progress) {
+      List<Manifest.Mutant> selected, int workers, boolean checksBaseline, Consumer<Result> progress) {
     Map<Manifest.Mutant, Result> found = new ConcurrentHashMap<>();
     Consumer<Result> ended = result -> {
       found.put(result.mutant, result);
       progress.accept(result);
     };
     Map<Manifest.Mutant, Written> written = new LinkedHashMap<>();
-    for (Manifest.Mutant mutant : asked) {
+    for (Manifest.Mutant mutant : selected) {
       try {
         written.put(mutant, mutants.write(mutant));
       } catch (BadManifestException e) {
@@ -90,14 +90,14 @@ public final class ProofMutants {
     }
     tried.removeAll(found.keySet());
     tried.forEach(mutant -> ended.accept(result(mutant, Optional.empty())));
-    return asked.stream().filter(found::containsKey).map(found::get).toList();
+    return selected.stream().filter(found::containsKey).map(found::get).toList();
   }
 
   /** Runs one proof on the mutants. Proofs cannot share a TLC instance, which would confuse their modules' names. */
   private void run(
-      Manifest.Proof proof, Map<Manifest.Mutant, Written> asked, int workers, boolean checksBaseline,
+      Manifest.Proof proof, Map<Manifest.Mutant, Written> selected, int workers, boolean checksBaseline,
       Consumer<Result> found) {
-    if (asked.isEmpty()) {
+    if (selected.isEmpty()) {
       return;
     }
     TlcRun run = proof.runIn(specDir);
@@ -107,18 +107,18 @@ public final class ProofMutants {
       unmutated = Tlc.read(run);
       original = new MutantProof(unmutated, name -> proof.left() == null || proof.left().contains(name));
     } catch (SpecErrorException | UnprovableException e) {
-      asked.keySet().forEach(mutant -> found.accept(failed(mutant, e)));
+      selected.keySet().forEach(mutant -> found.accept(failed(mutant, e)));
       return;
     }
     Map<String, Optional<Gap>> byDefinition = new ConcurrentHashMap<>();
     Function<String, Optional<Gap>> baseline = definition -> checksBaseline
         ? byDefinition.computeIfAbsent(definition, any -> original.firstGap(unmutated, definition, ""))
         : Optional.empty();
-    ConcurrentLinkedQueue<Manifest.Mutant> left = new ConcurrentLinkedQueue<>(asked.keySet());
-    IntStream.range(0, Math.min(workers, asked.size())).parallel().forEach(worker -> Tlc.reading(read -> {
+    ConcurrentLinkedQueue<Manifest.Mutant> left = new ConcurrentLinkedQueue<>(selected.keySet());
+    IntStream.range(0, Math.min(workers, selected.size())).parallel().forEach(worker -> Tlc.reading(read -> {
       Manifest.Mutant mutant = left.poll();
       while (mutant != null && !Thread.currentThread().isInterrupted()) {
-        run(mutant, asked.get(mutant), run, read, original, baseline).ifPresent(found);
+        run(mutant, selected.get(mutant), run, read, original, baseline).ifPresent(found);
         mutant = left.poll();
       }
       return left;

@@ -96,7 +96,7 @@ public final class SpecMutants {
   public Optional<Result> follow(Manifest.Mutant mutant, List<String> steps) {
     Result found = check(mutant, run -> run.along(steps));
     Path unmutated = workDir.resolve(mutant.name()).resolve("unmutated");
-    return found.killed() && Tlc.check(question(mutant, unmutated).along(steps)).passed()
+    return found.killed() && Tlc.check(query(mutant, unmutated).along(steps)).passed()
         ? Optional.of(found) : Optional.empty();
   }
 
@@ -105,7 +105,7 @@ public final class SpecMutants {
    * detects an edit that has the same effect as the mutation.
    */
   public Optional<CheckResult> violationAlong(Manifest.Mutant mutant, List<String> steps) {
-    TlcRun unmutated = question(mutant, workDir.resolve(mutant.name()).resolve("unmutated"));
+    TlcRun unmutated = query(mutant, workDir.resolve(mutant.name()).resolve("unmutated"));
     return Tlc.check(unmutated.along(steps)).outcome() instanceof Outcome.Violated
         ? Optional.of(Tlc.check(unmutated)).filter(found -> found.outcome() instanceof Outcome.Violated)
         : Optional.empty();
@@ -116,9 +116,9 @@ public final class SpecMutants {
     return Mutation.of(mutant, specDir).in();
   }
 
-  private TlcRun question(Manifest.Mutant mutant, Path overlay) {
+  private TlcRun query(Manifest.Mutant mutant, Path overlay) {
     try {
-      return ModelCheck.question(specDir, mutant.module(), Files.createDirectories(overlay),
+      return ModelCheck.query(specDir, mutant.module(), Files.createDirectories(overlay),
           mutant.config(specDir).checkingOnly(mutant.violates()));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot check the mutant " + mutant.name() + " in " + overlay, e);
@@ -132,7 +132,7 @@ public final class SpecMutants {
           + " does not check " + mutant.violates() + "; it checks " + config.properties());
     }
     Written written = write(mutant);
-    CheckResult result = Tlc.check(how.apply(question(mutant, written.overlay)));
+    CheckResult result = Tlc.check(how.apply(query(mutant, written.overlay)));
     boolean killed = result.outcome() instanceof Outcome.Violated violated
         && violated.property().equals(mutant.violates());
     return new Result(mutant, written.what, killed, result, Optional.empty());

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  */
 public final class Preflight {
   /** Minimum number of steps regardless of the time limit, so that small models are fully explored under load. */
-  private static final int LEAST_STEPS = 1000;
+  private static final int MIN_STEPS = 1000;
   /** Extra time beyond the limit, for loading, the initial states and the minimum number of steps. */
   private static final Duration STARTUP = Duration.ofMinutes(1);
 
@@ -45,7 +45,7 @@ public final class Preflight {
   public static Preflight of(TlcRun run) {
     SpecSampler sampler = new SpecSampler();
     TlcRun limited = run.timeLimit().map(limit -> run.withTimeLimit(limit.plus(STARTUP))
-        .withCancellation(() -> sampler.hasSampled(LEAST_STEPS, limit) || run.cancelled().getAsBoolean())).orElse(run);
+        .withCancellation(() -> sampler.hasSampled(MIN_STEPS, limit) || run.cancelled().getAsBoolean())).orElse(run);
     Exploration found =
         Explorer.run(limited.withoutProperties(), sampler, ExploreOptions.ALL.withNotices(notice -> {}));
     sampler.close();

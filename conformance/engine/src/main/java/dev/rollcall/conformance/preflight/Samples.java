@@ -8,30 +8,30 @@ import java.util.stream.Collectors;
 
 /** Collects the observed values of a variable or parameter, and infers a Java type for them. Not thread-safe. */
 final class Samples {
-  private static final int FEW = 12;
+  private static final int MAX_EXAMPLES = 12;
 
   private enum Kind {
-    NUMBER, TRUTH, TEXT, SET, SEQUENCE, FUNCTION, RECORD
+    NUMBER, BOOLEAN, STRING, SET, SEQUENCE, FUNCTION, RECORD
   }
 
   private final Set<Kind> kinds = EnumSet.noneOf(Kind.class);
-  /** The first distinct values. A size above {@link #FEW} means that the set may be incomplete. */
-  private final Set<Value> few = new TreeSet<>();
+  /** The first distinct values. A size above {@link #MAX_EXAMPLES} means that the set may be incomplete. */
+  private final Set<Value> examples = new TreeSet<>();
   private boolean isHuge;
   private Samples keys;
   private Samples parts;
 
   void add(Value value) {
-    if (few.size() <= FEW && !few.add(value)) {
+    if (examples.size() <= MAX_EXAMPLES && !examples.add(value)) {
       return;
     }
     if (value instanceof Value.Int number) {
       kinds.add(Kind.NUMBER);
       isHuge |= number.value().bitLength() > 31;
     } else if (value instanceof Value.Bool) {
-      kinds.add(Kind.TRUTH);
+      kinds.add(Kind.BOOLEAN);
     } else if (value instanceof Value.Str) {
-      kinds.add(Kind.TEXT);
+      kinds.add(Kind.STRING);
     } else if (value instanceof Value.Set) {
       kinds.add(Kind.SET);
     } else if (value instanceof Value.Seq) {
@@ -49,27 +49,27 @@ final class Samples {
 
   /** Returns the sentinel, such as {@code None}: the only string among values of another type. Otherwise empty. */
   String none() {
-    Set<String> texts = few.stream().filter(Value.Str.class::isInstance).map(Value::toString)
+    Set<String> texts = examples.stream().filter(Value.Str.class::isInstance).map(Value::toString)
         .collect(Collectors.toCollection(TreeSet::new));
-    return kinds.size() == 2 && kinds.contains(Kind.TEXT) && texts.size() == 1 ? texts.iterator().next() : "";
+    return kinds.size() == 2 && kinds.contains(Kind.STRING) && texts.size() == 1 ? texts.iterator().next() : "";
   }
 
   /** Returns the values as a TLA+ set literal if they are a few numbers or strings; otherwise empty. */
   String literal() {
     boolean isScalar =
-        few.size() <= FEW && kinds.size() == 1 && (kinds.contains(Kind.NUMBER) || kinds.contains(Kind.TEXT));
-    return !isScalar ? "" : few.stream()
-        .map(value -> kinds.contains(Kind.TEXT) ? '"' + value.toString() + '"' : value.toString())
+        examples.size() <= MAX_EXAMPLES && kinds.size() == 1 && (kinds.contains(Kind.NUMBER) || kinds.contains(Kind.STRING));
+    return !isScalar ? "" : examples.stream()
+        .map(value -> kinds.contains(Kind.STRING) ? '"' + value.toString() + '"' : value.toString())
         .collect(Collectors.joining(", ", "{", "}"));
   }
 
   boolean isWithin(Value set) {
-    return few.size() <= FEW && set instanceof Value.Set all && all.elements().containsAll(few);
+    return examples.size() <= MAX_EXAMPLES && set instanceof Value.Set all && all.elements().containsAll(examples);
   }
 
   String examples() {
-    String some = few.stream().limit(3).map(Value::toString).collect(Collectors.joining(", "));
-    return few.size() > 3 ? some + ", ..." : some;
+    String some = examples.stream().limit(3).map(Value::toString).collect(Collectors.joining(", "));
+    return examples.size() > 3 ? some + ", ..." : some;
   }
 
   /** Returns the Java type that represents these values. */
@@ -79,7 +79,7 @@ final class Samples {
 
   private Set<Kind> others() {
     Set<Kind> others = EnumSet.copyOf(kinds);
-    others.remove(Kind.TEXT);
+    others.remove(Kind.STRING);
     return others;
   }
 
@@ -89,8 +89,8 @@ final class Samples {
     }
     return switch (of.iterator().next()) {
       case NUMBER -> isHuge ? "BigInteger" : isBoxed ? "Integer" : "int";
-      case TRUTH -> isBoxed ? "Boolean" : "boolean";
-      case TEXT -> "String";
+      case BOOLEAN -> isBoxed ? "Boolean" : "boolean";
+      case STRING -> "String";
       case SET -> "Set<" + partType() + ">";
       case SEQUENCE -> "List<" + partType() + ">";
       case FUNCTION ->

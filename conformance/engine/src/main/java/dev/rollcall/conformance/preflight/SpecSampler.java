@@ -24,8 +24,8 @@ final class SpecSampler implements ExplorableSystem.Factory {
   private long firstStepNanos;
 
   /** Returns whether both the minimum number of steps and the given time since the first step have been reached. */
-  synchronized boolean hasSampled(int leastSteps, Duration time) {
-    return steps >= leastSteps && Duration.ofNanos(System.nanoTime() - firstStepNanos).compareTo(time) >= 0;
+  synchronized boolean hasSampled(int minSteps, Duration time) {
+    return steps >= minSteps && Duration.ofNanos(System.nanoTime() - firstStepNanos).compareTo(time) >= 0;
   }
 
   /** Stops recording. A run that has reached its time limit may still be taking a step. */
@@ -56,23 +56,23 @@ final class SpecSampler implements ExplorableSystem.Factory {
   public synchronized ExplorableSystem start(TraceHeader header, TraceState first) {
     if (!isClosed) {
       constants = header.constants();
-      note(variables, first.vars());
+      sample(variables, first.vars());
     }
     return new Recording(first.vars());
   }
 
-  private synchronized void note(String action, Map<String, Value> params, Map<String, Value> after) {
+  private synchronized void sample(String action, Map<String, Value> params, Map<String, Value> after) {
     if (isClosed) {
       return;
     }
     if (steps++ == 0) {
       firstStepNanos = System.nanoTime();
     }
-    note(actions.computeIfAbsent(action, key -> new LinkedHashMap<>()), params);
-    note(variables, after);
+    sample(actions.computeIfAbsent(action, key -> new LinkedHashMap<>()), params);
+    sample(variables, after);
   }
 
-  private static void note(Map<String, Samples> samples, Map<String, Value> values) {
+  private static void sample(Map<String, Samples> samples, Map<String, Value> values) {
     values.forEach((name, value) -> samples.computeIfAbsent(name, key -> new Samples()).add(value));
   }
 
@@ -91,7 +91,7 @@ final class SpecSampler implements ExplorableSystem.Factory {
 
     @Override
     public StepResult perform(String action, Map<String, Value> params, Map<String, Value> wanted) {
-      note(action, params, wanted);
+      sample(action, params, wanted);
       state = wanted;
       return StepResult.performed();
     }

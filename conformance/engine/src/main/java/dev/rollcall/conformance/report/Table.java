@@ -36,7 +36,7 @@ public final class Table {
   /** Adds a row. Numbers are printed as integers with thousands separators; trailing cells may be omitted. */
   public void row(Object... cells) {
     rows.add(List.of(cells).stream()
-        .map(cell -> cell instanceof Number whole ? String.format(Locale.ROOT, "%,d", whole.longValue())
+        .map(cell -> cell instanceof Number number ? String.format(Locale.ROOT, "%,d", number.longValue())
             : cell.toString())
         .toList());
   }

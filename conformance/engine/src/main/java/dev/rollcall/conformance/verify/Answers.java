@@ -44,7 +44,7 @@ final class Answers {
   }
 
   /** Describes the root cause. There must be at least one problem, and causes must precede their consequences. */
-  Answer of(List<Problem> problems, SpecFindings found) throws IOException {
+  Answer of(List<Problem> problems, JobFindings found) throws IOException {
     Kind kind = problems.get(0).kind();
     if (kind == Kind.OUTDATED) {
       List<String> lines = new ArrayList<>(List.of("Everything holds, and the behaviour changed."));
@@ -89,7 +89,7 @@ final class Answers {
         .filter(name -> !name.isEmpty() && !name.equals(subject)).distinct().toList();
     if (failures.size() > 1) {
       tail.add(cut("--details lists " + (failures.size() - 1) + " more"
-          + (others.isEmpty() ? "." : "; also failing: " + some(others))));
+          + (others.isEmpty() ? "." : "; also failing: " + joinFirst(others))));
     }
     head.addAll(abridged(body,
         Math.max(3, (kind == Kind.UNPROVED ? MAX_LINES_OF_PROOF : MAX_LINES) - head.size() - tail.size())));
@@ -100,7 +100,7 @@ final class Answers {
 
   private List<String> changedDefinitions() {
     return changes.isEmpty() ? List.of()
-        : abridged(wrapped("Changed definitions: " + some(changes.stream().map(Change::text).toList())), 3);
+        : abridged(wrapped("Changed definitions: " + joinFirst(changes.stream().map(Change::text).toList())), 3);
   }
 
   /** Formats each step of the trace as one line, with the variables that it changes. */
@@ -139,14 +139,14 @@ final class Answers {
   }
 
   /** Describes how the results differ from the pinned counts, summed over all models, and the committed traces. */
-  List<String> behaviour(List<Problem> outdated, SpecFindings found) {
+  List<String> behaviour(List<Problem> outdated, JobFindings found) {
     List<String> names = outdated.stream().map(Problem::subject).distinct().toList();
     List<String> lines = new ArrayList<>(changedDefinitions());
     Map<String, long[]> actions = new TreeMap<>();
     long[] states = new long[2];
     long[] transitions = new long[2];
     List<String> models = new ArrayList<>();
-    for (SpecFindings.Model model : found.models()) {
+    for (JobFindings.Model model : found.models()) {
       if (names.contains(model.row().name())) {
         List<Pin> both = List.of(manifest.model(model.row().name()).orElseThrow().pin(), model.pin());
         models.add(model.row().name() + (both.get(0).distinct() == 0 ? " (new)" : ""));
@@ -160,7 +160,7 @@ final class Answers {
       }
     }
     if (!models.isEmpty()) {
-      lines.addAll(wrapped("Models: " + some(models)));
+      lines.addAll(wrapped("Models: " + joinFirst(models)));
       lines.add(counts("states", states));
       lines.add(counts("transitions", transitions));
       // Sort by relative change: edited actions change most, while the others only scale with the state count.
@@ -175,7 +175,7 @@ final class Answers {
     }
     List<String> witnesses = names.stream().filter(name -> manifest.model(name).isEmpty()).toList();
     if (!witnesses.isEmpty()) {
-      lines.addAll(wrapped("Witness traces: " + some(witnesses)));
+      lines.addAll(wrapped("Witness traces: " + joinFirst(witnesses)));
     }
     return lines;
   }
@@ -185,7 +185,7 @@ final class Answers {
   }
 
   /** Joins the first few names and says how many were omitted. */
-  static String some(List<String> names) {
+  static String joinFirst(List<String> names) {
     return names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
         + (names.size() > MAX_NAMES ? " and " + (names.size() - MAX_NAMES) + " more" : "");
   }

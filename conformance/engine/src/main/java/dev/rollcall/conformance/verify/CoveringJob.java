@@ -45,8 +45,8 @@ final class CoveringJob {
     this.sample = sample;
   }
 
-  /** @param production starts the implementation on its fastest store, to measure what each trace covers */
-  SpecFindings.Covering run(Manifest.Model model, SystemUnderTest.Factory production, ProgressListener progress)
+  /** @param factory starts the implementation on its fastest store, to measure what each trace covers */
+  JobFindings.Covering run(Manifest.Model model, SystemUnderTest.Factory factory, ProgressListener progress)
       throws IOException {
     CoveringTraces traces = new CoveringTraces();
     CheckResult result;
@@ -60,30 +60,30 @@ final class CoveringJob {
     }
     CoveringSuite suite = traces.suite();
     TraceHeader header = model.header(result.spec());
-    List<Walk> walks = options.everyTransition() ? suite.walks() : sample(traces, suite, header, production);
+    List<Walk> walks = options.everyTransition() ? suite.walks() : sample(traces, suite, header, factory);
     Path directory = options.coveringDir(model.name());
-    traces.write(suite, walks, header, directory, Enabled.ONCE_A_STATE);
-    return new SpecFindings.Covering(model.name(), walks.size(), suite.walks().size(), Hash.of(directory), List.of());
+    traces.write(suite, walks, header, directory, Enabled.ONCE_PER_STATE);
+    return new JobFindings.Covering(model.name(), walks.size(), suite.walks().size(), Hash.of(directory), List.of());
   }
 
-  private static SpecFindings.Covering failed(Manifest.Model model, String why) {
-    return new SpecFindings.Covering(model.name(), 0, 0, "",
+  private static JobFindings.Covering failed(Manifest.Model model, String why) {
+    return new JobFindings.Covering(model.name(), 0, 0, "",
         List.of(Problem.Kind.WEAK_SPEC.of(model.name(), "model " + model.name() + " has no covering suite: " + why)));
   }
 
   /** Returns a seeded random sample of walks that covers the same actions and refusals as the whole suite. */
   private List<Walk> sample(
-      CoveringTraces traces, CoveringSuite suite, TraceHeader header, SystemUnderTest.Factory production) {
+      CoveringTraces traces, CoveringSuite suite, TraceHeader header, SystemUnderTest.Factory factory) {
     List<Walk> drawn = new ArrayList<>(suite.walks());
     Collections.shuffle(drawn, new Random(options.seed()));
-    Iterator<Trace> trace = traces.traces(suite, drawn, header, Enabled.ONCE_A_STATE).iterator();
-    Replayer replayer = new Replayer(production);
-    ActionCoverage shown = new ActionCoverage();
+    Iterator<Trace> trace = traces.traces(suite, drawn, header, Enabled.ONCE_PER_STATE).iterator();
+    Replayer replayer = new Replayer(factory);
+    ActionCoverage coverage = new ActionCoverage();
     int kinds = 0;
     List<Walk> chosen = new ArrayList<>();
     for (Walk walk : drawn) {
-      boolean diverges = replayer.replay(trace.next().stream(header.model()), shown) instanceof Diverged;
-      int kindsNow = shown.counts().size() + shown.refusals().counts().values().stream().mapToInt(Map::size).sum();
+      boolean diverges = replayer.replay(trace.next().stream(header.model()), coverage) instanceof Diverged;
+      int kindsNow = coverage.counts().size() + coverage.refusals().counts().values().stream().mapToInt(Map::size).sum();
       if (diverges || kindsNow > kinds || chosen.size() < sample) {
         chosen.add(walk);
       }

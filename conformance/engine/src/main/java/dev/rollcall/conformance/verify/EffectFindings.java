@@ -15,14 +15,14 @@ final class EffectFindings {
   private final Map<String, String> impossible;
 
   /** @param impossible maps each coverage goal or mutant that no model can reach or kill to the reason */
-  EffectFindings(String system, List<SpecFindings.Explored> explorations, Map<String, String> impossible) {
+  EffectFindings(String system, List<JobFindings.Explored> explorations, Map<String, String> impossible) {
     this.system = system;
     this.coverage = explorations.stream().map(EffectFindings::withModel)
         .reduce(EffectCoverage.NONE, EffectCoverage::plus);
     this.impossible = new TreeMap<>(impossible);
   }
 
-  private static EffectCoverage withModel(SpecFindings.Explored explored) {
+  private static EffectCoverage withModel(JobFindings.Explored explored) {
     Map<String, String> mutants = new TreeMap<>(explored.effects().mutants());
     mutants.replaceAll((name, step) -> step.isEmpty() ? "" : step + " in " + explored.row().name());
     return new EffectCoverage(explored.effects().situations(), mutants);

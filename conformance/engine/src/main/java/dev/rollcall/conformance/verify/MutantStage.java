@@ -48,7 +48,7 @@ public final class MutantStage {
       }
       ModelExploration explored = ModelExploration.run(specDir, model,
           ModelExploration.KnownSpec.pinned(specDir, model, implementation.factory()), threads,
-          implementation.factory(), SpecJobs.checksOf(model, ModelSet.QUICK), alive, progress.tlc(system));
+          implementation.factory(), VerificationJobs.checksOf(model, ModelSet.QUICK), alive, progress.tlc(system));
       if (explored.verdict().isSpecError()) {
         throw new BadSpecException(String.join("\n", explored.verdict().problems()));
       }

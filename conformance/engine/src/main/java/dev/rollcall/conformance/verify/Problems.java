@@ -28,7 +28,7 @@ final class Problems {
 
   /** Adds a check's problems, unless the run is stopping: the failures of cancelled checks are meaningless. */
   synchronized void add(Collection<Problem> found) {
-    if (!areEnough()) {
+    if (!shouldStop()) {
       all.addAll(found);
       found.forEach(problem -> listener.accept(problem.text()));
     }
@@ -47,23 +47,23 @@ final class Problems {
   }
 
   /** Returns whether any problem has the given kind, or one that precedes it in root-cause order. */
-  synchronized boolean reach(Kind kind) {
+  synchronized boolean hasAnyUpTo(Kind kind) {
     return all.stream().anyMatch(problem -> problem.kind().compareTo(kind) <= 0);
   }
 
   /** Returns whether a fail-fast run has failed, and continues only to determine whether the spec is at fault. */
-  synchronized boolean areWindingUp() {
-    return failFast && reach(Kind.UNTESTED);
+  synchronized boolean isFailingFast() {
+    return failFast && hasAnyUpTo(Kind.UNTESTED);
   }
 
   /** Returns whether a fail-fast run knows the root cause and must skip all remaining checks. Stays true. */
-  synchronized boolean areEnough() {
-    return areWindingUp() && (reach(Kind.VIOLATED) || (reach(Kind.UNPROVED) ? areModelsChecked : !awaitsProof));
+  synchronized boolean shouldStop() {
+    return isFailingFast() && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVED) ? areModelsChecked : !awaitsProof));
   }
 
   /** Returns the problems in root-cause order. If TLC found a violation, advice to waive a proof is omitted. */
   synchronized List<Problem> all() {
-    return all.stream().filter(problem -> !(problem.text().contains(GapReport.WAIVER) && reach(Kind.VIOLATED)))
+    return all.stream().filter(problem -> !(problem.text().contains(GapReport.WAIVER) && hasAnyUpTo(Kind.VIOLATED)))
         .sorted(Comparator.comparing(Problem::kind)).toList();
   }
 }

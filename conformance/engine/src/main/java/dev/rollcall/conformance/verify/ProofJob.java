@@ -26,7 +26,7 @@ import java.util.concurrent.CancellationException;
 
 /** Proves a model's properties for all values of its constants, and cross-checks the proof with TLC. Stateless. */
 final class ProofJob {
-  private static final int MOST_WORKERS = 4;
+  private static final int MAX_WORKERS = 4;
 
   private final VerifyOptions options;
 
@@ -44,33 +44,33 @@ final class ProofJob {
   }
 
   /** Runs one proof. The worker count is capped, because more workers only add setup time. */
-  SpecFindings.Proof run(Manifest.Proof entry, int workers) throws IOException {
+  JobFindings.Proof run(Manifest.Proof entry, int workers) throws IOException {
     TlcRun run = entry.runIn(options.specDir());
     Thread job = Thread.currentThread();
     try {
       Z3Library.require();
-      Proof proof = Prover.prove(run, Math.min(workers, MOST_WORKERS), (done, all) -> {
+      Proof proof = Prover.prove(run, Math.min(workers, MAX_WORKERS), (done, all) -> {
         if (job.isInterrupted()) {
           throw new CancellationException(entry.name());
         }
       });
       return finding(entry, CrossCheck.of(proof, run, effort(options.set())));
     } catch (UnprovableException e) {
-      return without(entry, "", List.of(entry.name() + " cannot be proved: " + e.getMessage()));
+      return unproved(entry, "", List.of(entry.name() + " cannot be proved: " + e.getMessage()));
     } catch (SpecErrorException e) {
-      return without(entry, "", List.of(entry.name() + " cannot be proved: " + ModelCheck.describe(e.error())));
+      return unproved(entry, "", List.of(entry.name() + " cannot be proved: " + ModelCheck.describe(e.error())));
     } catch (LinkageError e) {
-      return without(entry, Z3Library.explain(e), List.of());
+      return unproved(entry, Z3Library.explain(e), List.of());
     }
   }
 
   /** Checks that the proofs fail on spec mutants, which shows that they depend on the mutated guards. */
-  SpecFindings.MutantProofs run(List<Manifest.Proof> proofs, List<Manifest.Mutant> mutants) {
+  JobFindings.MutantProofs run(List<Manifest.Proof> proofs, List<Manifest.Mutant> mutants) {
     ProofMutants runner = new ProofMutants(options.specDir(), proofs, options.workDir().resolve("proofs"));
     try {
       Z3Library.require();
       // Use one worker, because other jobs run concurrently.
-      return new SpecFindings.MutantProofs(true, runner.runWithoutBaseline(mutants, 1, result -> {}).stream()
+      return new JobFindings.MutantProofs(true, runner.runWithoutBaseline(mutants, 1, result -> {}).stream()
           .filter(result -> !result.passed())
           .map(result -> Kind.WEAK_SPEC.of(result.mutant().name(), "proof of mutant " + result.mutant().name() + ": "
               + result.finding() + "\nto see it again: " + options.command() + " mutants --prove "
@@ -78,22 +78,22 @@ final class ProofJob {
           .toList());
     } catch (LinkageError e) {
       // The proof jobs already report that Z3 cannot be loaded.
-      return new SpecFindings.MutantProofs(false, List.of());
+      return new JobFindings.MutantProofs(false, List.of());
     }
   }
 
-  private static SpecFindings.Proof without(Manifest.Proof entry, String notRun, List<String> problems) {
-    return new SpecFindings.Proof(new Verdict.ProofRow(entry.name(), false, List.of(), 0, 0), notRun,
+  private static JobFindings.Proof unproved(Manifest.Proof entry, String notRun, List<String> problems) {
+    return new JobFindings.Proof(new Verdict.ProofRow(entry.name(), false, List.of(), 0, 0), notRun,
         Kind.UNPROVED.of(entry.name(), problems));
   }
 
-  private SpecFindings.Proof finding(Manifest.Proof entry, Proof proof) throws IOException {
+  private JobFindings.Proof finding(Manifest.Proof entry, Proof proof) throws IOException {
     List<Problem> problems = new ArrayList<>();
     String command = options.command() + " prove " + entry.name();
     CrossCheck check = proof.crossCheck();
     check.write(entry, options.counterexamplesDir())
         .ifPresent(problem -> problems.add(
-            SpecJobs.refuted(entry, check.outcome(), problem + "\nto see it again: " + command, options)));
+            VerificationJobs.refuted(entry, check.outcome(), problem + "\nto see it again: " + command, options)));
     String advice = "\nto see it again: " + command
         + (Inference.mayHelp(proof) ? "\nto search for the missing invariants: " + command + " --infer" : "");
     // Without a "left" list in the manifest, properties that fall back to TLC do not fail the proof.
@@ -118,7 +118,7 @@ final class ProofJob {
     Verdict.CrossCheckRow checked = new Verdict.CrossCheckRow(
         (isTimedOut ? CrossCheck.Result.TIMED_OUT : check.result()).name().toLowerCase(Locale.ROOT), check.states(),
         check.transitions(), check.summary(), check.details());
-    return new SpecFindings.Proof(new Verdict.ProofRow(entry.name(), proof.holds(), properties, proof.obligations(),
+    return new JobFindings.Proof(new Verdict.ProofRow(entry.name(), proof.holds(), properties, proof.obligations(),
         proof.seconds() + check.seconds(), checked, proof.hypotheses()), "", problems.stream().distinct().toList());
   }
 }

@@ -50,7 +50,7 @@ import java.util.stream.Stream;
 /** Builds the HTML report from the output files of a run, or from traces that the user names. Not thread-safe. */
 public final class RunPage {
   /** Maximum size of a state graph in the report; larger graphs are unreadable. */
-  private static final int MOST_STATES = 600;
+  private static final int MAX_STATES = 600;
 
   private final Path specDir;
   private final Manifest manifest;
@@ -139,15 +139,15 @@ public final class RunPage {
   private void addGraphs(Path outDir) throws IOException {
     // Also draw the model of the first witness, which is usually small.
     Stream<Manifest.Configured> small = Stream.concat(manifest.witnesses().stream().limit(1),
-        manifest.models().stream().filter(model -> !model.liveness() && model.distinct() <= MOST_STATES));
-    KeptResults kept = new KeptResults(outDir.resolve("kept"));
-    Dependencies on = new Dependencies(specDir);
+        manifest.models().stream().filter(model -> !model.liveness() && model.distinct() <= MAX_STATES));
+    ResultCache cache = new ResultCache(outDir.resolve("kept"));
+    CacheKeys keys = new CacheKeys(specDir);
     for (Manifest.Configured model : small.toList()) {
-      String hash = on.hash(model, "state graph");
-      Optional<JsonNode> earlier = kept.find(hash, JsonNode.class);
-      JsonNode graph = earlier.isPresent() ? earlier.get() : graph(model);
-      if (earlier.isEmpty()) {
-        kept.keep(hash, graph);
+      String hash = keys.of(model, "state graph");
+      Optional<JsonNode> cached = cache.find(hash, JsonNode.class);
+      JsonNode graph = cached.isPresent() ? cached.get() : graph(model);
+      if (cached.isEmpty()) {
+        cache.put(hash, graph);
       }
       page.addGraph(graph);
     }
@@ -231,7 +231,7 @@ public final class RunPage {
     private final Map<Long, Integer> places = new HashMap<>();
 
     boolean isLarge() {
-      return states.size() > MOST_STATES;
+      return states.size() > MAX_STATES;
     }
 
     @Override

@@ -20,28 +20,28 @@ public record StageResult(String stage, String evidence, Set<String> properties)
     properties = Set.copyOf(properties);
   }
 
-  static StageResult of(SpecStage.Turn turn, SpecFindings found) {
-    List<SpecFindings.Explored> explored = found.explorations();
+  static StageResult of(JobScheduler.JobStage turn, JobFindings found) {
+    List<JobFindings.Explored> explored = found.explorations();
     return switch (turn) {
-      case EDITED -> throw new IllegalArgumentException("the jobs of this turn are reported with their own stages");
-      case PROOFS -> {
-        List<SpecFindings.Proof> run = found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).toList();
+      case CHECK_EDITS -> throw new IllegalArgumentException("the jobs of this turn are reported with their own stages");
+      case PROVE -> {
+        List<JobFindings.Proof> run = found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).toList();
         yield new StageResult("proofs", count(run.size(), "specification") + ", for any size",
             names(run, proof -> proof.row().proved()));
       }
-      case PRODUCTION -> new StageResult("conformance", "the implementation took all "
+      case EXPLORE -> new StageResult("conformance", "the implementation took all "
           + count(sum(explored, each -> each.row().performed()), "transition") + " of "
           + count(explored.size(), "model")
           + ", and refused " + count(sum(explored, each -> each.row().refused()), "other step"), Set.of());
-      case MODELS -> new StageResult("model check",
+      case MODEL_CHECK -> new StageResult("model check",
           count(sum(found.models(), model -> model.row().distinct()), "state") + " of "
               + count(found.models().size(), "model"),
           names(found.models(), model -> model.row().properties()));
-      case UNPATCHED -> new StageResult("comparison with unpatched TLC",
+      case COMPARE_TLC -> new StageResult("comparison with unpatched TLC",
           "tlc2.TLC has the same verdicts and counts in " + count(found.compared(), "quick model"), Set.of());
-      case THE_REST_OF_PRODUCTION -> new StageResult("store failures", "the implementation handled "
+      case INJECT_FAILURES -> new StageResult("store failures", "the implementation handled "
           + count(sum(explored, each -> each.row().unknown() + each.row().torn()), "injected failure"), Set.of());
-      case THE_REST -> new StageResult("the checker", count(found.witnesses().size(), "witness") + ", "
+      case EXPORT_AND_MUTATE -> new StageResult("the checker", count(found.witnesses().size(), "witness") + ", "
           + count(found.mutants().size(), "mutant") + " of the spec and "
           + count(sum(found.walks(), walk -> walk.row().traces()), "random walk"), Set.of());
     };

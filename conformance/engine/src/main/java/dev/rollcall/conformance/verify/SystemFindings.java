@@ -88,7 +88,7 @@ final class SystemFindings {
   }
 
   /** Replays the witnesses, and traces that cover small models, on the other stores that the run asks for. */
-  void replayElsewhere(List<SpecFindings.Covering> covering) throws IOException, InterruptedException {
+  void replayElsewhere(List<JobFindings.Covering> covering) throws IOException, InterruptedException {
     for (OtherStore store : implementation.otherStores()) {
       if (store.factory().isEmpty()) {
         notRun.add(new Verdict.NotRun(store.name(), "enable it with " + store.asking()));
@@ -98,7 +98,7 @@ final class SystemFindings {
     }
   }
 
-  private void replayOn(OtherStore store, List<SpecFindings.Covering> covering)
+  private void replayOn(OtherStore store, List<JobFindings.Covering> covering)
       throws IOException, InterruptedException {
     ReplayStage stage = new ReplayStage(
         store.factory().orElseThrow(), store.threads(), options.failuresDir(), store.replayCommand());
@@ -111,7 +111,7 @@ final class SystemFindings {
       if (!witnesses.isEmpty()) {
         problems.add(stage.run(store.name() + " witnesses of " + name, "", witnesses, shown));
       }
-      for (SpecFindings.Covering traces : covering) {
+      for (JobFindings.Covering traces : covering) {
         if (traces.written() > 0) {
           problems.add(stage.run(store.name() + " covering " + traces.model(), note(traces),
               TraceFiles.in(options.coveringDir(traces.model())), shown));
@@ -120,19 +120,19 @@ final class SystemFindings {
     }
   }
 
-  private static String note(SpecFindings.Covering traces) {
+  private static String note(JobFindings.Covering traces) {
     return (traces.written() == traces.suite() ? "every transition of the model"
         : String.format(Locale.ROOT, "a sample of %,d traces with every action and refusal", traces.suite()))
         + "; refusals are checked once per state, to save round trips";
   }
 
   /** Adds what was not tried, so that nothing shows it, and mutants that were not killed. */
-  void requireEvidence(SpecFindings all) {
-    if (problems.reach(Kind.DIVERGED)) {
+  void requireEvidence(JobFindings all) {
+    if (problems.hasAnyUpTo(Kind.DIVERGED)) {
       // Checks were cut short, so most of what is missing would be a consequence.
       return;
     }
-    SpecFindings spec = all.of(name);
+    JobFindings spec = all.of(name);
     List<Problem> missing = new ArrayList<>();
     spec.neverTaken().forEach(action -> missing.add(
         Kind.WEAK_SPEC.of(action, "action " + action + " never fires in any model of " + name + " in this set")));
@@ -164,17 +164,17 @@ final class SystemFindings {
   }
 
   /** Mutants of the implementation, each with the checks that noticed it. */
-  List<Verdict.MutantRow> mutants(SpecFindings all) {
-    SpecFindings spec = all.of(name);
+  List<Verdict.MutantRow> mutants(JobFindings all) {
+    JobFindings spec = all.of(name);
     return Stream.concat(listedMutants(spec).stream(), effects(spec).mutants().stream()).toList();
   }
 
-  private EffectFindings effects(SpecFindings spec) {
+  private EffectFindings effects(JobFindings spec) {
     return new EffectFindings(name, spec.explorations(), implementation.factory().impossibleEffects());
   }
 
-  private List<Verdict.MutantRow> listedMutants(SpecFindings spec) {
-    Map<String, Map<Check, String>> noticed = spec.noticed();
+  private List<Verdict.MutantRow> listedMutants(JobFindings spec) {
+    Map<String, Map<Check, String>> noticed = spec.kills();
     return implementation.mutants().stream().map(mutant -> {
       Map<Check, String> checks = noticed.getOrDefault(mutant.name(), Map.of());
       String by = checks.entrySet().stream().findFirst()

@@ -174,7 +174,7 @@ class GeneratedFaultsTest {
         .withConstants(result.spec().constants());
     CoveringSuite suite = covering.suite();
     return StreamSupport.stream(
-        covering.traces(suite, suite.walks(), header, CoveringTraces.Enabled.ONCE_A_STATE).spliterator(), false)
+        covering.traces(suite, suite.walks(), header, CoveringTraces.Enabled.ONCE_PER_STATE).spliterator(), false)
         .toList();
   }
 

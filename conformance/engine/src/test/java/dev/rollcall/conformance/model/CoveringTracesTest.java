@@ -105,16 +105,16 @@ class CoveringTracesTest {
 
   @Test
   void traces_can_list_the_enabled_steps_only_on_the_first_visit_of_a_state() throws IOException {
-    List<Map<String, Value>> told = new ArrayList<>();
+    List<Map<String, Value>> listed = new ArrayList<>();
     Set<Map<String, Value>> met = new HashSet<>();
     for (List<TraceState> states : read(
-        traces.write(suite, suite.walks(), header, temp.resolve("traces"), Enabled.ONCE_A_STATE))) {
+        traces.write(suite, suite.walks(), header, temp.resolve("traces"), Enabled.ONCE_PER_STATE))) {
       for (TraceState state : states) {
         assertThat(state.enabled().isPresent()).isEqualTo(met.add(state.vars()));
-        state.enabled().ifPresent(enabled -> told.add(state.vars()));
+        state.enabled().ifPresent(enabled -> listed.add(state.vars()));
       }
     }
-    assertThat(told).doesNotHaveDuplicates().hasSize(21);
+    assertThat(listed).doesNotHaveDuplicates().hasSize(21);
   }
 
   @Test

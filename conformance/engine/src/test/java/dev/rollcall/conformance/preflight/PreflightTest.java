@@ -32,10 +32,10 @@ class PreflightTest {
   private Path classes;
 
   /** Preflight results cached by module, because each takes seconds. */
-  private static final Map<String, Preflight> LOOKS = new ConcurrentHashMap<>();
+  private static final Map<String, Preflight> RESULTS = new ConcurrentHashMap<>();
 
   private static Preflight of(String module) {
-    return LOOKS.computeIfAbsent(module,
+    return RESULTS.computeIfAbsent(module,
         name -> Preflight.of(TlcRun.of(SPECS, name, SPECS.resolve(name + ".cfg"))));
   }
 

@@ -33,7 +33,7 @@ class GitHubActionsTest {
     Files.writeString(root.resolve(file), text);
   }
 
-  private String tell(String problem, Map<String, String> environment) throws IOException {
+  private String report(String problem, Map<String, String> environment) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     GitHubActions.tell(Verdict.unreadable("quick", 1, problem), root.resolve("spec, old"), environment,
         new PrintStream(out, true, StandardCharsets.UTF_8));
@@ -50,13 +50,13 @@ class GitHubActionsTest {
       "model Small: distinct states: found 5, the manifest says 4; models.json,line=2",
       "spec mutant Acquire.free (It is taken.) was not refuted by Safe; Lock.tla,line=3"})
   void a_spec_problem_is_annotated_at_its_source_line(String problem, String place) throws IOException {
-    assertThat(tell(problem, Map.of("GITHUB_ACTIONS", "true")))
+    assertThat(report(problem, Map.of("GITHUB_ACTIONS", "true")))
         .isEqualTo("::error file=spec%2C old/" + place + "::" + problem);
   }
 
   @Test
   void a_divergence_is_annotated_at_the_java_class_of_its_action() throws IOException {
-    assertThat(tell("the implementation diverges from model Small:\n\nDIVERGED  in state 1, trying Acquire(c = "
+    assertThat(report("the implementation diverges from model Small:\n\nDIVERGED  in state 1, trying Acquire(c = "
         + "100%): Safe",
         Map.of("GITHUB_ACTIONS", "true"))).isEqualTo("::error file=src/Acquire.java,line=3::"
             + "the implementation diverges from model Small:%0A%0ADIVERGED  in state 1, trying Acquire(c = 100%25): "
@@ -65,13 +65,13 @@ class GitHubActionsTest {
 
   @Test
   void a_problem_without_a_source_location_is_still_annotated() throws IOException {
-    assertThat(tell("Release is nowhere", Map.of("GITHUB_ACTIONS", "true"))).isEqualTo("::error::Release is nowhere");
+    assertThat(report("Release is nowhere", Map.of("GITHUB_ACTIONS", "true"))).isEqualTo("::error::Release is nowhere");
   }
 
   @Test
   void the_job_summary_is_appended_to_its_file_without_printing_anything() throws IOException {
     write("summary.md", "before\n");
-    assertThat(tell("a < b", Map.of("GITHUB_STEP_SUMMARY", root.resolve("summary.md").toString()))).isEmpty();
+    assertThat(report("a < b", Map.of("GITHUB_STEP_SUMMARY", root.resolve("summary.md").toString()))).isEmpty();
     assertThat(root.resolve("summary.md")).content().startsWith("before\n### NOT VERIFIED (quick)")
         .contains("<pre>a &lt; b</pre>");
   }

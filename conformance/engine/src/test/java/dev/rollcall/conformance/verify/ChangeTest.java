@@ -39,7 +39,7 @@ class ChangeTest extends DoorVerification {
         .replacing("models.json", "\"models\": [", "\"models\": [{\"name\": \"Larger\", \"module\": \"Door\"},");
     Pins.write(door.directory(),
         ModelCheck.run(door.directory(), door.manifest().model("Larger").orElseThrow(), any -> {}));
-    assertThat(verification(RIGHT, ModelSet.QUICK, false).accept().verified()).isTrue();
+    assertThat(verification(CORRECT, ModelSet.QUICK, false).accept().verified()).isTrue();
     stages.clear();
   }
 
@@ -85,7 +85,7 @@ class ChangeTest extends DoorVerification {
   void a_spec_violation_is_reported_as_the_cause_even_if_the_implementation_diverges(boolean failFast)
       throws Exception {
     door.replacing("Door.tla", "uses[c] < MaxUses", "uses[c] <= MaxUses");
-    Verdict.Answer answer = refused(RIGHT, failFast);
+    Verdict.Answer answer = refused(CORRECT, failFast);
     assertThat(answer.kind()).isEqualTo("specification");
     assertThat(answer.text()).startsWith("The specification is wrong: model Small: UsesAreLimited is violated after 5")
         .contains("\nChanged definitions: Acquire (Door.tla, line 16)\n", "    5  Acquire(c = c1)");
@@ -96,7 +96,7 @@ class ChangeTest extends DoorVerification {
   @ValueSource(booleans = {true, false})
   void an_unimplemented_guard_is_reported_with_its_variable_and_java_class(boolean failFast) throws Exception {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1");
-    Verdict.Answer answer = refused(RIGHT, failFast);
+    Verdict.Answer answer = refused(CORRECT, failFast);
     assertThat(answer.kind()).isEqualTo("implementation");
     assertThat(answer.text()).contains(
         "  try  Acquire(c = c1)\nBroken guard: uses[c] < 1 (Door.tla, line 19)\n    uses[",
@@ -108,7 +108,7 @@ class ChangeTest extends DoorVerification {
   void an_unimplemented_new_action_is_reported_as_a_divergence() throws Exception {
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)", "Acquire(c) \\/ Release(c) \\/ Wait(c)")
         .replacing("Door.tla", "Next ==", "Wait(c) == UNCHANGED vars\n\nNext ==");
-    assertThat(refused(RIGHT, false).text()).startsWith("The implementation differs: ").contains("Wait (new, Door.tla");
+    assertThat(refused(CORRECT, false).text()).startsWith("The implementation differs: ").contains("Wait (new, Door.tla");
   }
 
   @Test
@@ -131,12 +131,12 @@ class ChangeTest extends DoorVerification {
   @Test
   void outdated_witnesses_and_counterexamples_are_rewritten() throws Exception {
     door.replacing("Door.tla", "uses[c] = 1", "uses[c] = 2").without("mutants/counterexamples.json");
-    assertThat(verification(RIGHT, ModelSet.QUICK, true).run().answer().text())
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).run().answer().text())
         .contains("Witness traces: EachWasInside");
-    assertThat(verification(RIGHT, ModelSet.QUICK, true).accept().answer().text())
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).accept().answer().text())
         .contains("EachWasInside.itf.json", "counterexamples.json").doesNotContain("SomeoneComesOut");
     assertThat(door.manifest().witnesses().get(0).depth()).isEqualTo(8);
-    assertThat(verification(RIGHT, ModelSet.QUICK, true).run().problems()).isEmpty();
+    assertThat(verification(CORRECT, ModelSet.QUICK, true).run().problems()).isEmpty();
   }
 
   @Test
@@ -145,7 +145,7 @@ class ChangeTest extends DoorVerification {
         .replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c]", "  /\\ uses[c]");
     Files.writeString(door.file("models.json"),
         Files.readString(door.file("models.json")).replaceFirst("Small.cfg", "Unchecked.cfg"));
-    assertThat(refused(RIGHT, false).text())
+    assertThat(refused(CORRECT, false).text())
         .startsWith("The specification is wrong: configuration Small.cfg: MutualExclusion is violated after 2 steps");
   }
 
@@ -168,14 +168,14 @@ class ChangeTest extends DoorVerification {
   void an_edit_that_affects_only_a_larger_model_does_not_fail_on_outdated_pins() throws Exception {
     door.replacing("Door.tla", "Next ==", "Few == \\A c \\in Clients : uses[c] < 2\n\nNext ==")
         .replacing("Larger.cfg", "INVARIANTS", "CONSTRAINT Few\nINVARIANTS");
-    assertThat(verification(RIGHT, ModelSet.STANDARD, true).run().problems()).isEmpty();
+    assertThat(verification(CORRECT, ModelSet.STANDARD, true).run().problems()).isEmpty();
   }
 
   @Test
   void adding_an_always_true_disjunction_does_not_count_as_a_behaviour_change() throws Exception {
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses",
         "  /\\ uses[c] < MaxUses\n  /\\ uses[c] >= 0 \\/ uses[c] < 5");
-    Verdict verdict = verification(RIGHT, ModelSet.QUICK, true).run();
+    Verdict verdict = verification(CORRECT, ModelSet.QUICK, true).run();
     assertThat(verdict.problems()).isEmpty();
     assertThat(verdict.models().get(0).transitions()).isGreaterThan(door.small().transitions());
   }
@@ -196,20 +196,20 @@ class ChangeTest extends DoorVerification {
         "mutants": [{"name": "Acquire.often", "drops": "uses[c] < MaxUses", "module": "Door", "cfg": "Small.cfg",
           "violates": "UsesAreLimited"},""")
         .replacing("Door.tla", "uses[c] <= MaxUses", "uses[c] >= 0").replacing("Door.tla", "@ + 1", "(@ + 1) % 4");
-    assertThat(refused(RIGHT, false).text()).startsWith("The specification is wrong: spec mutant Acquire.often");
+    assertThat(refused(CORRECT, false).text()).startsWith("The specification is wrong: spec mutant Acquire.often");
   }
 
   @Test
   void a_liveness_violation_reports_that_the_behaviour_stutters_forever() throws Exception {
     door.replacing("Door.tla", "UsesNeverFall == ", "Served == <>(holder # {})\nUsesNeverFall == ")
         .replacing("Small.cfg", "  UsesNeverFall", "  UsesNeverFall Served");
-    assertThat(refused(RIGHT, true).text()).contains("Served is violated", "then it stutters forever");
+    assertThat(refused(CORRECT, true).text()).contains("Served is violated", "then it stutters forever");
   }
 
   @Test
   void an_action_that_leaves_a_variable_unassigned_is_reported_with_that_variable() {
     door.replacing("Door.tla", "  /\\ uses' = [uses EXCEPT ![c] = @ + 1]\n", "");
-    assertThatThrownBy(() -> verification(RIGHT, ModelSet.QUICK, true).run()).isInstanceOf(BadSpecException.class)
+    assertThatThrownBy(() -> verification(CORRECT, ModelSet.QUICK, true).run()).isInstanceOf(BadSpecException.class)
         .hasMessageContaining("action Acquire gives no next value to [uses]");
   }
 
@@ -217,7 +217,7 @@ class ChangeTest extends DoorVerification {
   void a_guard_of_an_edited_action_needs_a_mutant() throws Exception {
     door.replacing("Door.tla", "uses[c] < MaxUses", "MaxUses > uses[c]");
     unmatched = List.of("Release.other", "Acquire.new");
-    assertThat(refused(RIGHT, false).text()).contains("need the guard Acquire.new").doesNotContain("Release.other");
+    assertThat(refused(CORRECT, false).text()).contains("need the guard Acquire.new").doesNotContain("Release.other");
   }
 
   @Test
@@ -255,7 +255,7 @@ class ChangeTest extends DoorVerification {
     String oldHash = door.small().specHash();
     door.replacing("Door.tla", "  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses\n  /\\ uses[c] < 1")
         .replacing("models.json", oldHash, door.small().specHash(door.directory()));
-    Verdict verdict = verification(RIGHT, ModelSet.QUICK, false).accept();
+    Verdict verdict = verification(CORRECT, ModelSet.QUICK, false).accept();
     assertThat(verdict.answer().kind()).isEqualTo("implementation");
     assertThat(verdict.explorations()).singleElement().matches(row -> !row.passed());
   }

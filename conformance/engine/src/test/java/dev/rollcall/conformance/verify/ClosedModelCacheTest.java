@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.conformance.explore.ClosedModel;
 import dev.rollcall.conformance.model.DoorSpec;
 import dev.rollcall.conformance.model.ModelSet;
-import dev.rollcall.conformance.verify.SpecJobs.ClosedModelCache;
+import dev.rollcall.conformance.verify.VerificationJobs.ClosedModelCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,7 +20,7 @@ class ClosedModelCacheTest {
   private Optional<ClosedModel> read(DoorSpec door) throws IOException {
     VerifyOptions options =
         new VerifyOptions(door.directory(), temp, temp.resolve("out"), ModelSet.QUICK, 1, 1, "rollcall", false, false);
-    return new ClosedModelCache(options, new Dependencies(door.directory()), new KeptResults(options.keptDir()))
+    return new ClosedModelCache(options, new CacheKeys(door.directory()), new ResultCache(options.keptDir()))
         .read(door.small(), Set.of("1..MaxUses"));
   }
 

@@ -23,7 +23,7 @@ class CoveringJobTest {
     VerifyOptions options = new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"),
         ModelSet.QUICK, 1, 1, "rollcall", false, false, false);
     Manifest.Model small = door.manifest().model("Small").orElseThrow();
-    SpecFindings.Covering sample = new CoveringJob(options, 0).run(small, Door.factory(), seen -> {});
+    JobFindings.Covering sample = new CoveringJob(options, 0).run(small, Door.factory(), seen -> {});
     assertThat(sample.written()).isPositive().isLessThan(sample.suite());
     assertThat(new CoveringJob(options, 0).run(small, Door.factory(), seen -> {})).isEqualTo(sample);
     ActionCoverage shown = new ActionCoverage();

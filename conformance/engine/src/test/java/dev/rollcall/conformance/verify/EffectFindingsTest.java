@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 class EffectFindingsTest {
   private static final String SITUATION = EffectCoverage.preserving("Release", "uses");
   private static final String MUTANT = "Release.wipes-uses";
-  private static final SpecFindings.Explored BLIND = explored("Tiny", false, "");
-  private static final SpecFindings.Explored SHARP = explored("Small", true, "Release(c = c1)");
+  private static final JobFindings.Explored BLIND = explored("Tiny", false, "");
+  private static final JobFindings.Explored SHARP = explored("Small", true, "Release(c = c1)");
 
-  private static SpecFindings.Explored explored(String model, boolean isMet, String killer) {
-    return new SpecFindings.Explored("door", new Verdict.ExplorationRow(model, true, 1, 0, 0, 0, 0, 0, 0, 0), "",
+  private static JobFindings.Explored explored(String model, boolean isMet, String killer) {
+    return new JobFindings.Explored("door", new Verdict.ExplorationRow(model, true, 1, 0, 0, 0, 0, 0, 0, 0), "",
         Map.of(),
         Map.of(), Map.of(), new EffectCoverage(Map.of(SITUATION, isMet), Map.of(MUTANT, killer)), List.of());
   }
@@ -29,7 +29,7 @@ class EffectFindingsTest {
 
   @Test
   void an_effect_is_covered_if_any_one_model_covers_it() {
-    for (List<SpecFindings.Explored> models : List.of(List.of(BLIND, SHARP), List.of(SHARP, BLIND))) {
+    for (List<JobFindings.Explored> models : List.of(List.of(BLIND, SHARP), List.of(SHARP, BLIND))) {
       EffectFindings findings = new EffectFindings("door", models, Map.of());
       assertThat(findings.missing()).isEmpty();
       assertThat(findings.mutants()).containsExactly(new Verdict.MutantRow(

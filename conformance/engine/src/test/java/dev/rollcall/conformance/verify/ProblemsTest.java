@@ -11,38 +11,38 @@ import org.junit.jupiter.api.Test;
 class ProblemsTest {
   private final Problems problems = new Problems(true, text -> {});
 
-  private boolean areEnoughAfter(Kind kind, String text) {
+  private boolean stopsAfter(Kind kind, String text) {
     problems.add(List.of(kind.of("", text)));
-    return problems.areEnough();
+    return problems.shouldStop();
   }
 
   @Test
   void an_outdated_generated_file_does_not_stop_a_fail_fast_run() {
     problems.modelsChecked();
-    assertThat(areEnoughAfter(Kind.OUTDATED, "pins")).isFalse();
+    assertThat(stopsAfter(Kind.OUTDATED, "pins")).isFalse();
   }
 
   @Test
   void a_divergence_stops_a_fail_fast_run_only_after_the_pending_proof() {
     problems.awaitProof(true);
-    assertThat(areEnoughAfter(Kind.DIVERGED, "step")).isFalse();
+    assertThat(stopsAfter(Kind.DIVERGED, "step")).isFalse();
     problems.awaitProof(false);
-    assertThat(problems.areEnough()).isTrue();
+    assertThat(problems.shouldStop()).isTrue();
   }
 
   @Test
   void a_failed_proof_stops_a_fail_fast_run_only_after_model_checking() {
-    assertThat(areEnoughAfter(Kind.UNPROVED, "gap")).isFalse();
+    assertThat(stopsAfter(Kind.UNPROVED, "gap")).isFalse();
     problems.modelsChecked();
-    assertThat(problems.areEnough()).isTrue();
+    assertThat(problems.shouldStop()).isTrue();
   }
 
   @Test
   void a_violation_stops_a_fail_fast_run_at_once_and_suppresses_the_advice_to_waive_a_proof() {
     problems.awaitProof(true);
-    areEnoughAfter(Kind.DIVERGED, "step");
-    areEnoughAfter(Kind.UNPROVED, "Safe is not proved" + GapReport.WAIVER);
-    assertThat(areEnoughAfter(Kind.VIOLATED, "trace")).isTrue();
+    stopsAfter(Kind.DIVERGED, "step");
+    stopsAfter(Kind.UNPROVED, "Safe is not proved" + GapReport.WAIVER);
+    assertThat(stopsAfter(Kind.VIOLATED, "trace")).isTrue();
     assertThat(problems.all()).extracting(Problem::text).containsExactly("trace", "step");
   }
 }

@@ -10,7 +10,7 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict.CrossCheckRow;
 import dev.rollcall.conformance.report.Verdict.ProofRow;
 import dev.rollcall.conformance.report.Verdict.ProvedProperty;
-import dev.rollcall.conformance.verify.SpecStage.Turn;
+import dev.rollcall.conformance.verify.JobScheduler.JobStage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -81,17 +81,17 @@ class ProofsTest {
         "rollcall", false, fresh);
   }
 
-  private SpecFindings run(boolean fresh) {
+  private JobFindings run(boolean fresh) {
     return run(temp, fresh);
   }
 
-  private static SpecFindings run(Path temp, boolean fresh) {
+  private static JobFindings run(Path temp, boolean fresh) {
     VerifyOptions options = options(temp, fresh);
     try {
-      SpecStage stage =
-          new SpecStage(options, new Systems(Map.of("room", new Implementation(Door.factory(), List.of()))),
+      JobScheduler stage =
+          new JobScheduler(options, new Systems(Map.of("room", new Implementation(Door.factory(), List.of()))),
               Manifest.read(options.specDir()), (title, jobs) -> Progress.NONE, new Problems(false, problem -> {}));
-      for (Turn turn : Turn.values()) {
+      for (JobStage turn : JobStage.values()) {
         stage.run(turn);
       }
       return stage.findings();
@@ -100,13 +100,13 @@ class ProofsTest {
     }
   }
 
-  private SpecFindings.Proof proof() {
+  private JobFindings.Proof proof() {
     return run(false).proofs().get(0);
   }
 
   @Test
   void a_successful_proof_is_cached_until_the_spec_changes() throws IOException {
-    SpecFindings first = run(false);
+    JobFindings first = run(false);
     assertThat(first.proofs()).singleElement().satisfies(proof -> {
       assertThat(proof.problems()).isEmpty();
       assertThat(proof.row().passed()).isTrue();
@@ -121,23 +121,23 @@ class ProofsTest {
       assertThat(proof.row().crossCheck().details()).map(line -> line.split(":", 2)[0])
           .containsExactly("translation check", "with Clients = {c1}", "with Clients = {c1, c2, c3}");
     });
-    SpecFindings second = run(false);
-    assertThat(second.kept()).containsExactly("Safety");
+    JobFindings second = run(false);
+    assertThat(second.cached()).containsExactly("Safety");
     assertThat(second.proofs()).isEqualTo(first.proofs());
-    assertThat(run(true).kept()).isEmpty();
+    assertThat(run(true).cached()).isEmpty();
     write("Room.tla", ROOM.replace("c = holder", "holder = c"));
-    assertThat(run(false).kept()).isEmpty();
+    assertThat(run(false).cached()).isEmpty();
   }
 
   @Test
   void a_missing_guard_fails_the_proof_at_the_action_that_needs_it() throws IOException {
     write("Room.tla", ROOM.replace("  /\\ holder = None\n", ""));
-    SpecFindings.Proof proof = proof();
+    JobFindings.Proof proof = proof();
     assertThat(proof.row().passed()).isFalse();
     assertThat(proof.problems()).singleElement().asString().startsWith("Safety is not proved: after Enter(c = ")
         .contains(", HolderIsInside may not hold (Room.tla, line 18)\n", "rollcall prove Safety");
     assertThat(temp.resolve("out/counterexamples/Safety.Enter.HolderIsInside.18.itf.json")).isRegularFile();
-    assertThat(run(false).kept()).isEmpty();
+    assertThat(run(false).cached()).isEmpty();
   }
 
   @Test
@@ -153,10 +153,10 @@ class ProofsTest {
   @Test
   void a_false_property_left_to_tlc_fails_the_proof_with_a_trace() throws IOException {
     write("Room.tla", ROOM.replace("(inside) <= 1", "(inside) < 1"));
-    SpecFindings.Proof proof = proof();
+    JobFindings.Proof proof = proof();
     assertThat(proof.row().passed()).isFalse();
     assertThat(proof.row().proved()).isEmpty();
-    assertThat(proof.mayBeKept()).isFalse();
+    assertThat(proof.mayBeCached()).isFalse();
     assertThat(proof.problems()).singleElement().asString()
         .startsWith("Safety is not proved: TLC finds that Few is violated after 1 steps").endsWith("prove Safety");
     assertThat(temp.resolve("out/counterexamples/Safety.Few.itf.json")).isRegularFile();
@@ -164,8 +164,8 @@ class ProofsTest {
 
   @Test
   void a_proof_is_not_cached_if_its_cross_check_timed_out() {
-    Function<String, Boolean> isCached = result -> new SpecFindings.Proof(
-        new ProofRow("Safety", true, List.of(), 1, 1, new CrossCheckRow(result, 1, 1, "")), "", List.of()).mayBeKept();
+    Function<String, Boolean> isCached = result -> new JobFindings.Proof(
+        new ProofRow("Safety", true, List.of(), 1, 1, new CrossCheckRow(result, 1, 1, "")), "", List.of()).mayBeCached();
     assertThat(isCached.apply("bounded")).isTrue();
     assertThat(isCached.apply("timed_out")).isFalse();
   }
@@ -244,7 +244,7 @@ class ProofsTest {
   @Test
   void a_spec_that_the_prover_cannot_translate_fails_the_proof() throws IOException {
     write("Room.tla", ROOM.replace("inside \\cup {c}", "LET RECURSIVE Same(_) Same(S) == Same(S) IN Same(inside)"));
-    SpecFindings.Proof proof = proof();
+    JobFindings.Proof proof = proof();
     assertThat(proof.row().passed()).isFalse();
     assertThat(proof.problems()).singleElement().asString()
         .startsWith("Safety cannot be proved: ").contains("RECURSIVE Same");
@@ -270,7 +270,7 @@ class ProofsTest {
                       "set": "quick", "violates": "HolderIsInside"}]}
         """);
     run(false);
-    assertThat(run(false).kept()).containsExactly("Enter.free", "Safety", "proofs of mutants");
+    assertThat(run(false).cached()).containsExactly("Enter.free", "Safety", "proofs of mutants");
   }
 
   @Test

@@ -26,7 +26,7 @@ class StepPropertyCopiesTest extends DoorVerification {
       Manifest.pin(door.directory(), ModelCheck.run(door.directory(), door.small(), shown -> {}));
     }
     assertThat(door.small().digestOf(door.directory()).isPresent()).isEqualTo(isPinned);
-    failsOnlyOf(verify(STALE, options("out", 1, true, false)), "UsesNeverFall: the copy in Door");
+    assertOnlyProblem(verify(STALE, options("out", 1, true, false)), "UsesNeverFall: the copy in Door");
   }
 
   private ModelExploration besideTlc() {

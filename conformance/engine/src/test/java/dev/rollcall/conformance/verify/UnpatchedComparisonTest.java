@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class UnpatchedComparisonTest extends DoorVerification {
   /** A true formula that the unpatched TLC wrongly evaluates to false. */
   private static final String CORRECTED = "IsFiniteSet([{} -> Nat])";
-  private static final Systems SYSTEMS = new Systems(Map.of("door", RIGHT));
+  private static final Systems SYSTEMS = new Systems(Map.of("door", CORRECT));
 
   private VerifyOptions full() {
     return new VerifyOptions(door.directory(), temp.resolve("traces"), temp.resolve("out"), ModelSet.FULL, 1, 1,
@@ -23,8 +23,8 @@ class UnpatchedComparisonTest extends DoorVerification {
 
   private List<String> differences() throws IOException, InterruptedException {
     Problems problems = new Problems(false, problem -> {});
-    new SpecStage(full(), SYSTEMS, door.manifest(), (stage, jobs) -> Progress.NONE, problems)
-        .run(SpecStage.Turn.UNPATCHED);
+    new JobScheduler(full(), SYSTEMS, door.manifest(), (stage, jobs) -> Progress.NONE, problems)
+        .run(JobScheduler.JobStage.COMPARE_TLC);
     return problems.all().stream().map(Problem::text).toList();
   }
 

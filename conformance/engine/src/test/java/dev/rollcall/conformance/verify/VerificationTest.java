@@ -61,14 +61,14 @@ class VerificationTest extends DoorVerification {
   @Test
   void verification_fails_without_implementation_mutants() throws IOException {
     keepOneSpecMutant();
-    failsOnlyOf(verify(new Implementation(Door.factory(), List.of())), "has no implementation mutant");
+    assertOnlyProblem(verify(new Implementation(Door.factory(), List.of())), "has no implementation mutant");
   }
 
   @Test
   void verification_fails_if_the_state_count_differs_from_the_pinned_count() throws IOException {
     keepOneSpecMutant();
     door.replacing("models.json", "\"distinct\": 21", "\"distinct\": 22");
-    failsOnlyOf(verify(), "model Small: distinct states: found 21, the manifest says 22");
+    assertOnlyProblem(verify(), "model Small: distinct states: found 21, the manifest says 22");
   }
 
   @Test
@@ -77,7 +77,7 @@ class VerificationTest extends DoorVerification {
     String pins =
         "\"distinct\": 21, \"transitions\": 24, \"actions\": {\"Acquire\": 12, \"Release\": 12}, \"depth\": 9,";
     door.replacing("models.json", pins, "").replacing("models.json", ", \"digest\": \"\", \"specHash\": \"\"", "");
-    failsOnlyOf(verify(), "model Small: it is not pinned, so its counts cannot be compared; record them with check "
+    assertOnlyProblem(verify(), "model Small: it is not pinned, so its counts cannot be compared; record them with check "
         + "--pin Small");
   }
 
@@ -99,14 +99,14 @@ class VerificationTest extends DoorVerification {
   void verification_fails_if_a_witness_has_an_unexpected_depth() throws IOException {
     keepOneSpecMutant();
     door.replacing("models.json", "\"depth\": 4", "\"depth\": 7");
-    failsOnlyOf(verify(), "witness EachWasInside: reached in 4 states, the manifest says 7");
+    assertOnlyProblem(verify(), "witness EachWasInside: reached in 4 states, the manifest says 7");
   }
 
   @Test
   void verification_fails_if_a_spec_mutant_survives() {
     door.replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");
     Verdict verdict = verify();
-    failsOnlyOf(verdict, "spec mutant Acquire.free (A client enters though another is inside.) was not refuted by "
+    assertOnlyProblem(verdict, "spec mutant Acquire.free (A client enters though another is inside.) was not refuted by "
         + "UsesAreLimited: survived");
     assertThat(verdict.specMutants().get(0).killed()).isFalse();
   }
@@ -116,7 +116,7 @@ class VerificationTest extends DoorVerification {
     keepOneSpecMutant();
     Implementation blind = new Implementation(Door.factory(), List.of(NO_FREE, mutant("Acquire.nothing")));
     Verdict verdict = verify(blind);
-    failsOnlyOf(verdict, "implementation mutant Acquire.nothing was not killed by exploration");
+    assertOnlyProblem(verdict, "implementation mutant Acquire.nothing was not killed by exploration");
     assertThat(verdict.productionMutants()).extracting(Verdict.MutantRow::killed).containsExactly(true, false);
   }
 
@@ -124,7 +124,7 @@ class VerificationTest extends DoorVerification {
   void verification_fails_if_a_declared_refusal_reason_never_occurs() throws IOException {
     keepOneSpecMutant();
     Implementation promising = new Implementation(Door.factory(Door.Flaw.PROMISES_MORE), List.of(NO_FREE));
-    failsOnlyOf(verify(promising),
+    assertOnlyProblem(verify(promising),
         "the implementation never refused Release for STUCK_INSIDE in any model of this set");
   }
 
@@ -184,14 +184,14 @@ class VerificationTest extends DoorVerification {
     keepOneSpecMutant();
     Path file = temp.resolve("traces/EachWasInside.itf.json");
     Files.writeString(file, Files.readString(file).replace("Each client goes through.", "Once upon a time."));
-    failsOnlyOf(verify(), "EachWasInside.itf.json is not what TLC finds now");
+    assertOnlyProblem(verify(), "EachWasInside.itf.json is not what TLC finds now");
   }
 
   @Test
   void verification_fails_if_a_witness_file_is_missing() throws IOException {
     keepOneSpecMutant();
     Files.delete(temp.resolve("traces/EachWasInside.itf.json"));
-    failsOnlyOf(verify(), "EachWasInside.itf.json is missing");
+    assertOnlyProblem(verify(), "EachWasInside.itf.json is missing");
   }
 
   @Test
@@ -211,7 +211,7 @@ class VerificationTest extends DoorVerification {
   void verification_fails_if_a_trace_file_belongs_to_no_witness() throws IOException {
     keepOneSpecMutant();
     Files.copy(temp.resolve("traces/EachWasInside.itf.json"), temp.resolve("traces/Gone.itf.json"));
-    failsOnlyOf(verify(), "Gone.itf.json belongs to no witness of the manifest");
+    assertOnlyProblem(verify(), "Gone.itf.json belongs to no witness of the manifest");
   }
 
   @Test
@@ -226,8 +226,8 @@ class VerificationTest extends DoorVerification {
     List<Map<String, String>> walks = new ArrayList<>();
     for (int seed : new int[] {7, 7, 8}) {
       VerifyOptions options = options("run" + walks.size(), seed);
-      write(options.keptDir(), OF_TLC);
-      verify(RIGHT, options);
+      write(options.keptDir(), TLC_CACHE);
+      verify(CORRECT, options);
       walks.add(contents(options.walksDir("Wander")));
     }
     assertThat(walks.get(0)).hasSize(3).isEqualTo(walks.get(1)).isNotEqualTo(walks.get(2));
@@ -236,61 +236,61 @@ class VerificationTest extends DoorVerification {
 
   @Test
   void a_run_with_unchanged_inputs_reuses_the_cached_results() throws IOException {
-    forgetEarlierTests();
+    clearCache();
     keepOneSpecMutant();
-    Verdict first = verify(RIGHT);
+    Verdict first = verify(CORRECT);
     assertThat(first.verified()).isTrue();
     assertThat(first.kept()).isEmpty();
-    Verdict again = verify(RIGHT);
+    Verdict again = verify(CORRECT);
     assertThat(again.kept()).containsExactly("Acquire.free", "EachWasInside", "Small", "Small on production",
         "Small with faults and mutants", "SomeoneComesOut", "Wander");
     assertThat(again).usingRecursiveComparison().ignoringFields("kept", "seconds", "suites").isEqualTo(first);
     assertThat(again.suites()).extracting(Verdict.SuiteRow::steps)
         .isEqualTo(first.suites().stream().map(Verdict.SuiteRow::steps).toList());
-    assertThat(verify(RIGHT, options("out", 1, false, true)).kept()).isEmpty();
+    assertThat(verify(CORRECT, options("out", 1, false, true)).kept()).isEmpty();
   }
 
   @Test
   void only_jobs_whose_inputs_changed_run_again() throws IOException {
-    forgetEarlierTests();
+    clearCache();
     keepOneSpecMutant();
-    verify(RIGHT);
+    verify(CORRECT);
     door.replacing("mutants/Acquire.free.mutant", "What:", "What: ");
     Files.writeString(options("out", 1).walksDir("Wander").resolve("00001.itf.json"), "damaged");
-    assertThat(verify(RIGHT).kept()).containsExactly("EachWasInside", "Small", "Small on production",
+    assertThat(verify(CORRECT).kept()).containsExactly("EachWasInside", "Small", "Small on production",
         "Small with faults and mutants",
         "SomeoneComesOut");
-    assertThat(verify(RIGHT, options("out", 2)).kept()).hasSize(6).doesNotContain("Wander");
+    assertThat(verify(CORRECT, options("out", 2)).kept()).hasSize(6).doesNotContain("Wander");
     Path witness = temp.resolve("traces/EachWasInside.itf.json");
     Files.writeString(witness, Files.readString(witness).replace("Each client goes through.", "Once upon a time."));
-    Verdict stale = verify(RIGHT, options("out", 2));
+    Verdict stale = verify(CORRECT, options("out", 2));
     assertThat(stale.kept()).hasSize(6).doesNotContain("EachWasInside");
-    failsOnlyOf(stale, "EachWasInside.itf.json is not what TLC finds now");
-    assertThat(verify(RIGHT, options("out", 2)).problems()).isEqualTo(stale.problems());
+    assertOnlyProblem(stale, "EachWasInside.itf.json is not what TLC finds now");
+    assertThat(verify(CORRECT, options("out", 2)).problems()).isEqualTo(stale.problems());
   }
 
   @Test
   void verification_fails_if_the_spec_is_edited_during_the_run() throws IOException, InterruptedException {
     keepOneSpecMutant();
-    Verdict verdict = new Verification(options("out", 1), new Systems(Map.of("door", RIGHT)), (stage, jobs) -> {
+    Verdict verdict = new Verification(options("out", 1), new Systems(Map.of("door", CORRECT)), (stage, jobs) -> {
       if (stage.startsWith("walks, ")) {
         door.replacing("Door.tla", "uses[c] < MaxUses", "uses[c] <= MaxUses - 1");
       }
       return Progress.NONE;
     }, problem -> {}).run();
-    failsOnlyOf(verdict, "edited during this run");
+    assertOnlyProblem(verdict, "edited during this run");
   }
 
   @Test
   void a_fail_fast_run_reports_the_first_divergence_and_skips_the_remaining_stages()
       throws IOException, InterruptedException {
-    forgetEarlierTests();
-    List<String> told = new ArrayList<>();
+    clearCache();
+    List<String> reported = new ArrayList<>();
     Systems stuck = new Systems(Map.of("door", new Implementation(Door.factory(Door.Flaw.STUCK), List.of(NO_FREE))));
     VerifyOptions once = options("out", 1, true, false);
-    Verdict verdict = new Verification(once, stuck, (stage, jobs) -> Progress.NONE, told::add).run();
-    failsOnlyOf(verdict, "2 of 2 traces of suite 'witnesses of door' diverge", "rollcall replay ");
-    assertThat(told).isEqualTo(verdict.problems());
+    Verdict verdict = new Verification(once, stuck, (stage, jobs) -> Progress.NONE, reported::add).run();
+    assertOnlyProblem(verdict, "2 of 2 traces of suite 'witnesses of door' diverge", "rollcall replay ");
+    assertThat(reported).isEqualTo(verdict.problems());
     assertThat(verdict.models()).isEmpty();
     assertThat(verdict.productionMutants()).isEmpty();
     assertThat(verdict.notRun()).extracting(Verdict.NotRun::name).containsExactly("the rest");

@@ -18,21 +18,21 @@ import java.util.stream.Stream;
  * A disk cache of job results. Each file is named after its key and has two lines: a checksum, and the result as JSON.
  * A corrupt file is a cache miss. Safe for concurrent threads and processes.
  */
-final class KeptResults {
+final class ResultCache {
   /** Default cache capacity, about 10 MB: enough for several versions of a spec with hundreds of jobs. */
-  private static final int MOST = 4000;
+  private static final int MAX_RESULTS = 4000;
   private static final JsonMapper JSON = new JsonMapper();
 
   private final Path directory;
-  private final int most;
+  private final int capacity;
 
-  KeptResults(Path directory) {
-    this(directory, MOST);
+  ResultCache(Path directory) {
+    this(directory, MAX_RESULTS);
   }
 
-  KeptResults(Path directory, int most) {
+  ResultCache(Path directory, int capacity) {
     this.directory = directory;
-    this.most = most;
+    this.capacity = capacity;
   }
 
   <T> Optional<T> find(String hash, Class<T> type) {
@@ -50,7 +50,7 @@ final class KeptResults {
     return Optional.empty();
   }
 
-  void keep(String hash, Object result) throws IOException {
+  void put(String hash, Object result) throws IOException {
     String json = JSON.writeValueAsString(result);
     Path written = Files.createTempFile(Files.createDirectories(directory), "new", "");
     Files.write(written, List.of(Hash.of(json), json));
@@ -65,7 +65,7 @@ final class KeptResults {
       all = files.map(Path::toFile).map(file -> new Kept(file, file.lastModified()))
           .sorted(Comparator.comparingLong(Kept::lastUsed).reversed()).toList();
     }
-    for (Kept old : all.subList(Math.min(most, all.size()), all.size())) {
+    for (Kept old : all.subList(Math.min(capacity, all.size()), all.size())) {
       Files.deleteIfExists(old.file.toPath());
     }
   }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A cache key changes if and only if an input of its job changes. */
-class DependenciesTest {
+class CacheKeysTest {
   @TempDir
   private Path temp;
   private DoorSpec door;
@@ -31,32 +31,32 @@ class DependenciesTest {
     }
   }
 
-  private Dependencies dependencies() {
-    return new Dependencies(
+  private CacheKeys keys() {
+    return new CacheKeys(
         door.directory(), Hash.of(temp.resolve("tlc.jar"), temp.resolve("engine")),
         Hash.of(temp.resolve("production")));
   }
 
   private String ofTlc() {
-    return dependencies().hash(door.small());
+    return keys().of(door.small());
   }
 
-  private String withProduction() {
-    return dependencies().hashWithProduction(door.small());
+  private String withCode() {
+    return keys().withCode(door.small());
   }
 
   private void changesBoth(String file) throws IOException {
     String tlc = ofTlc();
-    String production = withProduction();
+    String production = withCode();
     Path changed = temp.resolve(file);
     Files.writeString(changed, Files.readString(changed) + " ");
     assertThat(ofTlc()).as(file).isNotEqualTo(tlc);
-    assertThat(withProduction()).as(file).isNotEqualTo(production);
+    assertThat(withCode()).as(file).isNotEqualTo(production);
   }
 
   @Test
   void the_cache_key_depends_on_imported_modules_the_configuration_tlc_and_the_engine() throws IOException {
-    assertThat(ofTlc()).isEqualTo(ofTlc()).isNotEqualTo(withProduction());
+    assertThat(ofTlc()).isEqualTo(ofTlc()).isNotEqualTo(withCode());
     for (String file : List.of("door/Door.tla", "door/Hall.tla", "door/Bell.tla", "door/Small.cfg", "tlc.jar",
         "engine/Engine.class")) {
       changesBoth(file);
@@ -65,10 +65,10 @@ class DependenciesTest {
 
   @Test
   void the_cache_key_ignores_unrelated_modules_and_mutants() {
-    String before = withProduction();
+    String before = withCode();
     door.with("Wall.tla", "---- MODULE Wall ----", "EXTENDS Door", "====")
         .replacing("mutants/Acquire.free.mutant", "What:", "What: ");
-    assertThat(withProduction()).isEqualTo(before);
+    assertThat(withCode()).isEqualTo(before);
   }
 
   @Test
@@ -81,10 +81,10 @@ class DependenciesTest {
   @Test
   void a_code_change_invalidates_only_jobs_that_run_the_implementation() throws IOException {
     String tlc = ofTlc();
-    String production = withProduction();
+    String production = withCode();
     Files.move(temp.resolve("production/deep/Service.class"), temp.resolve("production/deep/Other.class"));
     assertThat(ofTlc()).isEqualTo(tlc);
-    assertThat(withProduction()).isNotEqualTo(production);
+    assertThat(withCode()).isNotEqualTo(production);
   }
 
   @Test
@@ -102,11 +102,11 @@ class DependenciesTest {
   void the_cache_key_depends_on_the_extra_files_and_values_of_a_job() {
     Manifest.Mutant mutant = door.manifest().mutants().get(0);
     Path file = mutant.file(door.directory());
-    String before = dependencies().hash(mutant, file, 1);
-    assertThat(dependencies().hash(mutant, file, 2)).isNotEqualTo(before);
+    String before = keys().of(mutant, file, 1);
+    assertThat(keys().of(mutant, file, 2)).isNotEqualTo(before);
     door.replacing("mutants/Acquire.free.mutant", "What:", "What: ");
-    assertThat(dependencies().hash(mutant, file, 1)).isNotEqualTo(before);
+    assertThat(keys().of(mutant, file, 1)).isNotEqualTo(before);
     door.without("mutants/Acquire.free.mutant");
-    assertThat(dependencies().hash(mutant, file, 1)).isNotEqualTo(before);
+    assertThat(keys().of(mutant, file, 1)).isNotEqualTo(before);
   }
 }

@@ -9,22 +9,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class SpecFindingsTest {
-  private static SpecFindings found(SpecFindings.Model... models) {
-    return new SpecFindings(List.of(models), List.of(), List.of(), List.of(), List.of(), List.of(), 0,
+class JobFindingsTest {
+  private static JobFindings found(JobFindings.Model... models) {
+    return new JobFindings(List.of(models), List.of(), List.of(), List.of(), List.of(), List.of(), 0,
         List.of());
   }
 
-  private static SpecFindings.Model model(String system, Map<String, Long> taken) {
-    return new SpecFindings.Model(system, new Verdict.ModelRow("M", "", true, true, "", List.of(), 1, 1, 1, 1),
+  private static JobFindings.Model model(String system, Map<String, Long> taken) {
+    return new JobFindings.Model(system, new Verdict.ModelRow("M", "", true, true, "", List.of(), 1, 1, 1, 1),
         new Pin(1, 1, 1, "", "", new TreeMap<>(taken), new TreeMap<>()), false, List.of());
   }
 
   @Test
   void an_action_must_fire_in_a_model_of_its_own_system() {
-    SpecFindings.Model one = model("door", Map.of("Acquire", 3L, "Release", 0L, "Steal", 0L));
-    SpecFindings.Model other = model("door", Map.of("Acquire", 0L, "Release", 4L, "Steal", 0L));
-    SpecFindings both = found(one, other, model("gate", Map.of("Steal", 1L)));
+    JobFindings.Model one = model("door", Map.of("Acquire", 3L, "Release", 0L, "Steal", 0L));
+    JobFindings.Model other = model("door", Map.of("Acquire", 0L, "Release", 4L, "Steal", 0L));
+    JobFindings both = found(one, other, model("gate", Map.of("Steal", 1L)));
     assertThat(found(one).neverTaken()).containsExactly("Release", "Steal");
     assertThat(both.of("door").neverTaken()).containsExactly("Steal");
     assertThat(both.of("door").taken()).isEqualTo(Map.of("Acquire", 3L, "Release", 4L, "Steal", 0L));

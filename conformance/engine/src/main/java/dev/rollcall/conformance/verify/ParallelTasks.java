@@ -13,28 +13,28 @@ import java.util.concurrent.Executors;
 import java.util.function.BooleanSupplier;
 
 /** Runs independent tasks on a thread pool. */
-final class Jobs {
-  private Jobs() {}
+final class ParallelTasks {
+  private ParallelTasks() {}
 
   /**
    * Runs the tasks and returns their results in task order. After an early stop, the remaining tasks are interrupted
    * and their results are omitted.
    *
-   * @param isEnough returns true to stop early; polled after each task
+   * @param shouldStop returns true to stop early; polled after each task
    * @throws RuntimeException the exception of the first task that fails
    */
-  static <T> List<T> run(int threads, List<? extends Callable<T>> jobs, BooleanSupplier isEnough)
+  static <T> List<T> run(int threads, List<? extends Callable<T>> tasks, BooleanSupplier shouldStop)
       throws InterruptedException {
     record Ended<T>(int index, T result) {}
     ExecutorService pool = Executors.newFixedThreadPool(threads);
     try {
       CompletionService<Ended<T>> ended = new ExecutorCompletionService<>(pool);
-      for (int i = 0; i < jobs.size(); i++) {
+      for (int i = 0; i < tasks.size(); i++) {
         int index = i;
-        ended.submit(() -> new Ended<>(index, jobs.get(index).call()));
+        ended.submit(() -> new Ended<>(index, tasks.get(index).call()));
       }
       SortedMap<Integer, T> results = new TreeMap<>();
-      while (results.size() < jobs.size() && !isEnough.getAsBoolean()) {
+      while (results.size() < tasks.size() && !shouldStop.getAsBoolean()) {
         Ended<T> job = ended.take().get();
         results.put(job.index, job.result);
       }

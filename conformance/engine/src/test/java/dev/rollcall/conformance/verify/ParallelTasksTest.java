@@ -9,7 +9,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class JobsTest {
+class ParallelTasksTest {
   private static final Callable<String> ENDLESS = () -> {
     new CountDownLatch(1).await();
     return "endless";
@@ -25,19 +25,19 @@ class JobsTest {
       secondHasEnded.countDown();
       return "second";
     });
-    assertThat(Jobs.run(2, jobs, () -> false)).containsExactly("first", "second");
+    assertThat(ParallelTasks.run(2, jobs, () -> false)).containsExactly("first", "second");
   }
 
   @Test
   void an_early_stop_interrupts_the_remaining_tasks_and_omits_their_results() throws InterruptedException {
     AtomicInteger asked = new AtomicInteger();
     List<Callable<String>> jobs = List.of(ENDLESS, () -> "one", () -> "two", ENDLESS);
-    assertThat(Jobs.run(2, jobs, () -> asked.incrementAndGet() > 2)).containsExactly("one", "two");
+    assertThat(ParallelTasks.run(2, jobs, () -> asked.incrementAndGet() > 2)).containsExactly("one", "two");
   }
 
   @Test
   void a_task_failure_is_thrown_without_waiting_for_earlier_tasks() {
-    assertThatThrownBy(() -> Jobs.run(2, List.of(ENDLESS, () -> {
+    assertThatThrownBy(() -> ParallelTasks.run(2, List.of(ENDLESS, () -> {
       throw new IllegalArgumentException("wrong");
     }), () -> false)).isInstanceOf(IllegalArgumentException.class).hasMessage("wrong");
   }

@@ -16,11 +16,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class KeptResultsTest {
-  private static final SpecFindings.Model MODEL = new SpecFindings.Model("door",
+class ResultCacheTest {
+  private static final JobFindings.Model MODEL = new JobFindings.Model("door",
       new Verdict.ModelRow("Small", "2 nodes", true, true, "", List.of("Safe"), 21, 24, 9, 1.25),
       new Pin(21, 24, 9, "00ff", "ab", new TreeMap<>(Map.of("Acquire", 12L)), new TreeMap<>()), false, List.of());
-  private static final SpecFindings.Explored EXPLORED = new SpecFindings.Explored("door",
+  private static final JobFindings.Explored EXPLORED = new JobFindings.Explored("door",
       new Verdict.ExplorationRow("Small", true, 1, 2, 3, 4, 5, 6, 7, 8), "00ff", Map.of("Acquire", 12L),
       Map.of("Acquire", Map.of("OCCUPIED", 3L)),
       Map.of("Acquire.free", Map.of(Check.REFUSAL, "Acquire(c1)")),
@@ -31,37 +31,37 @@ class KeptResultsTest {
 
   @Test
   void a_cached_result_is_read_back_unchanged() throws IOException {
-    new KeptResults(temp.resolve("new")).keep("a1", MODEL);
-    assertThat(new KeptResults(temp.resolve("new")).find("a1", SpecFindings.Model.class)).contains(MODEL);
-    assertThat(new KeptResults(temp.resolve("new")).find("b2", SpecFindings.Model.class)).isEmpty();
-    new KeptResults(temp).keep("c3", EXPLORED);
-    assertThat(new KeptResults(temp).find("c3", SpecFindings.Explored.class)).contains(EXPLORED);
+    new ResultCache(temp.resolve("new")).put("a1", MODEL);
+    assertThat(new ResultCache(temp.resolve("new")).find("a1", JobFindings.Model.class)).contains(MODEL);
+    assertThat(new ResultCache(temp.resolve("new")).find("b2", JobFindings.Model.class)).isEmpty();
+    new ResultCache(temp).put("c3", EXPLORED);
+    assertThat(new ResultCache(temp).find("c3", JobFindings.Explored.class)).contains(EXPLORED);
   }
 
   @Test
   void a_corrupt_cache_file_is_a_miss_and_can_be_replaced() throws IOException {
-    KeptResults results = new KeptResults(temp);
-    results.keep("a1", MODEL);
+    ResultCache results = new ResultCache(temp);
+    results.put("a1", MODEL);
     String whole = Files.readString(temp.resolve("a1"));
     for (String damaged : List.of("", whole.substring(0, whole.length() / 2), whole.replace("1.25", "1.26"),
         "\n\n\n")) {
       Files.writeString(temp.resolve("a1"), damaged);
-      assertThat(results.find("a1", SpecFindings.Model.class)).isEmpty();
+      assertThat(results.find("a1", JobFindings.Model.class)).isEmpty();
     }
     Files.write(temp.resolve("a1"), new byte[] {(byte) 0xff, (byte) 0xfe});
-    assertThat(results.find("a1", SpecFindings.Model.class)).isEmpty();
-    results.keep("a1", MODEL);
-    assertThat(results.find("a1", SpecFindings.Model.class)).isPresent();
+    assertThat(results.find("a1", JobFindings.Model.class)).isEmpty();
+    results.put("a1", MODEL);
+    assertThat(results.find("a1", JobFindings.Model.class)).isPresent();
   }
 
   @Test
   void the_least_recently_used_result_is_evicted_first() throws IOException {
-    KeptResults results = new KeptResults(temp, 2);
+    ResultCache results = new ResultCache(temp, 2);
     for (String hash : List.of("a1", "b2", "c3")) {
-      results.keep(hash, MODEL);
+      results.put(hash, MODEL);
       Files.setLastModifiedTime(temp.resolve(hash), FileTime.fromMillis(hash.charAt(0) * 1000L));
     }
-    assertThat(results.find("a1", SpecFindings.Model.class)).isPresent();
+    assertThat(results.find("a1", JobFindings.Model.class)).isPresent();
     results.prune();
     assertThat(temp.toFile().list()).containsExactlyInAnyOrder("a1", "c3");
   }

@@ -15,20 +15,20 @@ import java.util.TreeMap;
  * The results of a run's jobs, from which the verdict is built.
  *
  * @param compared the number of models that were compared with an unpatched TLC
- * @param kept the names of the jobs whose results came from the cache
+ * @param cached the names of the jobs whose results came from the cache
  */
-record SpecFindings(
+record JobFindings(
     List<Model> models, List<Explored> explorations, List<Witness> witnesses, List<Walk> walks, List<Mutant> mutants,
-    List<Proof> proofs, long compared, List<String> kept) {
-  static final SpecFindings NONE =
-      new SpecFindings(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
+    List<Proof> proofs, long compared, List<String> cached) {
+  static final JobFindings NONE =
+      new JobFindings(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
 
   /** The result of one job. It is cached as JSON. */
   interface Finding {
     List<Problem> problems();
 
     /** Returns whether the result may be reused until the job's inputs change. */
-    default boolean mayBeKept() {
+    default boolean mayBeCached() {
       return problems().stream().allMatch(problem -> problem.kind() == Problem.Kind.OUTDATED);
     }
   }
@@ -47,12 +47,12 @@ record SpecFindings(
    * @param digest the digest of the spec's state graph that was expected; empty if TLC ran in lockstep instead
    * @param performed step counts by action
    * @param refused refusal counts by action and reason
-   * @param noticed for each mutant and check, the first step at which the check killed the mutant
+   * @param kills for each mutant and check, the first step at which the check killed the mutant
    * @param effects the effect coverage of the explored steps
    */
   record Explored(
       String system, Verdict.ExplorationRow row, String digest, Map<String, Long> performed,
-      Map<String, ? extends Map<String, Long>> refused, Map<String, Map<Check, String>> noticed,
+      Map<String, ? extends Map<String, Long>> refused, Map<String, Map<Check, String>> kills,
       EffectCoverage effects, List<Problem> problems)
       implements Finding {}
 
@@ -60,7 +60,7 @@ record SpecFindings(
   record Comparison(List<Problem> problems) implements Finding {}
 
   /** The result of checking the unmutated spec along a mutant's stored counterexample. */
-  record Suspicion(List<Problem> problems) implements Finding {}
+  record Unmutated(List<Problem> problems) implements Finding {}
 
   /** @param renewed the hash of the trace that replaces an outdated committed trace; otherwise empty */
   record Witness(Verdict.WitnessRow row, String renewed, List<Problem> problems) implements Finding {
@@ -87,7 +87,7 @@ record SpecFindings(
   /** @param notRun the reason why the proof was skipped; empty if it ran */
   record Proof(Verdict.ProofRow row, String notRun, List<Problem> problems) implements Finding {
     @Override
-    public boolean mayBeKept() {
+    public boolean mayBeCached() {
       // A cross-check that reached its time limit may get further on a machine with less load.
       return problems.isEmpty() && notRun.isEmpty() && !row.crossCheck().result().equals("timed_out");
     }
@@ -96,17 +96,17 @@ record SpecFindings(
   /** The result of running the proofs on spec mutants; {@code isRun} is false if Z3 is unavailable. */
   record MutantProofs(boolean isRun, List<Problem> problems) implements Finding {
     @Override
-    public boolean mayBeKept() {
+    public boolean mayBeCached() {
       return isRun && problems.isEmpty();
     }
   }
 
   /** Returns a copy whose models and explorations are restricted to one system. */
-  SpecFindings of(String system) {
-    return new SpecFindings(
+  JobFindings of(String system) {
+    return new JobFindings(
         models.stream().filter(m -> m.system().equals(system)).toList(),
         explorations.stream().filter(e -> e.system().equals(system)).toList(), witnesses, walks, mutants, proofs,
-        compared, kept);
+        compared, cached);
   }
 
   /** Returns the number of transitions of each action, summed over all models. */
@@ -133,11 +133,11 @@ record SpecFindings(
   }
 
   /** Returns, for each implementation mutant, the checks that killed it and the first step at which each did. */
-  Map<String, Map<Check, String>> noticed() {
+  Map<String, Map<Check, String>> kills() {
     Map<String, Map<Check, String>> all = new TreeMap<>();
-    explorations.forEach(explored -> explored.noticed().forEach((mutant, checks) -> {
-      Map<Check, String> noticed = all.computeIfAbsent(mutant, name -> new EnumMap<>(Check.class));
-      checks.forEach((check, step) -> noticed.putIfAbsent(check, step + " in " + explored.row().name()));
+    explorations.forEach(explored -> explored.kills().forEach((mutant, checks) -> {
+      Map<Check, String> kills = all.computeIfAbsent(mutant, name -> new EnumMap<>(Check.class));
+      checks.forEach((check, step) -> kills.putIfAbsent(check, step + " in " + explored.row().name()));
     }));
     return all;
   }
