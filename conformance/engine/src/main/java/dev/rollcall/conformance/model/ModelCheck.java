@@ -92,11 +92,6 @@ public final class ModelCheck {
         graph.duplicates());
   }
 
-  /** Runs the TLC query that {@link #query} prepares. */
-  public static CheckResult runQuery(Path specDir, String module, Path overlay, String config) throws IOException {
-    return Tlc.check(query(specDir, module, overlay, config));
-  }
-
   /** Prepares a bounded, single-worker TLC run of a configuration text; {@code overlay} adds or replaces modules. */
   public static TlcRun query(Path specDir, String module, Path overlay, String config) throws IOException {
     Path file = Files.writeString(overlay.resolve("Question.cfg"), config);

@@ -48,7 +48,7 @@ final class Baseline {
     String config = mutant.config(specDir).checkingOnly(mutant.violates());
     Files.createDirectories(directory);
     Depth depth = new Depth();
-    Outcome outcome = steps == ALL ? ModelCheck.runQuery(specDir, mutant.module(), directory, config).outcome()
+    Outcome outcome = steps == ALL ? Tlc.check(ModelCheck.query(specDir, mutant.module(), directory, config)).outcome()
         : Tlc.check(TlcRun.of(specDir, mutant.module(), Files.writeString(directory.resolve("Baseline.cfg"), config))
             .withWorkers(1).withTransitions(depth).withCancellation(() -> depth.checked >= steps),
             CheckResult::outcome);

@@ -20,9 +20,6 @@ import java.util.TreeMap;
 record JobFindings(
     List<Model> models, List<Explored> explorations, List<Witness> witnesses, List<Walk> walks, List<Mutant> mutants,
     List<Proof> proofs, long compared, List<String> cached) {
-  static final JobFindings NONE =
-      new JobFindings(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), 0, List.of());
-
   /** The result of one job. It is cached as JSON. */
   interface Finding {
     List<Problem> problems();

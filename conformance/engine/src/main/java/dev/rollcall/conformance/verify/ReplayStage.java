@@ -50,18 +50,17 @@ public final class ReplayStage {
     this.command = command;
   }
 
-  List<Problem> run(String name, String note, List<Path> files, Progress progress)
-      throws IOException, InterruptedException {
-    return replay(name, note, files.stream().map(TraceSource::file).toList(), progress).stream()
-        .map(text -> Problem.Kind.DIVERGED.of(name, text).withTrace(prefix(name))).toList();
-  }
-
   private Path prefix(String suite) {
     return failuresDir.resolve(suite.replace(' ', '-') + ItfWriter.SUFFIX);
   }
 
   /** Replays one suite and describes its divergence, if any. Only the first failing suite gets a full report. */
   public List<String> replay(String name, String note, List<TraceSource> traces, Progress progress)
+      throws IOException, InterruptedException {
+    return run(name, note, traces, progress).stream().map(Problem::text).toList();
+  }
+
+  List<Problem> run(String name, String note, List<TraceSource> traces, Progress progress)
       throws IOException, InterruptedException {
     progress.at(name, "");
     ReplaySuite suite = new ReplaySuite(new Replayer(factory), new ReplaySuite.Options(threads, false));
@@ -71,7 +70,8 @@ public final class ReplayStage {
     coverage.add(summary.coverage());
     rows.add(new Verdict.SuiteRow(name, summary.passed(), summary.traces(), summary.steps(),
         summary.refusals(), summary.elapsed().toMillis() / 1e3, note));
-    return summary.passed() ? List.of() : List.of(described(name, summary));
+    return summary.passed() ? List.of()
+        : List.of(Problem.Kind.DIVERGED.of(name, described(name, summary)).withTrace(prefix(name)));
   }
 
   private String described(String suite, ReplaySuite.Summary summary) throws IOException {

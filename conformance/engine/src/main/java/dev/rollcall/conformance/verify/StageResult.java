@@ -20,10 +20,10 @@ public record StageResult(String stage, String evidence, Set<String> properties)
     properties = Set.copyOf(properties);
   }
 
-  static StageResult of(JobScheduler.JobStage turn, JobFindings found) {
+  static StageResult of(JobScheduler.JobStage stage, JobFindings found) {
     List<JobFindings.Explored> explored = found.explorations();
-    return switch (turn) {
-      case CHECK_EDITS -> throw new IllegalArgumentException("the jobs of this turn are reported with their own stages");
+    return switch (stage) {
+      case CHECK_EDITS -> throw new IllegalArgumentException("these jobs are reported with their own stages");
       case PROVE -> {
         List<JobFindings.Proof> run = found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).toList();
         yield new StageResult("proofs", count(run.size(), "specification") + ", for any size",
@@ -41,9 +41,9 @@ public record StageResult(String stage, String evidence, Set<String> properties)
           "tlc2.TLC has the same verdicts and counts in " + count(found.compared(), "quick model"), Set.of());
       case INJECT_FAILURES -> new StageResult("store failures", "the implementation handled "
           + count(sum(explored, each -> each.row().unknown() + each.row().torn()), "injected failure"), Set.of());
-      case EXPORT_AND_MUTATE -> new StageResult("the checker", count(found.witnesses().size(), "witness") + ", "
-          + count(found.mutants().size(), "mutant") + " of the spec and "
-          + count(sum(found.walks(), walk -> walk.row().traces()), "random walk"), Set.of());
+      case EXPORT_AND_MUTATE -> new StageResult("witnesses and mutants",
+          count(found.witnesses().size(), "witness") + ", " + count(found.mutants().size(), "mutant")
+              + " of the spec and " + count(sum(found.walks(), walk -> walk.row().traces()), "random walk"), Set.of());
     };
   }
 

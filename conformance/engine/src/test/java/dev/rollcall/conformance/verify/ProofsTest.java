@@ -10,7 +10,6 @@ import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict.CrossCheckRow;
 import dev.rollcall.conformance.report.Verdict.ProofRow;
 import dev.rollcall.conformance.report.Verdict.ProvedProperty;
-import dev.rollcall.conformance.verify.JobScheduler.JobStage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -88,13 +87,18 @@ class ProofsTest {
   private static JobFindings run(Path temp, boolean fresh) {
     VerifyOptions options = options(temp, fresh);
     try {
-      JobScheduler stage =
+      JobScheduler jobs =
           new JobScheduler(options, new Systems(Map.of("room", new Implementation(Door.factory(), List.of()))),
-              Manifest.read(options.specDir()), (title, jobs) -> Progress.NONE, new Problems(false, problem -> {}));
-      for (JobStage turn : JobStage.values()) {
-        stage.run(turn);
-      }
-      return stage.findings();
+              Manifest.read(options.specDir()), (title, count) -> Progress.NONE, new Problems(false, problem -> {}),
+              stage -> {});
+      jobs.checkSpecEdits();
+      jobs.prove();
+      jobs.explore();
+      jobs.modelCheck();
+      jobs.compareWithUnpatchedTlc();
+      jobs.injectFailuresAndMutateCode();
+      jobs.exportTracesAndMutateSpec();
+      return jobs.findings();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -43,7 +43,7 @@ class StageResultTest {
   void each_stage_is_reported_when_it_passes() throws IOException, InterruptedException {
     List<StageResult> stages = passed(Door.Flaw.NO_FREE);
     assertThat(stages).extracting(StageResult::stage).containsExactly("model check", "conformance", "store failures",
-        "the checker");
+        "witnesses and mutants");
     assertThat(stages.get(0).evidence()).isEqualTo("21 states of 1 model");
     assertThat(stages.get(0).properties()).contains("MutualExclusion");
   }

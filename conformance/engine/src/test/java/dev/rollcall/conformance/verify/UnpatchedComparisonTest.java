@@ -23,8 +23,8 @@ class UnpatchedComparisonTest extends DoorVerification {
 
   private List<String> differences() throws IOException, InterruptedException {
     Problems problems = new Problems(false, problem -> {});
-    new JobScheduler(full(), SYSTEMS, door.manifest(), (stage, jobs) -> Progress.NONE, problems)
-        .run(JobScheduler.JobStage.COMPARE_TLC);
+    new JobScheduler(full(), SYSTEMS, door.manifest(), (stage, jobs) -> Progress.NONE, problems, stage -> {})
+        .compareWithUnpatchedTlc();
     return problems.all().stream().map(Problem::text).toList();
   }
 

@@ -1,0 +1,86 @@
+package dev.rollcall.conformance.verify;
+
+import dev.rollcall.conformance.model.Manifest;
+import dev.rollcall.conformance.replay.ActionCoverage;
+import dev.rollcall.conformance.report.Checkout;
+import dev.rollcall.conformance.report.Verdict;
+import dev.rollcall.conformance.report.Verdict.Answer;
+import dev.rollcall.conformance.verify.Problem.Kind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Concludes a {@link Verification}: explains its failure or accepts its changes, and assembles the verdict. */
+final class VerdictBuilder {
+  private final long startNanos = System.nanoTime();
+  private final VerifyOptions options;
+  private final Verification.Advice advice;
+  private final Problems problems;
+  private final Checkout checkout;
+
+  /** Records the start time and the Git commit, and so must be called before the first stage. */
+  VerdictBuilder(VerifyOptions options, Verification.Advice advice, Problems problems) throws InterruptedException {
+    this.options = options;
+    this.advice = advice;
+    this.problems = problems;
+    this.checkout = Checkout.of(options.specDir());
+  }
+
+  /** Returns the verdict. If the run stopped early, its incomplete coverage and code mutants are omitted. */
+  Verdict build(Manifest manifest, JobScheduler jobs, TraceReplays replays, EvidenceCheck evidence, boolean accepts)
+      throws IOException {
+    boolean isComplete = !problems.shouldStop();
+    if (isComplete) {
+      jobs.requireUnchangedInputs();
+    }
+    JobFindings found = jobs.findings();
+    GeneratedFiles generated = new GeneratedFiles(options, manifest);
+    Answers answers = new Answers(options, manifest, jobs.changes(), advice);
+    List<Problem> all = problems.all();
+    Answer answer = Answer.NONE;
+    if (accepts && !problems.hasAnyUpTo(Kind.UNTESTED)) {
+      List<String> lines = new ArrayList<>(answers.behaviour(all, found));
+      lines.addAll(generated.accept(found, !all.isEmpty()));
+      answer = new Answer("accepted", String.join("\n", lines), "");
+      all = List.of();
+    } else if (!all.isEmpty()) {
+      answer = answers.of(all, found);
+    }
+
+    List<String> completeSystems = isComplete ? manifest.systems() : List.of();
+    ActionCoverage coverage = isComplete ? found.coverage() : new ActionCoverage();
+    completeSystems.forEach(system -> replays.of(system).forEach(store -> coverage.add(store.coverage())));
+    List<Verdict.NotRun> notRun = isComplete
+        ? skipped(found, accepts ? Stream.empty() : generated.notCompared(), replays)
+        : List.of(new Verdict.NotRun("the rest", "the first problem ended the run; --no-fail-fast continues"));
+    Verdict.OfProduction ofCode = new Verdict.OfProduction(
+        found.explorations().stream().map(JobFindings.Explored::row).toList(), replays.suites(), notRun,
+        completeSystems.stream().flatMap(evidence::mutants).toList(), new LinkedHashMap<>(coverage.counts()),
+        coverage.refusals().counts());
+    return new Verdict(options.set().toString(), options.seed(), ofSpec(found, all, completeSystems), ofCode,
+        all.stream().map(Problem::text).toList(), (System.nanoTime() - startNanos) / 1e9).with(checkout, answer);
+  }
+
+  private static List<Verdict.NotRun> skipped(JobFindings found, Stream<Verdict.NotRun> pins, TraceReplays replays) {
+    Stream<Verdict.NotRun> proofs = found.proofs().stream().filter(proof -> !proof.notRun().isEmpty())
+        .map(proof -> Verdict.NotRun.ofProof(proof.row().name(), proof.notRun()));
+    return Stream.of(proofs, pins, replays.skippedStores().stream()).flatMap(rows -> rows).distinct().toList();
+  }
+
+  private static Verdict.OfSpec ofSpec(JobFindings found, List<Problem> all, List<String> completeSystems) {
+    List<String> outdated = all.stream().filter(each -> each.kind() == Kind.OUTDATED).map(Problem::subject).toList();
+    return new Verdict.OfSpec(
+        found.models().stream().map(JobFindings.Model::row)
+            .map(row -> outdated.contains(row.name()) ? row.failed() : row).toList(),
+        completeSystems.stream().flatMap(system -> found.of(system).neverTaken().stream()).distinct().sorted().toList(),
+        found.witnesses().stream().map(JobFindings.Witness::row).toList(),
+        found.walks().stream().map(JobFindings.Walk::row).toList(),
+        found.mutants().stream().map(JobFindings.Mutant::row).toList(),
+        completeSystems.isEmpty() ? Map.of() : found.taken(),
+        found.models().stream().anyMatch(JobFindings.Model::isSpecError), found.cached(),
+        found.proofs().stream().filter(proof -> proof.notRun().isEmpty()).map(JobFindings.Proof::row).toList());
+  }
+}
