@@ -117,8 +117,8 @@ public final class CoveringTraces implements TransitionListener {
   }
 
   /** Writes a trace file for each given walk, replacing the directory's traces, and returns the files in order. */
-  public List<Path> write(CoveringSuite suite, List<Walk> walks, TraceHeader header, Path directory, Enabled listsEnabled)
-      throws IOException {
+  public List<Path> write(CoveringSuite suite, List<Walk> walks, TraceHeader header, Path directory,
+      Enabled listsEnabled) throws IOException {
     return TraceFiles.write(directory, traces(suite, walks, header, listsEnabled));
   }
 
@@ -127,7 +127,7 @@ public final class CoveringTraces implements TransitionListener {
     return () -> {
       Set<Long> visited = new HashSet<>();
       return walks.stream()
-          .map(walk -> trace(walk, suite.graph(), header, state -> visited.add(state) || listsEnabled == Enabled.ALWAYS))
+          .map(walk -> trace(walk, suite.graph(), header, key -> visited.add(key) || listsEnabled == Enabled.ALWAYS))
           .iterator();
     };
   }
@@ -143,7 +143,8 @@ public final class CoveringTraces implements TransitionListener {
     return new Trace(header, steps);
   }
 
-  private TraceState state(int index, String action, Map<String, Value> params, long key, Predicate<Long> listsEnabled) {
+  private TraceState state(
+      int index, String action, Map<String, Value> params, long key, Predicate<Long> listsEnabled) {
     StateHandle state = states.get(key);
     TraceState reached = new TraceState(index, action, params, state.values());
     return listsEnabled.test(key) ? reached.withEnabled(enabled.get(key)) : reached;

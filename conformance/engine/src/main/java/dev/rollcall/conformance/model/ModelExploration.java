@@ -26,14 +26,10 @@ import java.util.stream.Collectors;
  * @param contradiction a message if the state graphs differ although no step diverges; otherwise empty
  */
 public record ModelExploration(ModelCheck.Result verdict, Exploration exploration, String contradiction) {
-  private static final String OTHER_GRAPH = "explored alone, production has another state graph than the spec, yet no "
-      + "step diverges beside TLC. Either it does not do the same each time, or its ClosedSystem has other steps of the "
-      + "environment or other bounds than the spec, or the pinned digest is not the spec's, as the "
-      + "command check would tell";
-
-  private ModelExploration(ModelCheck.Result verdict, Exploration exploration) {
-    this(verdict, exploration, "");
-  }
+  private static final String OTHER_GRAPH = "explored without TLC, the implementation has a different state graph "
+      + "than the spec, but no step diverges in lockstep with TLC. Either it is nondeterministic, or the environment "
+      + "steps or bounds of its ClosedSystem differ from the spec's, or the pinned digest is wrong, which the check "
+      + "command would report";
 
   /** The data needed to explore without TLC: the digest of the spec's state graph, and the loaded model. */
   public record KnownSpec(GraphDigest digest, ClosedModel model) {
@@ -75,14 +71,14 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     if (alone.filter(found -> found.passed() && found.digest().equals(ofSpec)).isPresent()) {
       Exploration found = alone.get();
       return new ModelExploration(
-          new ModelCheck.Result(model, List.of(), found.tlc(), model.pin(), List.of()), found);
+          new ModelCheck.Result(model, List.of(), found.tlc(), model.pin(), List.of()), found, "");
     }
     ModelExploration beside = besideTlc(specDir, model, model.workers(), factory, options, variants, progress);
     if (alone.isEmpty() || beside.exploration.divergence().isPresent()) {
       return beside;
     } else if (alone.get().divergence().isPresent()) {
       // Report a divergence even if the second exploration did not reproduce it.
-      return new ModelExploration(cutShort(beside.verdict), alone.get());
+      return new ModelExploration(cutShort(beside.verdict), alone.get(), "");
     }
     // An exploration that stopped early has no graph to compare, unless it stopped for having too many states.
     boolean hasOtherGraph = alone.get().passed() || alone.get().tlc().stats().distinct() > maxStates;
@@ -102,14 +98,14 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
     TlcRun run = ModelCheck.runOf(specDir, model, progress).withWorkers(workers);
     Exploration exploration = Explorer.run(run, model.name(), factory, options, variants);
     ModelCheck.Result verdict = ModelCheck.compare(model, exploration.tlc());
-    return new ModelExploration(exploration.divergence().isEmpty() ? verdict : cutShort(verdict), exploration);
+    return new ModelExploration(exploration.divergence().isEmpty() ? verdict : cutShort(verdict), exploration, "");
   }
 
   /** Marks the model's result as cancelled, because a divergence of the implementation ended the run. */
   private static ModelCheck.Result cutShort(ModelCheck.Result verdict) {
     return new ModelCheck.Result(verdict.model(), verdict.properties(),
         verdict.result().withOutcome(new Outcome.Cancelled()), verdict.pin(),
-        List.of("not explored to its end, because production diverges"));
+        List.of("not fully explored, because the implementation diverges"));
   }
 
   /** Returns whether the model matches its pins and the implementation conforms to it. */

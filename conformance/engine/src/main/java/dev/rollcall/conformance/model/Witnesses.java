@@ -70,7 +70,7 @@ public final class Witnesses {
         problems.add("reached in " + depth + " states, the manifest says " + witness.depth());
       }
     } else if (result.passed()) {
-      problems.add("not reachable: TLC looked at all " + result.stats().distinct() + " states");
+      problems.add("not reachable: TLC explored all " + result.stats().distinct() + " states");
     } else {
       problems.add(ModelCheck.describe(result.outcome()));
     }

@@ -66,7 +66,7 @@ record Mutation(Path source, String what, String in, String line, String replace
     }
     for (String field : List.of("What", "In", drops ? "Drop" : "Replace")) {
       if (fields.get(field).isEmpty()) {
-        throw new BadManifestException(file, field + ": says nothing");
+        throw new BadManifestException(file, field + ": is empty");
       }
     }
     return new Mutation(file, fields.get("What"), fields.get("In"),
@@ -87,13 +87,13 @@ record Mutation(Path source, String what, String in, String line, String replace
           && text.replaceAll("^(/\\\\|\\\\/)\\s+|\\s*\\\\\\*.*", "").equals(line);
       if (text.equals(line) || isDropped) {
         if (found >= 0) {
-          throw new BadManifestException(source, "'" + line + "' stands more than once in " + in);
+          throw new BadManifestException(source, "'" + line + "' occurs more than once in " + in);
         }
         found = i;
       }
     }
     if (found < 0) {
-      throw new BadManifestException(source, "'" + line + "' is no line of " + in
+      throw new BadManifestException(source, "'" + line + "' is not a line of " + in
           + "; if the spec has changed, change the mutant with it");
     }
     String original = changed.get(found);

@@ -155,7 +155,7 @@ public final class SpecMutants {
       Path overlay = Files.createDirectories(workDir.resolve(mutant.name()));
       Definition changed = ModuleFiles.definition(specDir, mutant.module(), mutation.in()).orElseThrow(
           () -> new BadManifestException(
-              mutation.source(), "no module that " + mutant.module() + " is made of defines " + mutation.in()));
+              mutation.source(), "no module that " + mutant.module() + " uses defines " + mutation.in()));
       String file = changed.module().getFileName().toString();
       Files.writeString(overlay.resolve(file), mutation.applyTo(changed));
       return new Written(mutation.what(), file.replace(".tla", ""), mutation.in(), overlay);

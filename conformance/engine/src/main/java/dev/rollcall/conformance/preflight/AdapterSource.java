@@ -45,7 +45,7 @@ final class AdapterSource {
     String missing = actions.stream().map(ActionInfo::name).distinct()
         .filter(name -> !sampler.actions().containsKey(name)).collect(Collectors.joining(", "));
     if (!missing.isEmpty()) {
-      members.add("  // Not seen in this time, add them: " + missing + "\n");
+      members.add("  // Add these actions, which were not sampled: " + missing + "\n");
     }
     String body = String.join("\n", members);
     Set<String> imports = new TreeSet<>(List.of("dev.rollcall.conformance.adopt.SpecAction",
@@ -56,8 +56,8 @@ final class AdapterSource {
       }
     });
     return imports.stream().map(imported -> "import " + imported + ";\n").collect(Collectors.joining())
-        + "\n/** A class under the names of " + module
-        + ". Each method stands for one of the class with the same name and parameters. */\n"
+        + "\n/** Maps a class to the actions and variables of " + module
+        + ". Each method calls the class's method with the same name and parameters. */\n"
         + "interface " + module + "Spec {\n" + body + "}\n";
   }
 

@@ -37,11 +37,7 @@ public final class Preflight {
     this.sampler = sampler;
   }
 
-  /**
-   * Samples a model, without checking its properties.
-   *
-   * @param run the model; its time limit counts from the first step, and so excludes loading
-   */
+  /** Samples a model without checking its properties. The time limit starts at the first step, after loading. */
   public static Preflight of(TlcRun run) {
     SpecSampler sampler = new SpecSampler();
     TlcRun limited = run.timeLimit().map(limit -> run.withTimeLimit(limit.plus(STARTUP))
@@ -65,10 +61,10 @@ public final class Preflight {
     }
     boolean isCut = outcome instanceof Outcome.TimedOut || outcome instanceof Outcome.Cancelled;
     if (isCut && found.performed() == 0) {
-      return isLoaded() ? "no step was seen in this time; look for longer, or give the model smaller constants"
-          : "the specification was still loading; look for longer, or check for constants that take long to evaluate";
+      return isLoaded() ? "no step was taken within the time limit; raise it, or use smaller constants"
+          : "the specification was still loading; raise the time limit, or check for constants that evaluate slowly";
     }
-    return isCut || outcome instanceof Outcome.Passed ? "" : "the model is at fault: " + ModelCheck.describe(outcome);
+    return isCut || outcome instanceof Outcome.Passed ? "" : "the model has an error: " + ModelCheck.describe(outcome);
   }
 
   private boolean isLoaded() {
@@ -84,7 +80,7 @@ public final class Preflight {
     RunStats stats = found.tlc().stats();
     lines.add(String.format(Locale.ROOT, "%s: %,d initial, %,d states and %,d steps in %.1f s%s", module,
         stats.initial(), stats.distinct(), found.performed(), stats.seconds(),
-        found.tlc().passed() ? ", which are all" : fits() ? "; there are more" : ""));
+        found.tlc().passed() ? ", fully explored" : fits() ? ", partly explored" : ""));
     if (!fits()) {
       lines.add(problem());
     }

@@ -56,8 +56,8 @@ final class Samples {
 
   /** Returns the values as a TLA+ set literal if they are a few numbers or strings; otherwise empty. */
   String literal() {
-    boolean isScalar =
-        examples.size() <= MAX_EXAMPLES && kinds.size() == 1 && (kinds.contains(Kind.NUMBER) || kinds.contains(Kind.STRING));
+    boolean isScalar = examples.size() <= MAX_EXAMPLES && kinds.size() == 1
+        && (kinds.contains(Kind.NUMBER) || kinds.contains(Kind.STRING));
     return !isScalar ? "" : examples.stream()
         .map(value -> kinds.contains(Kind.STRING) ? '"' + value.toString() + '"' : value.toString())
         .collect(Collectors.joining(", ", "{", "}"));

@@ -86,7 +86,7 @@ final class SpecSampler implements ExplorableSystem.Factory {
 
     @Override
     public StepResult perform(String action, Map<String, Value> params) {
-      return StepResult.refused("nothing is wanted");
+      return StepResult.refused("no expected state was given");
     }
 
     @Override

@@ -23,7 +23,7 @@ final class JUnitReport {
   /** Characters that XML 1.0 cannot hold, however they are escaped. */
   private static final String NOT_XML = "[^\\t\\n\\r\\x20-\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]";
 
-  private static final String ELSEWHERE = "failed, for a reason that another failure of this run gives";
+  private static final String ELSEWHERE = "failed; see the other failures of this run for the cause";
 
   /** @param problems the failure messages; empty if the test case passed */
   private record Case(String name, double seconds, List<String> problems, String notRun) {}

@@ -145,7 +145,7 @@ public final class Summary {
     long reached = verdict.witnesses().stream().filter(Verdict.WitnessRow::passed).count();
     if (!verdict.witnesses().isEmpty()) {
       table.row(marked(reached == verdict.witnesses().size(), "witnesses"), "", "", "", "", reached + " of "
-          + verdict.witnesses().size() + " situations reached, each as its committed trace shows");
+          + verdict.witnesses().size() + " scenarios reached, each as its committed trace shows");
     }
     if (!verdict.kept().isEmpty()) {
       table.row(

@@ -83,11 +83,11 @@ final class CoveringJob {
     List<Walk> chosen = new ArrayList<>();
     for (Walk walk : drawn) {
       boolean diverges = replayer.replay(trace.next().stream(header.model()), coverage) instanceof Diverged;
-      int kindsNow = coverage.counts().size() + coverage.refusals().counts().values().stream().mapToInt(Map::size).sum();
-      if (diverges || kindsNow > kinds || chosen.size() < sample) {
+      int covered = coverage.counts().size() + coverage.refusals().counts().values().stream().mapToInt(Map::size).sum();
+      if (diverges || covered > kinds || chosen.size() < sample) {
         chosen.add(walk);
       }
-      kinds = kindsNow;
+      kinds = covered;
     }
     return chosen;
   }

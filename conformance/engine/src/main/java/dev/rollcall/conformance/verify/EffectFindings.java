@@ -37,7 +37,7 @@ final class EffectFindings {
     coverage.situations().forEach((situation, isMet) -> {
       if (!isMet && !impossible.containsKey(situation)) {
         problems.add("the implementation of " + system + " never took " + situation
-            + " in this set, so a write too many would "
+            + " in this set, so an extra write would "
             + "go unnoticed" + remedy);
       }
     });

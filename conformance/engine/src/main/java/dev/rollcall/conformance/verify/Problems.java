@@ -58,7 +58,8 @@ final class Problems {
 
   /** Returns whether a fail-fast run knows the root cause and must skip all remaining checks. Stays true. */
   synchronized boolean shouldStop() {
-    return isFailingFast() && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVED) ? areModelsChecked : !awaitsProof));
+    return isFailingFast()
+        && (hasAnyUpTo(Kind.VIOLATED) || (hasAnyUpTo(Kind.UNPROVED) ? areModelsChecked : !awaitsProof));
   }
 
   /** Returns the problems in root-cause order. If TLC found a violation, advice to waive a proof is omitted. */

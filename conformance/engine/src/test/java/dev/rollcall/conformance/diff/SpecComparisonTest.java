@@ -93,7 +93,7 @@ class SpecComparisonTest {
           - guard  c \\in holder
           + guard  IsInside(c)
 
-        Small: all numbers are as before
+        Small: all counts are unchanged
 
         No behaviour differs in 1 model.
         """);

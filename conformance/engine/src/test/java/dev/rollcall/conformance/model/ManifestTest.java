@@ -115,20 +115,20 @@ class ManifestTest {
   void a_missing_module_is_reported_by_name() {
     door.replacing("models.json", "\"module\": \"Door\", \"cfg\": \"Small.cfg\", \"set\": \"quick\", \"workers\"",
         "\"module\": \"Gate\", \"cfg\": \"Small.cfg\", \"set\": \"quick\", \"workers\"");
-    isRejected("Small needs Gate.tla, which is not there");
+    isRejected("Small needs Gate.tla, which does not exist");
   }
 
   @Test
   void a_missing_configuration_is_reported_by_name() {
     door.replacing("models.json", "\"cfg\": \"Small.cfg\", \"set\": \"quick\", \"count\"",
         "\"cfg\": \"Large.cfg\", \"set\": \"quick\", \"count\"");
-    isRejected("Wander needs Large.cfg, which is not there");
+    isRejected("Wander needs Large.cfg, which does not exist");
   }
 
   @Test
   void an_unlisted_configuration_is_reported_even_in_a_subdirectory() {
     door.with("mutants/Forgotten.cfg", "SPECIFICATION Spec");
-    isRejected("does not list", "Forgotten.cfg", "list them with what they must show, or delete them");
+    isRejected("does not list", "Forgotten.cfg", "list them with their expectations, or delete them");
   }
 
   @Test
@@ -140,7 +140,7 @@ class ManifestTest {
   @Test
   void a_mutant_without_a_file_or_a_dropped_conjunct_is_rejected() {
     door.without("mutants/Acquire.free.mutant");
-    isRejected("Acquire.free needs mutants/Acquire.free.mutant, which is not there");
+    isRejected("Acquire.free needs mutants/Acquire.free.mutant, which does not exist");
   }
 
   @Test

@@ -72,7 +72,7 @@ class ModelExplorationTest {
   void a_different_state_graph_is_reported_even_if_no_step_diverges_in_lockstep_with_tlc() throws IOException {
     ModelExploration explored = explore(new BrokenOnce(Door.Flaw.TOO_STRICT));
     assertThat(explored.exploration().divergence()).isEmpty();
-    assertThat(explored.contradiction()).contains("another state graph");
+    assertThat(explored.contradiction()).contains("a different state graph");
     assertThat(explored.passed()).isFalse();
   }
 

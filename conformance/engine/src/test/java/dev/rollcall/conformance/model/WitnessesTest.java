@@ -64,7 +64,7 @@ class WitnessesTest {
     Witnesses.Result found = find("BothAreInside", Manifest.Kind.state, 3);
     assertThat(found.passed()).isFalse();
     assertThat(found.trace()).isEmpty();
-    assertThat(found.problems()).containsExactly("not reachable: TLC looked at all 21 states");
+    assertThat(found.problems()).containsExactly("not reachable: TLC explored all 21 states");
   }
 
   @Test
@@ -95,6 +95,6 @@ class WitnessesTest {
 
     door.replacing("Door.tla", "uses[c] = 1", "uses[c] = 7");
     assertThat(witnesses.follow(searched.witness(), searched.trace().orElseThrow()).problems())
-        .containsExactly("not reachable: TLC looked at all 21 states");
+        .containsExactly("not reachable: TLC explored all 21 states");
   }
 }

@@ -138,14 +138,14 @@ class MutationTest {
 
   @Test
   void a_mutation_is_rejected_if_its_line_is_not_in_the_definition() {
-    isRejected(replace("Take", "/\\ unheard", ""), "'/\\ unheard' is no line of Take; if the spec has changed");
-    isRejected(replace("TakeMore", "/\\ taken' = TRUE", ""), "is no line of TakeMore");
-    isRejected(replace("TakeMore", "Give(n) ==", ""), "is no line of TakeMore");
+    isRejected(replace("Take", "/\\ unheard", ""), "'/\\ unheard' is not a line of Take; if the spec has changed");
+    isRejected(replace("TakeMore", "/\\ taken' = TRUE", ""), "is not a line of TakeMore");
+    isRejected(replace("TakeMore", "Give(n) ==", ""), "is not a line of TakeMore");
   }
 
   @Test
   void a_mutation_is_rejected_if_its_line_occurs_twice() {
-    isRejected(replace("Give", "/\\ free", ""), "'/\\ free' stands more than once in Give");
-    isRejected(replace("Take", "free", ""), "'free' stands more than once in Take");
+    isRejected(replace("Give", "/\\ free", ""), "'/\\ free' occurs more than once in Give");
+    isRejected(replace("Take", "free", ""), "'free' occurs more than once in Take");
   }
 }

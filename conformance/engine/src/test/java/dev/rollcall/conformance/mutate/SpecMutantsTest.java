@@ -69,7 +69,7 @@ class SpecMutantsTest {
   void a_mutant_of_an_unknown_definition_is_rejected() {
     door.with("mutants/Steal.free.mutant", "What: w", "In: Steal", "Drop: x");
     assertThatThrownBy(() -> run("Steal.free", "MutualExclusion")).isInstanceOf(BadManifestException.class)
-        .hasMessageContainingAll("Steal.free.mutant", "no module that Door is made of defines Steal");
+        .hasMessageContainingAll("Steal.free.mutant", "no module that Door uses defines Steal");
   }
 
   @Test

@@ -79,7 +79,7 @@ class PreflightTest {
   @Test
   void actions_and_variables_are_listed_with_example_values() {
     assertThat(of("FencedLock").text()).contains(
-        "FencedLock: 1 initial, ", ", which are all\n", "Acquire  c = a, b\n", "holder    String ", "  None, a, b\n");
+        "FencedLock: 1 initial, ", ", fully explored\n", "Acquire  c = a, b\n", "holder    String ", "  None, a, b\n");
     assertThat(of("TicketQueue").text()).contains("Put     self = p1, p2  several successors: your class chooses\n");
   }
 
@@ -110,7 +110,7 @@ class PreflightTest {
         .contains(
             "book(@In(\"Rooms\") int room, @In(\"1..2\") int nights, @In(\"{\\\"cash\\\", \\\"card\\\"}\") String by)",
             "clean(@In(\"SUBSET Rooms\") Set<Integer> rooms)", "@SpecAction(value = \"open\", refusal",
-            "// Not seen in this time, add them: Never\n");
+            "// Add these actions, which were not sampled: Never\n");
   }
 
   private String adapter(String definitions) throws IOException {
@@ -122,20 +122,20 @@ class PreflightTest {
   @Test
   void a_small_model_is_fully_explored_even_if_loading_exceeds_the_time_limit() {
     TlcRun run = TlcRun.of(SPECS, "FencedLock", SPECS.resolve("FencedLock.cfg")).withTimeLimit(Duration.ofNanos(1));
-    assertThat(Preflight.of(run).text()).contains(", which are all\n");
+    assertThat(Preflight.of(run).text()).contains(", fully explored\n");
   }
 
   @Test
   void the_time_limit_ends_the_preflight_of_an_infinite_model() throws IOException {
     Preflight preflight = Preflight.of(counter("n' = n + 1").withTimeLimit(Duration.ofNanos(1)));
     assertThat(preflight.problem()).isEmpty();
-    assertThat(preflight.text()).contains("; there are more\n");
+    assertThat(preflight.text()).contains(", partly explored\n");
   }
 
   @Test
   void the_preflight_of_a_spec_with_a_syntax_error_prints_only_that_error() throws IOException {
     assertThat(Preflight.of(counter("n' =" + Character.toString(0xA0) + "n")).text())
-        .startsWith("the model is at fault: Count.tla, line 5, column 13: syntax error: the character U+00A0")
+        .startsWith("the model has an error: Count.tla, line 5, column 13: syntax error: the character U+00A0")
         .hasLineCount(1);
   }
 

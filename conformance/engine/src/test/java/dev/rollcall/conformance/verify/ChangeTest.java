@@ -108,7 +108,8 @@ class ChangeTest extends DoorVerification {
   void an_unimplemented_new_action_is_reported_as_a_divergence() throws Exception {
     door.replacing("Door.tla", "Acquire(c) \\/ Release(c)", "Acquire(c) \\/ Release(c) \\/ Wait(c)")
         .replacing("Door.tla", "Next ==", "Wait(c) == UNCHANGED vars\n\nNext ==");
-    assertThat(refused(CORRECT, false).text()).startsWith("The implementation differs: ").contains("Wait (new, Door.tla");
+    assertThat(refused(CORRECT, false).text()).startsWith("The implementation differs: ")
+        .contains("Wait (new, Door.tla");
   }
 
   @Test

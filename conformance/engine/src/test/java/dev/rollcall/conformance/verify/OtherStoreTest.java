@@ -79,6 +79,7 @@ class OtherStoreTest extends DoorVerification {
   @Test
   void enabling_a_second_store_without_a_covering_model_fails_the_run() throws IOException {
     door.replacing("models.json", "\"covering\": true", "\"covering\": false");
-    assertOnlyProblem(verifyOn(elsewhere(Optional.of(Door.factory()))), "Elsewhere: ", "no model is marked as covering");
+    assertOnlyProblem(verifyOn(elsewhere(Optional.of(Door.factory()))), "Elsewhere: ",
+        "no model is marked as covering");
   }
 }

@@ -169,7 +169,8 @@ class ProofsTest {
   @Test
   void a_proof_is_not_cached_if_its_cross_check_timed_out() {
     Function<String, Boolean> isCached = result -> new JobFindings.Proof(
-        new ProofRow("Safety", true, List.of(), 1, 1, new CrossCheckRow(result, 1, 1, "")), "", List.of()).mayBeCached();
+        new ProofRow("Safety", true, List.of(), 1, 1, new CrossCheckRow(result, 1, 1, "")), "", List.of())
+        .mayBeCached();
     assertThat(isCached.apply("bounded")).isTrue();
     assertThat(isCached.apply("timed_out")).isFalse();
   }
@@ -242,7 +243,7 @@ class ProofsTest {
     write("Room.tla", ROOM.replace("  /\\ holder = None\n", ""));
     assertThat(run(false).models().get(0).row().violated()).isEqualTo("HolderIsInside");
     write("models.json", manifest.replace("[\"Small\"]", "[\"Smal\"]"));
-    assertThatThrownBy(() -> run(false)).hasMessageContaining("Safety covers Smal, which is no model");
+    assertThatThrownBy(() -> run(false)).hasMessageContaining("Safety covers Smal, which is not a model");
   }
 
   @Test

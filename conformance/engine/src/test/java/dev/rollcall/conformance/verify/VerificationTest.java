@@ -77,8 +77,8 @@ class VerificationTest extends DoorVerification {
     String pins =
         "\"distinct\": 21, \"transitions\": 24, \"actions\": {\"Acquire\": 12, \"Release\": 12}, \"depth\": 9,";
     door.replacing("models.json", pins, "").replacing("models.json", ", \"digest\": \"\", \"specHash\": \"\"", "");
-    assertOnlyProblem(verify(), "model Small: it is not pinned, so its counts cannot be compared; record them with check "
-        + "--pin Small");
+    assertOnlyProblem(verify(), "model Small: it is not pinned, so its counts cannot be compared; record them with "
+        + "check --pin Small");
   }
 
   @Test
@@ -106,8 +106,8 @@ class VerificationTest extends DoorVerification {
   void verification_fails_if_a_spec_mutant_survives() {
     door.replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesAreLimited\"");
     Verdict verdict = verify();
-    assertOnlyProblem(verdict, "spec mutant Acquire.free (A client enters though another is inside.) was not refuted by "
-        + "UsesAreLimited: survived");
+    assertOnlyProblem(verdict, "spec mutant Acquire.free (A client enters though another is inside.) was not refuted "
+        + "by UsesAreLimited: survived");
     assertThat(verdict.specMutants().get(0).killed()).isFalse();
   }
 
