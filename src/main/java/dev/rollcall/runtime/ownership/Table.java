@@ -323,6 +323,10 @@ public final class Table {
           : TRANSIENT.contains(refused.reason()) ? Transition.FAILED : Transition.DENIED, 0, result);
       if (result.thrown != null || !timing.triesAgain.test(failedTries)) {
         step(situation, name, Transition.GIVE_UP, 0, result);
+      } else if (situation.phase() == Situation.Phase.CLOSED
+          && result.outcome.equals(new ActorOutcome.Refused(Refusal.CONFLICT))) {
+        // The timers of a closed member may have stopped.
+        fire(name, Transition.RETRY);
       }
     }
   }
