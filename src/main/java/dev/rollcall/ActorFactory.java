@@ -7,7 +7,8 @@ package dev.rollcall;
  *
  * <p>Calls for one actor are serialized, so a worker is closed before the next one is opened. Calls for different
  * actors run concurrently. Calls may block and are never interrupted. If {@link #open} returns while the lease is
- * expired, the worker is closed immediately.
+ * expired, or after the {@linkplain ClusterMember.Builder#startTimeout start timeout}, the worker is closed
+ * immediately. A worker that implements {@link ActorWorker} learns why it is closed, and can report a failure.
  *
  * @see ClusterMember.Builder#actorFactory
  */

@@ -112,12 +112,17 @@ public final class ActorDirectory {
   /**
    * Returns the loads of the given nodes, omitting those that are not eligible as rebalancing targets.
    *
+   * @param onHeldBack called if a node is omitted only until its starts succeed
    * @param damage called for each damaged key, which is skipped
    */
-  public SortedMap<NodeId, NodeLoad> loads(Collection<NodeId> nodes, Consumer<DamagedValueException> damage) {
+  public SortedMap<NodeId, NodeLoad> loads(
+      Collection<NodeId> nodes, Runnable onHeldBack, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
       Registry registry = new Registry(transaction.snapshot(), keys, damage);
       Takers eligible = Takers.of(registry, nodes);
+      if (nodes.stream().anyMatch(eligible::isHeldBack)) {
+        onHeldBack.run();
+      }
       List<ActorHost> hosts = nodes.stream().filter(eligible::acceptsForBalance)
           .map(node -> new ActorHost(node, registry.existingRecord(node).incarnation())).toList();
       transaction.prefetch(reads -> hosts.forEach(host -> reads.key(keys.actors().host(host))));

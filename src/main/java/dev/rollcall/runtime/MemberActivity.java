@@ -14,7 +14,7 @@ import java.util.List;
  * @param staysMember whether it is a member or tries to become one
  * @param leaving whether it has begun to leave and has not left yet
  * @param hasEvents whether a callback or the completion of a future is queued or running
- * @param hasRequests whether a request for an actor is open
+ * @param hasRequests whether a request for an actor is open, or a required actor may have no host
  * @param changing the actors that it is acquiring, starting, stopping or releasing
  * @param started the actors whose start callback has returned, and that are to stay
  * @param campaigns the elections for which it is a candidate
@@ -31,10 +31,12 @@ public record MemberActivity(boolean staysMember, boolean leaving, boolean hasEv
   }
 
   /** Reads in the order in which one kind of work causes the next, so that none slips through in between. */
-  static MemberActivity of(MemberContext member, ActorPolicy actors, Table elections, boolean closed) {
+  static MemberActivity of(MemberContext member, ActorPolicy actors, Table elections, boolean closed,
+      boolean hasMissingActors) {
     Goal goal = closed ? new Goal.None() : member.goal();
     return new MemberActivity(goal instanceof Goal.Member, goal instanceof Goal.Leave, !member.events.isIdle(),
-        actors.hasRequests(), actors.table().names(entry -> !entry.isIdle() && !isStarted(entry)),
+        hasMissingActors || actors.hasRequests(),
+        actors.table().names(entry -> !entry.isIdle() && !isStarted(entry)),
         actors.table().names(MemberActivity::isStarted), elections.names(entry -> entry.wish() == Entry.Wish.ACQUIRE),
         elections.names(MemberActivity::isStarted));
   }

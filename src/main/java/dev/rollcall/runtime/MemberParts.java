@@ -27,16 +27,17 @@ final class MemberParts {
   MemberParts(NodeContext node, Protocol protocol, ActorActions actorActions, MemberSettings settings,
       MemberEnvironment environment, Logger log) {
     MemberBasics basics =
-        new MemberBasics(node, settings, environment.metrics(), environment.random(), environment.wake(), log);
+        new MemberBasics(node, settings, environment.metrics(), environment.random(), environment.wake(),
+            environment.supervisor(), log);
     Dispatcher.Threads threads = new Dispatcher.Threads(environment.callbackExecutor(), environment.actorExecutor(),
-        environment.closingExecutor(), environment.electionExecutor(), environment.workers(),
-        environment.actorTransactions(),
+        environment.closingExecutor(), environment.electionExecutor(), environment.lossExecutor(),
+        environment.placementExecutor(), environment.workers(), environment.actorTransactions(),
         environment.electionTransactions(), environment.spare());
     this.dispatcher = new Dispatcher(basics, environment.listener(), threads, node::reading, environment.wakeTimer());
     this.reachability = new ProbedReachability(node.self(), environment.probes(), this::silent, this::isProbing);
     this.actorSteps = new ActorStepMetrics(basics);
     this.member = new MemberContext(basics, node.withReachability(reachability).withActorSteps(actorSteps), protocol,
-        dispatcher.events, this::widenWatch);
+        dispatcher, this::widenWatch);
     this.heartbeats = new HeartbeatWatch(member);
     this.actors = new ActorContext(member, dispatcher, actorActions, environment.placement(), environment.triesAgain());
   }

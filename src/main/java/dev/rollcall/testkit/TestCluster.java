@@ -2,16 +2,17 @@ package dev.rollcall.testkit;
 
 import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
-import dev.rollcall.ClusterObserver;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.MembershipListener;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.RunningMember;
+import dev.rollcall.runtime.observer.RunningObserver;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.DelayedStore.Latency;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,9 +22,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Real members in one JVM, on an embedded store of their own, for the tests of an application. Thread-safe.
@@ -43,6 +46,9 @@ import java.util.function.Supplier;
  * <p>A method that waits throws an {@link AssertionError} after the timeout, or when its thread is interrupted. The
  * message says what was missing, and what each node was doing. After {@link #close}, methods that start or wait for
  * something throw {@link IllegalStateException}.
+ *
+ * <p>An {@code AssertionError} in a listener, factory, worker, job, drain hook or placement strategy fails the test:
+ * the next wait, or else {@link #close}, throws it. Other exceptions are available from {@link #failures}.
  */
 public final class TestCluster implements AutoCloseable {
   /**
@@ -53,6 +59,7 @@ public final class TestCluster implements AutoCloseable {
       .failureTimeout(Duration.ofMillis(1_500)).pollGap(Duration.ofSeconds(1)).build();
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+  private static final int MAX_FAILURES = 1_000;
   private static final long POLL_MILLIS = 5;
   private static final AtomicLong CLUSTERS = new AtomicLong();
 
@@ -64,6 +71,9 @@ public final class TestCluster implements AutoCloseable {
   private final List<TestNode> nodes = new CopyOnWriteArrayList<>();
   private final List<TestObserver> observers = new CopyOnWriteArrayList<>();
   private final ClusterReport report = new ClusterReport(name, nodes, observers);
+  private final List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
+  /** The first failed assertion of a callback that no wait has thrown yet. */
+  private final AtomicReference<@Nullable AssertionError> failedAssertion = new AtomicReference<>();
   private final AtomicBoolean closed = new AtomicBoolean();
   private volatile Duration timeout = DEFAULT_TIMEOUT;
   private volatile Latency latency = Latency.NONE;
@@ -197,9 +207,34 @@ public final class TestCluster implements AutoCloseable {
   public TestObserver observe(MembershipListener listener) {
     requireOpen();
     StoreLink link = new StoreLink(store);
-    TestObserver observer = new TestObserver(ClusterObserver.open(link, name, listener), link);
+    TestObserver observer = new TestObserver(RunningObserver.open(link, name, listener, this::record), link);
     observers.add(observer);
     return observer;
+  }
+
+  /** Returns what the application's code has thrown on any node or observer, in order; at most the first 1,000. */
+  public List<Throwable> failures() {
+    return List.copyOf(failures);
+  }
+
+  void record(Throwable failure) {
+    if (failure instanceof AssertionError) {
+      failedAssertion.compareAndSet(null, new AssertionError(
+          "an assertion failed on the thread " + Thread.currentThread().getName() + ": " + failure.getMessage(),
+          failure));
+    }
+    synchronized (failures) {
+      if (failures.size() < MAX_FAILURES) {
+        failures.add(failure);
+      }
+    }
+  }
+
+  private void rethrowFailedAssertion() {
+    AssertionError failed = failedAssertion.getAndSet(null);
+    if (failed != null) {
+      throw failed;
+    }
   }
 
   /** Waits until a live node is primary, and returns it. */
@@ -273,6 +308,10 @@ public final class TestCluster implements AutoCloseable {
     long beganNanos = System.nanoTime();
     Optional<T> found = attempt.get();
     while (found.isEmpty()) {
+      // Closing first waits for the threads.
+      if (!closed.get()) {
+        rethrowFailedAssertion();
+      }
       if (System.nanoTime() - beganNanos > TimeUnit.NANOSECONDS.convert(limit)) {
         throw new AssertionError(
             "timed out after " + limit.toMillis() + " ms waiting until " + what.get() + "\n" + this);
@@ -285,6 +324,7 @@ public final class TestCluster implements AutoCloseable {
       }
       found = attempt.get();
     }
+    rethrowFailedAssertion();
     return found.get();
   }
 
@@ -305,7 +345,8 @@ public final class TestCluster implements AutoCloseable {
    * fail, and callbacks and jobs that still run are interrupted. Executors of the application are not shut down.
    * Closing again does nothing.
    *
-   * @throws AssertionError if a thread has not ended after the timeout; the message has its stack
+   * @throws AssertionError if an assertion has failed in a callback, or if a thread has not ended after the timeout;
+   *     the message then has its stack
    */
   @Override
   public void close() {

@@ -3,6 +3,7 @@ package dev.rollcall.testkit;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.runtime.MemberBuilder;
 import dev.rollcall.runtime.RunningMember;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.DelayedStore.Latency;
@@ -42,8 +43,8 @@ public final class TestNode {
     StoreLink link = new StoreLink(cluster.store());
     link.setLatency(latency);
     PausableClock clock = new PausableClock();
-    ClusterMember.Builder builder = ClusterMember.builder(cluster.name(), id, link).config(cluster.config())
-        .clock(clock::nanos).wallClock(clock::instant).warmUp(false);
+    ClusterMember.Builder builder = new MemberBuilder(cluster.name(), id, link).onFailure(cluster::record)
+        .config(cluster.config()).clock(clock::nanos).wallClock(clock::instant).warmUp(false);
     ClusterMember started;
     try {
       started = application.start(builder, link);

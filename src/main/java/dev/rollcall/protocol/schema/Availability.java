@@ -22,15 +22,15 @@ public record Availability(long incarnation, State state, boolean isHost) {
     OPEN,
     /** Accepts no actors, because the node is leaving. */
     LEAVING,
-    /** Accepts only actors that are not running: starts have failed, and the node may or may not be the cause. */
+    /** Accepts only actors that are not running. Written only by earlier releases. */
     UNCERTAIN,
-    /** Accepts no actors, because the node fails to start actors that start on other nodes. */
+    /** Accepts no actors, because starts fail or hang on the node. */
     FAILING,
-    /** The node is failing, but tests for recovery by accepting one actor that is not running. */
+    /** Like {@link #TRIAL_OVERDUE}, but only for an actor that is not running. Written only by earlier releases. */
     TRIAL,
-    /** Like {@link #TRIAL}, but the node has waited so long that a running actor may be moved to it. */
+    /** The node is failing, but tests for recovery by accepting one actor, which may be running elsewhere. */
     TRIAL_OVERDUE,
-    /** Accepts actors except for rebalancing, because actor starts are stalled or the latest one failed. */
+    /** Accepts actors except for rebalancing, because a start has just failed or its outcome is awaited. */
     STARTING;
 
     public boolean isFailing() {

@@ -80,6 +80,13 @@ public final class Takers {
     return state(node).isFailing();
   }
 
+  /** Returns whether this host has said that it takes no actors for balance until its starts succeed. */
+  public boolean isHeldBack(NodeId node) {
+    Availability stored = advertised.get(node);
+    return stored != null && (stored.state() == State.STARTING || stored.state().isFailing())
+        && !acceptsForBalance(node);
+  }
+
   private List<NodeId> staying(Hosting hosting) {
     return registry.active().stream()
         .filter(node -> registry.existingRecord(node).hosting() == hosting && state(node) != State.LEAVING).toList();

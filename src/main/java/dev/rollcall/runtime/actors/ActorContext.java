@@ -22,7 +22,6 @@ public final class ActorContext {
   final Dispatcher dispatcher;
   final ActorActions actions;
   final ActorDirectory directory;
-  final StartLog starts;
   /** Whether a request waits for another try after so many have failed. */
   final IntPredicate triesAgain;
   private final PlacementStrategy strategy;
@@ -30,7 +29,6 @@ public final class ActorContext {
   public ActorContext(MemberContext member, Dispatcher dispatcher, ActorActions actions, PlacementStrategy strategy,
       IntPredicate triesAgain) {
     NodeContext node = member.node;
-    this.starts = new StartLog(member);
     this.dispatcher = dispatcher;
     this.actions = actions;
     this.directory = new ActorDirectory(node.store(), node.keys(), node.config().stepTimeout());

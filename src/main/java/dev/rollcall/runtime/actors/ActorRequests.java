@@ -6,6 +6,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.Placement;
 import dev.rollcall.Refusal;
 import dev.rollcall.migration.ActorOutcome;
+import dev.rollcall.migration.MigrateActors;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Entry.Claim;
@@ -213,10 +214,13 @@ final class ActorRequests {
 
   void activate(ActorId actor, CompletableFuture<Long> answer) {
     Activation activation = new Activation(actor, answer);
-    add(new Confirmation(actor, thrown -> activation.fail(
-        thrown instanceof StoreUnavailableException ? new ActorRefusedException(actor, Refusal.STORE_UNAVAILABLE)
-            : thrown)));
+    add(new Confirmation(actor, thrown -> activation.fail(asRefusal(actor, thrown))));
     add(activation);
+  }
+
+  private static Throwable asRefusal(ActorId actor, Throwable thrown) {
+    return thrown instanceof StoreUnavailableException ? new ActorRefusedException(actor, Refusal.STORE_UNAVAILABLE)
+        : thrown;
   }
 
   /** Stops a running actor if the store no longer places it here, unless requests for it wait. */
@@ -231,12 +235,67 @@ final class ActorRequests {
     return current(actor) instanceof Activation activation && activation.answer == null;
   }
 
+  private final class Deactivation extends Request<Void> {
+    /** Whether the actor was waiting for a restart, and is adopted only to be removed. */
+    private boolean discards;
+
+    Deactivation(ActorId actor, CompletableFuture<Void> answer) {
+      super(actor, answer);
+    }
+
+    @Override
+    void begin() {
+      if (table.entry(actor).isIdle() && table.situation().phase() == Phase.ACTIVE && table.situation().lease()
+          && member.steps.shown().believesPrimary()) {
+        prepare(this::takeOverIfReleased, this::ask, thrown -> fail(asRefusal(actor, thrown)));
+      } else {
+        ask(false);
+      }
+    }
+
+    /** Only a host can deactivate an actor, so the primary first moves one that has failed to start to itself. */
+    private boolean takeOverIfReleased() {
+      if (context.directory.locate(actor).filter(at -> at.host().isReleased()).isEmpty()) {
+        return false;
+      }
+      ActorOutcome outcome = context.actions.action(MigrateActors.class)
+          .perform(member.node, member.steps.shown(), Map.of(actor, member.self));
+      if (outcome instanceof ActorOutcome.Refused refused && refused.reason() != Refusal.NOT_DUE) {
+        throw new ActorRefusedException(actor, refused.reason());
+      }
+      return true;
+    }
+
+    private void ask(boolean wasReleased) {
+      isBegun = true;
+      discards = wasReleased;
+      table.request(actor, Transition.DEACTIVATE);
+    }
+  }
+
   void deactivate(ActorId actor, CompletableFuture<Void> answer) {
-    add(new Request<>(actor, answer) {
+    add(new Deactivation(actor, answer));
+  }
+
+  /** Returns whether the current request removes an actor that need not be started first. */
+  boolean isDiscarding(ActorId actor) {
+    return current(actor) instanceof Deactivation deactivation && deactivation.discards;
+  }
+
+  /**
+   * Stops an actor and leaves it to the primary, if it still runs in this epoch. TLA+: a {@code Move} that is
+   * {@code Denied}, because it has no target.
+   */
+  void abandon(ActorId actor, long epoch) {
+    add(new Request<Void>(actor, null) {
       @Override
       void begin() {
-        isBegun = true;
-        table.request(actor, Transition.DEACTIVATE);
+        isBegun = table.entry(actor).mayWork() && table.entry(actor).held() == epoch && table.situation().lease();
+        if (isBegun) {
+          table.request(actor, Transition.MOVE);
+        } else {
+          dequeue();
+        }
       }
     });
   }

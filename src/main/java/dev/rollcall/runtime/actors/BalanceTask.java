@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +65,8 @@ public final class BalanceTask extends MemberTask {
   private final HostChurn churn;
   /** Whether some nodes of a large cluster were compared, and the next comparison is of all. */
   private boolean comparesAll;
+  /** Whether the latest comparison left out a host that may soon accept actors again. */
+  private boolean awaitsHost;
   private @Nullable Question question;
   /** The nodes that were sent their first actor, and have not been ready for more since. */
   private final Set<NodeId> tried = new HashSet<>();
@@ -130,8 +131,8 @@ public final class BalanceTask extends MemberTask {
   }
 
   @Override
-  public Stream<Complaint> complaints() {
-    return placement.complaint().stream();
+  public void addComplaints(List<Complaint> found) {
+    placement.complaint().ifPresent(found::add);
   }
 
   /** Differs between members, so that each sees what others have moved. */
@@ -140,14 +141,20 @@ public final class BalanceTask extends MemberTask {
     return lease.multipliedBy(2).plus(clock.upTo(lease));
   }
 
+  /** Returns the time until the next comparison, when there is nothing to move. */
+  private Duration rest() {
+    return awaitsHost ? member.config.leaseDuration() : pause().multipliedBy(2);
+  }
+
   private void ask() {
+    awaitsHost = false;
     int own = actors.table().count();
     ActorHost here = new ActorHost(member.self, member.process().incarnation());
     List<MigrationCandidate> some = movable(Math.min(MOST, (own + SAMPLE - 1) / SAMPLE)).stream()
         .map(actor -> new MigrationCandidate(actor, here)).toList();
     SortedMap<NodeId, NodeLoad> loads =
         some.isEmpty() ? new TreeMap<>()
-            : comparesAll ? allLoads() : actors.directory().loads(nodes(), member.damage::found);
+            : comparesAll ? allLoads() : actors.directory().loads(nodes(), () -> awaitsHost = true, member.damage::found);
     tried.removeIf(node -> loads.containsKey(node) || triedUntil.isDue());
     if (!tried.isEmpty()) {
       deadline.in(member.config.leaseDuration().dividedBy(ROUNDS));
@@ -158,7 +165,7 @@ public final class BalanceTask extends MemberTask {
     if (!isKnown || loads.keySet().stream().allMatch(member.self::equals)) {
       placement.forgetFailure();
       churn.balanced();
-      deadline.in(pause().multipliedBy(2));
+      deadline.in(rest());
       return;
     }
     loads.computeIfPresent(member.self,
@@ -193,12 +200,12 @@ public final class BalanceTask extends MemberTask {
     return some;
   }
 
-  /** Moves a single actor to a failing node whose trial is overdue, if the strategy has chosen one. */
+  /** Moves a single actor to a failing node that offers a trial, if the strategy has chosen one. */
   private boolean beginsTrial(Question asked, Map<ActorId, NodeId> moves) {
     Optional<Map.Entry<ActorId, NodeId>> trial = moves.entrySet().stream()
         .filter(move -> Objects.requireNonNull(asked.loads.get(move.getValue())).onTrial()).findFirst();
     trial.ifPresent(move -> {
-      deadline.in(pause());
+      deadline.in(member.config.leaseDuration());
       actors.rebalance(Map.ofEntries(move), placement.limits());
     });
     return trial.isPresent();
@@ -216,7 +223,7 @@ public final class BalanceTask extends MemberTask {
     if (moves.isEmpty() || moves.size() * TOO_MANY < asked.actors.size()) {
       comparesAll = false;
       churn.balanced();
-      deadline.in(pause().multipliedBy(2));
+      deadline.in(rest());
       return;
     } else if (!comparesAll && member.process().view().size() > MOST_NODES + 1) {
       comparesAll = true;

@@ -50,8 +50,8 @@ public final class MigrationTask extends MemberTask {
   /** Whether the latest poll found nothing to do. */
   private boolean isIdle;
   private String logged = "";
-  private volatile Optional<MigrationProgress> progress = Optional.empty();
-  private volatile Optional<Complaint> noHost = Optional.empty();
+  private Optional<MigrationProgress> progress = Optional.empty();
+  private Optional<Complaint> noHost = Optional.empty();
 
   public MigrationTask(MemberContext member, ActorContext context) {
     super(member);
@@ -67,15 +67,17 @@ public final class MigrationTask extends MemberTask {
         member.damage::found);
   }
 
-  /** Returns the result of the latest batch; empty if the member is not primary. Thread-safe. */
+  /** Returns the result of the latest batch; empty if the member is not primary. */
   public Optional<MigrationProgress> progress() {
     return progress;
   }
 
   @Override
-  public Stream<Complaint> complaints() {
-    return Stream.of(placement.complaint(), waiting.complaint(), restartDelay.complaint(), noHost)
-        .flatMap(Optional::stream);
+  public void addComplaints(List<Complaint> found) {
+    placement.complaint().ifPresent(found::add);
+    waiting.complaint().ifPresent(found::add);
+    restartDelay.complaint().ifPresent(found::add);
+    noHost.ifPresent(found::add);
   }
 
   @Override

@@ -23,7 +23,7 @@ final class PlacementCall {
   private final MemberBasics member;
   private final ActorContext context;
   private volatile Call call = new Call(0, 0, CompletableFuture.completedFuture(Choice.NOTHING));
-  private volatile String failure = "";
+  private String failure = "";
 
   PlacementCall(MemberBasics member, ActorContext context) {
     this.member = member;
@@ -39,7 +39,7 @@ final class PlacementCall {
   void begin(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads) {
     CompletableFuture<Choice> answer = new CompletableFuture<>();
     call = new Call(candidates.size(), member.clock.now(), answer);
-    context.dispatcher.electionThreads.add(() -> choose(candidates, loads, answer));
+    context.dispatcher.placementThread.add(() -> choose(candidates, loads, answer));
     if (isUnderWay()) {
       answer.whenComplete((chosen, failed) -> member.wake.run());
     }
@@ -59,10 +59,10 @@ final class PlacementCall {
 
   private void choose(List<MigrationCandidate> candidates, SortedMap<NodeId, NodeLoad> loads,
       CompletableFuture<Choice> answer) {
-    try {
-      answer.complete(context.choose(candidates, List.copyOf(loads.values())));
-    } catch (Throwable e) {
-      answer.completeExceptionally(e);
+    Throwable thrown =
+        member.supervisor.run(() -> answer.complete(context.choose(candidates, List.copyOf(loads.values()))));
+    if (thrown != null) {
+      answer.completeExceptionally(thrown);
     }
   }
 
@@ -94,7 +94,7 @@ final class PlacementCall {
     failure = "";
   }
 
-  /** Returns a complaint if a call threw or has taken longer than a lease. Thread-safe. */
+  /** Returns a complaint if a call threw or has taken longer than a lease. */
   Optional<Complaint> complaint() {
     Call latest = call;
     String thrown = failure;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * interval, and then twice as long each time. A wait ends when another host becomes available. The count starts again
  * after a good start, when the node that failed is out, and at a new primary.
  *
- * <p>Only the member's driver writes it; {@link #complaint} is thread-safe.
+ * <p>Not thread-safe.
  */
 final class RestartDelay {
   /** The longest wait, approximately. */
@@ -38,7 +38,7 @@ final class RestartDelay {
   private final MemberBasics member;
   private final Function<List<ActorId>, Map<ActorId, Placement>> locate;
   private final Map<ActorId, Restart> restarts = new HashMap<>();
-  private volatile Optional<Complaint> complaint = Optional.empty();
+  private Optional<Complaint> complaint = Optional.empty();
 
   /**
    * An actor that could not be started.
@@ -166,7 +166,7 @@ final class RestartDelay {
     complaint = Optional.empty();
   }
 
-  /** Returns a complaint if actors fail repeatedly, until a failure timeout after the latest failure. Thread-safe. */
+  /** Returns a complaint if actors fail repeatedly, until a failure timeout after the latest failure. */
   Optional<Complaint> complaint() {
     return complaint;
   }

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * Notices actors that wait too long, without extra reads. It remembers one actor for all: the first one that was seen
  * waiting, as long as each pass over all waiting actors sees it again.
  *
- * <p>Only the member's driver writes it; {@link #complaint} is thread-safe.
+ * <p>Not thread-safe.
  */
 final class WaitingActors {
   private final MemberBasics member;
   private final String waitFor;
   private final Duration tooLong;
-  private volatile @Nullable Waiting first;
-  private volatile long count;
+  private @Nullable Waiting first;
+  private long count;
   private boolean seenAgain;
   private @Nullable Waiting other;
 
@@ -66,7 +66,7 @@ final class WaitingActors {
     other = null;
   }
 
-  /** Returns a complaint if actors have waited too long. Thread-safe. */
+  /** Returns a complaint if actors have waited too long. */
   Optional<Complaint> complaint() {
     Waiting longest = first;
     if (longest == null || member.clock.since(longest.sinceNanos).compareTo(tooLong) <= 0) {

@@ -3,6 +3,7 @@ package dev.rollcall.runtime.core;
 import static dev.rollcall.runtime.core.MemberState.transition;
 
 import dev.rollcall.Complaint;
+import dev.rollcall.runtime.ownership.LeaveStage;
 import java.util.Optional;
 
 /**
@@ -10,31 +11,43 @@ import java.util.Optional;
  * member. Each transition names its source states and throws {@link IllegalStateException} in any other. Immutable.
  */
 public sealed interface Goal {
-  /** The application has not asked to join, or has asked to leave and the member has left. */
+  /** The application has not asked to join yet. */
   record None() implements Goal {}
+
+  /** The application has asked to leave, and the member has left. */
+  record Left() implements Goal {}
 
   /** To be a member, and to join again after a failure. */
   record Member() implements Goal {}
 
   /** @param why why the member will be in a terminal state afterwards; empty if it will not */
-  record Leave(Optional<Complaint> why) implements Goal {}
+  record Leave(Optional<Complaint> why, LeaveStage stage) implements Goal {}
 
   /** To stay out, against the application's wish, until it asks to join again. */
   record Terminal(Complaint why) implements Goal {}
 
   /** Legal in every state. A leave that is under way completes first. */
   default Goal askedToJoin() {
-    return this instanceof Leave ? new Leave(Optional.empty()) : new Member();
+    return this instanceof Leave ? new Leave(Optional.empty(), stage()) : new Member();
   }
 
   /** Legal in every state. */
   default Goal askedToLeave() {
-    return new Leave(terminal());
+    return new Leave(terminal(), stage());
   }
 
   /** The member was evicted, or has given up a join that had begun. */
   default Goal mustLeave(Complaint why) {
-    return transition(this, new Leave(Optional.of(why)), Member.class, Leave.class);
+    return transition(this, new Leave(Optional.of(why), stage()), Member.class, Leave.class);
+  }
+
+  /** The leave has reached this stage. It never goes back to an earlier one. */
+  default Goal reached(LeaveStage next) {
+    return transition(this, new Leave(terminal(), next.compareTo(stage()) > 0 ? next : stage()), Leave.class);
+  }
+
+  default LeaveStage stage() {
+    return this instanceof Left || this instanceof Terminal ? LeaveStage.LEFT : LeaveStage.SERVING;
   }
 
   /** The process has no incarnation, and may not get another. */
@@ -44,7 +57,7 @@ public sealed interface Goal {
 
   /** @param joinsAgain whether the application has asked to join meanwhile */
   default Goal left(boolean joinsAgain) {
-    Goal next = joinsAgain ? new Member() : terminal().<Goal>map(Terminal::new).orElseGet(None::new);
+    Goal next = joinsAgain ? new Member() : terminal().<Goal>map(Terminal::new).orElseGet(Left::new);
     return transition(this, next, Leave.class);
   }
 

@@ -13,10 +13,10 @@ import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,8 +70,8 @@ public final class ProbeTask extends MemberTask {
   }
 
   @Override
-  public Stream<Complaint> complaints() {
-    return probes.complaint().map(text -> new Complaint(Code.PROBES_FAILING, text)).stream();
+  public void addComplaints(List<Complaint> found) {
+    probes.complaint().ifPresent(text -> found.add(new Complaint(Code.PROBES_FAILING, text)));
   }
 
   private Map<NodeId, String> peers() {

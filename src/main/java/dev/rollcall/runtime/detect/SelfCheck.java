@@ -11,7 +11,7 @@ import java.util.List;
  * Notices problems of the member itself: its heartbeats are late, it was paused, or its store is slow. Other nodes may
  * be silent for the same reason, and would be evicted needlessly. So until several heartbeats in a row were on time,
  * the member waits twice the failure timeout before it marks a node as failed. It still suspects nodes, so roles fail
- * over as usual. Safety does not depend on this class. Only the member's driver writes it; reading is thread-safe.
+ * over as usual. Safety does not depend on this class. Not thread-safe.
  */
 public final class SelfCheck {
   /** How many heartbeats in a row must be on time after a problem. */
@@ -21,7 +21,7 @@ public final class SelfCheck {
   private final Duration slow;
   private final Duration pause;
   private int toGo;
-  private volatile List<Complaint> complaints = List.of();
+  private List<Complaint> complaints = List.of();
 
   public SelfCheck(MemberSettings settings) {
     this.late = settings.heartbeatInterval().multipliedBy(2);

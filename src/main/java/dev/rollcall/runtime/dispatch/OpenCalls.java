@@ -3,6 +3,7 @@ package dev.rollcall.runtime.dispatch;
 import dev.rollcall.ActorId;
 import dev.rollcall.Complaint;
 import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.runtime.ownership.Owner;
 import java.util.Comparator;
 import java.util.Map;
@@ -20,11 +21,6 @@ public final class OpenCalls {
 
   private record Call(String name, ActorId subject, long sinceNanos, @Nullable Call outer) {}
 
-  /** Code of the application. */
-  public interface Code {
-    void run() throws Exception;
-  }
-
   public OpenCalls(MemberBasics member, Owner owner) {
     this.member = member;
     this.owner = owner;
@@ -36,15 +32,12 @@ public final class OpenCalls {
    * @param name the name of the listener's method
    * @return what it threw; null if it returned
    */
-  public @Nullable Throwable run(String name, ActorId subject, Code code) {
+  public @Nullable Throwable run(String name, ActorId subject, Supervisor.Code code) {
     Thread thread = Thread.currentThread();
     Call outer = calls.get(thread);
     try {
       calls.put(thread, new Call(name, subject, owner.nanos(), outer));
-      code.run();
-      return null;
-    } catch (Throwable e) {
-      return e;
+      return member.supervisor.run(code);
     } finally {
       calls.compute(thread, (any, ended) -> outer);
     }

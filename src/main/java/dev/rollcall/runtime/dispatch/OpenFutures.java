@@ -1,5 +1,6 @@
 package dev.rollcall.runtime.dispatch;
 
+import dev.rollcall.runtime.loop.Supervisor;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -12,11 +13,13 @@ import java.util.function.BooleanSupplier;
 /** The futures of the application that are not complete. Thread-safe. */
 public final class OpenFutures {
   private final String node;
+  private final Supervisor supervisor;
   private final Set<CompletableFuture<?>> open = ConcurrentHashMap.newKeySet();
   private volatile boolean closed;
 
   /** @param node the name of the node, for messages */
-  OpenFutures(String node) {
+  OpenFutures(String node, Supervisor supervisor) {
+    this.supervisor = supervisor;
     this.node = node;
   }
 
@@ -64,7 +67,7 @@ public final class OpenFutures {
   /** Completes all open futures. Futures that are created later complete at once. */
   public void close() {
     closed = true;
-    open.forEach(this::cancel);
+    open.forEach(future -> supervisor.run(() -> cancel(future)));
   }
 
   /** Cancels the future because the member was closed, unless it is already complete. */

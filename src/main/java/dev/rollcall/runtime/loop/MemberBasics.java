@@ -19,13 +19,13 @@ public class MemberBasics {
   public final Logger log;
   public final FailureLog failures;
   public final MemberMetrics metrics;
+  public final Supervisor supervisor;
   /** Requests a run of the member's driver soon. */
   public final Runnable wake;
   private final String logId;
 
   public MemberBasics(NodeContext node, MemberSettings settings, MemberMetrics metrics, DoubleSupplier random,
-      Runnable wake,
-      Logger log) {
+      Runnable wake, Supervisor supervisor, Logger log) {
     this.self = node.self();
     this.config = node.config();
     this.settings = settings;
@@ -33,7 +33,8 @@ public class MemberBasics {
     this.log = log;
     this.logId = logId(node);
     this.failures = new FailureLog(log, logId);
-    this.metrics = new GuardedMetrics(metrics, failures);
+    this.metrics = new GuardedMetrics(metrics, failures, supervisor);
+    this.supervisor = supervisor;
     this.wake = wake;
   }
 
@@ -47,6 +48,7 @@ public class MemberBasics {
     this.logId = other.logId;
     this.failures = other.failures;
     this.metrics = other.metrics;
+    this.supervisor = other.supervisor;
     this.wake = other.wake;
   }
 
@@ -60,7 +62,7 @@ public class MemberBasics {
   }
 
   /** Calls the application's metrics. Their exceptions must not keep the member from recording a step. */
-  record GuardedMetrics(MemberMetrics metrics, FailureLog failures) implements MemberMetrics {
+  record GuardedMetrics(MemberMetrics metrics, FailureLog failures, Supervisor supervisor) implements MemberMetrics {
     @Override
     public void step(String action, String result, Duration took) {
       guarded(() -> metrics.step(action, result, took));
@@ -116,10 +118,12 @@ public class MemberBasics {
       guarded(metrics::closed);
     }
 
+    /** Leaves the interrupt flag alone, because this may run on a thread of the application or in a job. */
     private void guarded(Runnable call) {
       try {
         call.run();
       } catch (Throwable e) {
+        supervisor.report(e);
         failures.warn("metrics failed", "", e);
       }
     }

@@ -11,7 +11,7 @@ import dev.rollcall.runtime.detect.SelfCheck;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.view.ViewSync;
 import java.time.Duration;
-import java.util.stream.Stream;
+import java.util.List;
 
 /**
  * Renews the lease by heartbeats. While the store cannot be reached, it tries again with growing pauses. The first
@@ -86,8 +86,8 @@ public final class HeartbeatTask extends MemberTask {
   }
 
   @Override
-  public Stream<Complaint> complaints() {
-    return selfCheck.complaints().stream();
+  public void addComplaints(List<Complaint> found) {
+    found.addAll(selfCheck.complaints());
   }
 
   private void ended(long began, StepOutcome outcome) {

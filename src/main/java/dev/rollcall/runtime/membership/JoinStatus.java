@@ -27,7 +27,7 @@ final class JoinStatus {
   private final MemberContext member;
   private final ProbedReachability reachability;
   private final Deadline quiet;
-  private volatile Optional<Complaint> reason = Optional.empty();
+  private Optional<Complaint> reason = Optional.empty();
   private Kind logged = Kind.NOTHING;
   private String loggedDetails = "";
   private @Nullable Heartbeat lastSeen;

@@ -23,6 +23,7 @@ import dev.rollcall.runtime.dispatch.Events.Event;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.loop.FailureLog;
 import dev.rollcall.runtime.loop.MemberClock;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.runtime.loop.WatchSignal;
 import dev.rollcall.runtime.view.ViewComparison;
 import dev.rollcall.store.Backoff;
@@ -61,6 +62,7 @@ public final class ObserverDriver implements AutoCloseable {
   private final Store store;
   private final Keys keys;
   private final MembershipListener listener;
+  private final Supervisor supervisor;
   private final InstantSource wallClock;
   private final MemberClock clock;
   private final FailureLog failures;
@@ -87,8 +89,13 @@ public final class ObserverDriver implements AutoCloseable {
    * @param wake requests a call of {@link #run} soon; any thread may call it
    */
   public ObserverDriver(Store store, Keys keys, MembershipListener listener, LongSupplier clock,
-      InstantSource wallClock,
-      DoubleSupplier random, Runnable wake) {
+      InstantSource wallClock, DoubleSupplier random, Runnable wake) {
+    this(store, keys, listener, clock, wallClock, random, wake, new Supervisor(failure -> {}));
+  }
+
+  ObserverDriver(Store store, Keys keys, MembershipListener listener, LongSupplier clock, InstantSource wallClock,
+      DoubleSupplier random, Runnable wake, Supervisor supervisor) {
+    this.supervisor = supervisor;
     this.store = store;
     this.keys = keys;
     this.listener = listener;
@@ -239,11 +246,11 @@ public final class ObserverDriver implements AutoCloseable {
       // It needs no view of each change, which may take long to make.
       untold.clear();
     }
-    for (Event event = untold.poll(); event != null && !closed; event = untold.poll()) {
-      try {
-        event.call().accept(listener);
-      } catch (Throwable e) {
-        failures.warn("listener failed", " event=" + event.name(), e);
+    while (!untold.isEmpty() && !closed) {
+      Event event = untold.remove();
+      Throwable thrown = supervisor.run(() -> event.call().accept(listener));
+      if (thrown != null) {
+        failures.warn("listener failed", " event=" + event.name(), thrown);
       }
     }
   }

@@ -30,4 +30,7 @@ public interface Policy {
 
   /** Is called after each step and its effects. May take further steps for this name. */
   void changed(ActorId name, Entry before, Entry after, Table.@Nullable Result cause);
+
+  /** Called when {@link Owner#stage} or {@link Owner#terminal} may have changed, after the table has followed. */
+  void stageChanged(LeaveStage before);
 }

@@ -113,7 +113,7 @@ public final class Table {
 
   /** Returns how many names run here now. Thread-safe. */
   public int count() {
-    return owner.underLease(() -> owner.read(() -> mayWork), 0);
+    return owner.read(() -> owner.underLease(() -> mayWork, 0));
   }
 
   public Situation situation() {
@@ -189,9 +189,19 @@ public final class Table {
   void become(long next) {
     broadcast(Transition.END);
     incarnation = next;
-    if (next != 0) {
-      broadcast(Transition.JOIN);
-    }
+  }
+
+  /** Moves to the phase of this stage. The guards ignore a transition that is not needed. */
+  void follow(LeaveStage stage) {
+    broadcast(switch (incarnation == 0 ? Situation.Phase.OUT : stage.phase(situation.kind())) {
+      case ACTIVE -> Transition.JOIN;
+      case LEAVING -> Transition.LEAVE;
+      case OUT, CLOSED -> Transition.END;
+    });
+  }
+
+  void stageChanged(LeaveStage before) {
+    policy.stageChanged(before);
   }
 
   private boolean step(Situation from, ActorId name, Transition event, long epoch, @Nullable Result cause) {

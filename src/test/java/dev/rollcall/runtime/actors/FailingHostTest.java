@@ -53,9 +53,9 @@ class FailingHostTest {
   void when_a_node_fails_every_start_then_it_says_so_and_rebalancing_stops_no_more_actors() {
     ManualMember broken = failingBesideTwo();
     long stops = cluster.stops();
-    cluster.pass(LEASE.multipliedBy(AvailabilityTask.FIRST_PATIENCE - 1));
+    cluster.pass(LEASE.dividedBy(2));
 
-    assertThat(stops).as("until the third failure").isLessThanOrEqualTo(FailedStarts.LIMIT + 1);
+    assertThat(stops).as("until the ejection").isLessThanOrEqualTo(4);
     assertThat(cluster.stops()).isEqualTo(stops);
     assertThat(cluster.running()).isEqualTo(60);
     assertThat(cluster.status().failingHosts()).containsExactly(broken.context().self());
@@ -104,7 +104,7 @@ class FailingHostTest {
 
     releaseEvery(LEASE.dividedBy(2), held, () -> broken.complainsOf(Code.HOST_FAILING));
 
-    assertThat(cluster.stops()).isLessThanOrEqualTo(FailedStarts.LIMIT + 1);
+    assertThat(cluster.stops()).isLessThanOrEqualTo(4);
   }
 
   @Test
@@ -152,7 +152,7 @@ class FailingHostTest {
     assertThat(cluster.stops()).isEqualTo(stops);
 
     repair(broken);
-    cluster.pass(LEASE.multipliedBy(AvailabilityTask.LONGEST_PAUSE));
+    cluster.pass(LEASE.multipliedBy(1 << HostHealth.MAX_DOUBLINGS));
     assertThat(place(sound.get(0), "trial", 10)).containsOnlyOnce("n3");
     cluster.until(() -> count(broken) >= 80);
     assertThat(broken.driver().health().isHealthy()).isTrue();
@@ -163,7 +163,7 @@ class FailingHostTest {
   void when_no_actor_needs_a_node_for_long_then_single_running_ones_are_the_trials_and_a_repaired_node_returns() {
     ManualMember broken = failingBesideTwo();
     long stops = cluster.stops();
-    cluster.pass(LEASE.multipliedBy(4 * AvailabilityTask.FIRST_PATIENCE));
+    cluster.pass(LEASE.multipliedBy(120));
     assertThat(cluster.stops() - stops).as("after about 30 and 90 leases").isEqualTo(2);
 
     repair(broken);

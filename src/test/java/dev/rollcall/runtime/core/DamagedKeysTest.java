@@ -19,6 +19,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.dispatch.Dispatcher;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.loop.MemberBasics;
+import dev.rollcall.runtime.loop.Supervisor;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -47,6 +48,7 @@ class DamagedKeysTest {
       () -> Instant.EPOCH.plusNanos(nowNanos), peer -> true, CONFIG, UUID::randomUUID, Journal.OFF);
   private final MemberBasics basics =
       new MemberBasics(node, MemberSettings.of(CONFIG), MemberMetrics.NONE, () -> 0.5, () -> {},
+          new Supervisor(failure -> {}),
           (Logger) Proxy.newProxyInstance(
               Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, (proxy, method, arguments) -> {
                 logged.add(method.getName());
@@ -60,9 +62,9 @@ class DamagedKeysTest {
   };
   private final Dispatcher.Threads threads = new Dispatcher.Threads(
       toTell::add, Optional.empty(), Runnable::run, Runnable::run, Runnable::run, Runnable::run, Runnable::run,
-      Runnable::run);
+      Runnable::run, Runnable::run, Runnable::run);
   private final MemberContext context = new MemberContext(basics, node, Protocol.standard(),
-      new Dispatcher(basics, listener, threads, node::reading, () -> {}).events, () -> {});
+      new Dispatcher(basics, listener, threads, node::reading, () -> {}), () -> {});
   private final DamagedKeys damaged = context.damage;
 
   private Bytes placement(int number) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.rollcall.Complaint;
 import dev.rollcall.NodeState;
+import dev.rollcall.runtime.ownership.LeaveStage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -16,8 +17,9 @@ class MemberStateTest {
   private static final Complaint WHY = new Complaint(Complaint.Code.EVICTED, "evicted");
   private static final List<Lifecycle> LIFECYCLES = List.of(new Lifecycle.Out(), new Lifecycle.Joining(),
       new Lifecycle.Active(), new Lifecycle.Leaving(), new Lifecycle.Expelled(NodeState.ACTIVE));
-  private static final List<Goal> GOALS = List.of(new Goal.None(), new Goal.Member(), new Goal.Leave(Optional.empty()),
-      new Goal.Leave(Optional.of(WHY)), new Goal.Terminal(WHY));
+  private static final List<Goal> GOALS = List.of(new Goal.None(), new Goal.Member(),
+      new Goal.Leave(Optional.empty(), LeaveStage.SERVING), new Goal.Leave(Optional.of(WHY), LeaveStage.DRAINING),
+      new Goal.Terminal(WHY));
   private static final List<Role> ROLES = List.of(new Role.Follower(), new Role.Candidate(), new Role.Probing(),
       new Role.Primary(), new Role.Resigning(new Role.Probing()));
 
@@ -65,8 +67,10 @@ class MemberStateTest {
     assertThat(row(GOALS, Goal::askedToLeave)).isEqualTo("Leave Leave Leave Leave/Terminal Leave/Terminal");
     assertThat(row(GOALS, goal -> goal.mustLeave(WHY))).isEqualTo("- Leave/Terminal Leave/Terminal Leave/Terminal -");
     assertThat(row(GOALS, goal -> goal.mustStayOut(WHY))).isEqualTo("- Terminal - - Terminal");
-    assertThat(row(GOALS, goal -> goal.left(false))).isEqualTo("- - None Terminal -");
+    assertThat(row(GOALS, goal -> goal.left(false))).isEqualTo("- - Left Terminal -");
     assertThat(row(GOALS, goal -> goal.left(true))).isEqualTo("- - Member Member -");
+    assertThat(row(GOALS, goal -> goal.reached(LeaveStage.DRAINING))).isEqualTo("- - Leave Leave/Terminal -");
+    assertThat(GOALS.get(3).reached(LeaveStage.STOPPING_ACTORS).askedToJoin().stage()).isEqualTo(LeaveStage.DRAINING);
   }
 
   @Test

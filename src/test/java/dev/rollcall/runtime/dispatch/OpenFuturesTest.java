@@ -3,6 +3,7 @@ package dev.rollcall.runtime.dispatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.runtime.loop.Supervisor;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** What happens to a future of the application that nothing has completed. */
 class OpenFuturesTest {
   private final AtomicBoolean telling = new AtomicBoolean();
-  private final OpenFutures futures = new OpenFutures("n1");
+  private final OpenFutures futures = new OpenFutures("n1", new Supervisor(failure -> {}));
 
   @Test
   void when_a_listener_waits_for_what_completes_after_it_then_that_fails_at_once() throws Exception {

@@ -81,7 +81,8 @@ class GuardedMetricsTest {
 
   @Test
   void when_metrics_throw_then_the_caller_does_not_notice() {
-    MemberMetrics guarded = new MemberBasics.GuardedMetrics(failing, new FailureLog(NOPLogger.NOP_LOGGER, "node=n1"));
+    MemberMetrics guarded = new MemberBasics.GuardedMetrics(failing, new FailureLog(NOPLogger.NOP_LOGGER, "node=n1"),
+        new Supervisor(failure -> {}));
     guarded.step("NodeJoin", "performed", Duration.ZERO);
     guarded.event("joined");
     guarded.paused(Duration.ZERO);

@@ -1,0 +1,95 @@
+package dev.rollcall.runtime.actors;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.Actors;
+import dev.rollcall.Complaint;
+import dev.rollcall.Placement;
+import dev.rollcall.runtime.core.MemberContext;
+import dev.rollcall.runtime.core.MemberTask;
+import dev.rollcall.runtime.loop.Deadline;
+import dev.rollcall.runtime.ownership.Entry;
+import dev.rollcall.runtime.ownership.Table;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Keeps the actors placed that the application has declared as required. It places all of them after each join, and
+ * retries failures at each poll interval. From then on it checks one batch per lease, in case one was deactivated.
+ */
+public final class RequiredActorsTask extends MemberTask {
+  private static final int BATCH = 500;
+
+  private final Actors actors;
+  private final Table table;
+  private final List<ActorId> required;
+  private final Set<ActorId> missing = new TreeSet<>();
+  private final Map<ActorId, CompletableFuture<Placement>> requests = new TreeMap<>();
+  private CompletableFuture<?> answered = CompletableFuture.completedFuture(null);
+  private Optional<Complaint> complaint = Optional.empty();
+  private long incarnation;
+  private int next;
+
+  public RequiredActorsTask(MemberContext member, Actors actors, Table table, List<ActorId> required) {
+    super(member);
+    this.actors = actors;
+    this.table = table;
+    this.required = List.copyOf(required);
+    missing.addAll(required);
+  }
+
+  /** Returns whether some required actor is not known to have a host. */
+  public boolean hasMissing() {
+    return !missing.isEmpty();
+  }
+
+  @Override
+  public void addComplaints(List<Complaint> found) {
+    complaint.filter(any -> member.wantsMembership()).ifPresent(found::add);
+  }
+
+  @Override
+  protected long run() {
+    if (required.isEmpty() || !answered.isDone() || !member.isActive() || !member.wantsMembership()) {
+      return Deadline.NEVER;
+    }
+    if (!requests.isEmpty()) {
+      collectAnswers();
+    }
+    if (member.process().incarnation() != incarnation) {
+      incarnation = member.process().incarnation();
+      missing.addAll(required);
+    } else if (!deadline.isDue()) {
+      return deadline.left();
+    }
+    missing.forEach(actor -> requests.put(actor, actors.place(actor)));
+    for (int left = Math.min(BATCH, required.size()); left > 0; left--) {
+      // A placement would wait for an actor that is stopping here, and hold up the next batch.
+      if (table.entry(required.get(next)).claim() == Entry.Claim.FREE) {
+        requests.computeIfAbsent(required.get(next), actors::place);
+      }
+      next = (next + 1) % required.size();
+    }
+    deadline.in(member.config.leaseDuration());
+    answered = CompletableFuture.allOf(requests.values().toArray(CompletableFuture<?>[]::new));
+    answered.whenComplete((all, failure) -> member.wake.run());
+    return Deadline.NEVER;
+  }
+
+  private void collectAnswers() {
+    SortedMap<ActorId, Throwable> failures = new TreeMap<>();
+    requests.forEach((actor, request) -> request.handle((placed, failure) -> Optional.ofNullable(failure)).join()
+        .ifPresent(failure -> failures.put(actor, failure)));
+    requests.clear();
+    missing.clear();
+    missing.addAll(failures.keySet());
+    complaint = failures.values().stream().findFirst().map(first -> new Complaint(Complaint.Code.ACTORS_NOT_PLACED,
+        "required actors may have no host (" + failures.size() + "); will retry: " + first));
+    deadline.in(failures.isEmpty() ? member.config.leaseDuration() : settings.pollInterval());
+  }
+}
