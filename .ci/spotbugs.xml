@@ -34,7 +34,7 @@
   <!-- One thread at a time uses the first two; the owner's lock guards the table. -->
   <Match>
     <Bug pattern="AT_STALE_THREAD_WRITE_OF_PRIMITIVE"/>
-    <Class name="~dev\.rollcall\.runtime\.(MemberBuilder|MemberDriver|ownership\.Table)"/>
+    <Class name="~dev\.rollcall\.runtime\.(MemberBuilder|MemberDriver|ownership\.OwnershipTable)"/>
   </Match>
   <!-- FdbClient's lock guards the number of users. -->
   <Match>

@@ -180,7 +180,7 @@ final class EntryCheck {
         case VACATED, WAITER, WAKEUP -> requireNoValue();
         case WOKEN -> placements.woken(key.node());
         case EPOCH_FLOOR -> placements.epochFloor();
-        case VACANCIES -> vacancies(placements.vacanciesInAll());
+        case VACANCIES -> vacancies(placements.totalVacancies());
         case GROUP_VACANCIES -> {
           placements.vacancies(key.group());
           checkPresent(keys.actors().vacancies(), "elections became vacant", Advice.VACANCIES);
@@ -244,9 +244,9 @@ final class EntryCheck {
       }
       if (change.viewNumber() > current) {
         removable(Kind.INCONSISTENT, "the current view has number " + current);
-      } else if (change.viewNumber() <= current - ChangeLog.KEPT) {
+      } else if (change.viewNumber() <= current - ChangeLog.MAX_ENTRIES) {
         removable(Kind.ORPHANED,
-            "only the changes to the latest " + ChangeLog.KEPT + " views are kept, and the current one "
+            "only the changes to the latest " + ChangeLog.MAX_ENTRIES + " views are kept, and the current one "
                 + "has number " + current);
       } else if (change.incarnation() > registry.incarnation()) {
         removable(Kind.INCONSISTENT, "its incarnation is " + change.incarnation() + ", which was never assigned");

@@ -33,9 +33,9 @@ public final class ActorAttempt extends Attempt {
    */
   ActorAttempt(NodeContext context, ProcessState process, Map<ActorId, NodeId> targets, long epoch) {
     super(context, process, null);
-    if (targets.isEmpty() || targets.size() > MigrateActors.MOST) {
+    if (targets.isEmpty() || targets.size() > MigrateActors.MAX_ACTORS) {
       throw new IllegalArgumentException(
-          "one transaction takes 1 to " + MigrateActors.MOST + " actors, not " + targets.size());
+          "one transaction takes 1 to " + MigrateActors.MAX_ACTORS + " actors, not " + targets.size());
     }
     this.targets = new TreeMap<>(targets);
     this.epoch = epoch;

@@ -9,7 +9,7 @@ import dev.rollcall.Placement;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.protocol.schema.Takers;
+import dev.rollcall.protocol.schema.EligibleHosts;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.time.Duration;
@@ -88,9 +88,9 @@ public final class ActorDirectory {
    *
    * @param damage called for each key that cannot be read
    */
-  public boolean takesRunning(NodeId node, Consumer<DamagedValueException> damage) {
+  public boolean acceptsRunning(NodeId node, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
-      return Takers.of(new Registry(transaction.snapshot(), keys, damage), List.of(node)).takesRunning(node);
+      return EligibleHosts.of(new Registry(transaction.snapshot(), keys, damage), List.of(node)).acceptsRunning(node);
     }
   }
 
@@ -103,7 +103,7 @@ public final class ActorDirectory {
     try (Transaction transaction = store.begin(timeout)) {
       Registry registry = new Registry(transaction.snapshot(), keys, damage);
       transaction.prefetch(reads -> DueActors.declareLoads(keys, reads));
-      Takers eligible = Takers.of(registry);
+      EligibleHosts eligible = EligibleHosts.of(registry);
       return DueActors.loads(registry, new Placements(transaction.snapshot(), keys, damage).loads(), eligible,
           registry.active().stream().filter(eligible::acceptsForBalance).toList());
     }
@@ -119,7 +119,7 @@ public final class ActorDirectory {
       Collection<NodeId> nodes, Runnable onHeldBack, Consumer<DamagedValueException> damage) {
     try (Transaction transaction = store.begin(timeout)) {
       Registry registry = new Registry(transaction.snapshot(), keys, damage);
-      Takers eligible = Takers.of(registry, nodes);
+      EligibleHosts eligible = EligibleHosts.of(registry, nodes);
       if (nodes.stream().anyMatch(eligible::isHeldBack)) {
         onHeldBack.run();
       }

@@ -12,7 +12,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.protocol.schema.Takers;
+import dev.rollcall.protocol.schema.EligibleHosts;
 import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Transaction;
@@ -63,17 +63,17 @@ public record DueActors(
   /** Declares reads of the load, record and availability of every host. */
   public static void declareLoads(Keys keys, ReadSet reads) {
     reads.range(keys.actors().hosts());
-    Takers.declareReads(keys, reads);
+    EligibleHosts.declareReads(keys, reads);
   }
 
   /** Returns the load of each eligible host, counting only the actors of its current incarnation. */
   static SortedMap<NodeId, NodeLoad> loads(Registry registry, SortedMap<ActorHost, Long> perHost) {
-    Takers eligible = Takers.of(registry);
+    EligibleHosts eligible = EligibleHosts.of(registry);
     return loads(registry, perHost, eligible, eligible.all());
   }
 
   static SortedMap<NodeId, NodeLoad> loads(
-      Registry registry, SortedMap<ActorHost, Long> perHost, Takers eligible, List<NodeId> nodes) {
+      Registry registry, SortedMap<ActorHost, Long> perHost, EligibleHosts eligible, List<NodeId> nodes) {
     SortedMap<NodeId, NodeLoad> loads = new TreeMap<>();
     for (NodeId node : nodes) {
       NodeRecord record = registry.existingRecord(node);

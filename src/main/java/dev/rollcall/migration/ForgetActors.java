@@ -26,7 +26,7 @@ public final class ForgetActors extends ActorAction {
   }
 
   /**
-   * @param actors at least 1 and at most {@value MigrateActors#MOST}
+   * @param actors at least 1 and at most {@value MigrateActors#MAX_ACTORS}
    * @throws IllegalArgumentException if there are none or too many
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, Collection<ActorId> actors) {

@@ -25,7 +25,7 @@ public final class HandOverActors extends ActorAction {
   /**
    * Attempts the handover once. Epochs are not checked, so the process must not reactivate the actors during the call.
    *
-   * @param moves at least 1 and at most {@value MigrateActors#MOST} actors, each with its target node
+   * @param moves at least 1 and at most {@value MigrateActors#MAX_ACTORS} actors, each with its target node
    * @throws IllegalArgumentException if there are none or too many
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, Map<ActorId, NodeId> moves) {

@@ -20,7 +20,7 @@ import java.util.Map;
  */
 public final class MigrateActors extends ActorAction {
   /** The maximum number of actors per transaction, limited by the size of a journal event. */
-  public static final int MOST = 250;
+  public static final int MAX_ACTORS = 250;
 
   public MigrateActors() {
     super("MigrateActors",
@@ -32,7 +32,7 @@ public final class MigrateActors extends ActorAction {
   }
 
   /**
-   * @param moves at least 1 and at most {@value #MOST} actors, each with its target node
+   * @param moves at least 1 and at most {@value #MAX_ACTORS} actors, each with its target node
    * @throws IllegalArgumentException if there are none or too many
    */
   public ActorOutcome perform(NodeContext context, ProcessState process, Map<ActorId, NodeId> moves) {

@@ -49,15 +49,15 @@ public final class MigrationQueue {
 
   /**
    * @param context the context of the process that migrates while it is primary
-   * @param batch the maximum number of actors to move at once, from 1 to {@link MigrateActors#MOST}
+   * @param batch the maximum number of actors to move at once, from 1 to {@link MigrateActors#MAX_ACTORS}
    * @param damage called each time for damaged keys that are skipped. The queue continues without them, and the results
    *     name their actors
    * @throws IllegalArgumentException if the batch size is out of this range
    */
   public MigrationQueue(
       NodeContext context, MigrateActors action, int batch, Consumer<DamagedValueException> damage) {
-    if (batch < 1 || batch > MigrateActors.MOST) {
-      throw new IllegalArgumentException("batch is " + batch + ", but must be 1 to " + MigrateActors.MOST);
+    if (batch < 1 || batch > MigrateActors.MAX_ACTORS) {
+      throw new IllegalArgumentException("batch is " + batch + ", but must be 1 to " + MigrateActors.MAX_ACTORS);
     }
     this.context = context;
     this.action = action;
@@ -77,7 +77,7 @@ public final class MigrationQueue {
       after = null;
       due = DueActors.read(null, batch, damaged, true);
     }
-    GoneHosts.forget(context, due.emptied().subList(0, Math.min(batch, due.emptied().size())));
+    DepartedHosts.forget(context, due.emptied().subList(0, Math.min(batch, due.emptied().size())));
     return due;
   }
 

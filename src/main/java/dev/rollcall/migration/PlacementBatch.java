@@ -47,7 +47,7 @@ public record PlacementBatch(
       Registry registry = new Registry(transaction.snapshot(), context.keys(), damage);
       Consumer<ReadSet> forChoice = reads -> {
         DueActors.declareLoads(context.keys(), reads);
-        Reads.accusers(reads, context.keys(), process);
+        Reads.failureVotes(reads, context.keys(), process);
       };
       if (Reads.isSmallCluster(process)) {
         transaction.prefetch(

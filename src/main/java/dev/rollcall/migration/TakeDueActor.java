@@ -36,7 +36,7 @@ public final class TakeDueActor extends ActorAction {
   @Override
   public void declareReads(ActorAttempt attempt, ReadSet reads) {
     super.declareReads(attempt, reads);
-    Reads.accusers(reads, attempt.context().keys(), attempt.process());
+    Reads.failureVotes(reads, attempt.context().keys(), attempt.process());
   }
 
   @Override
@@ -52,6 +52,6 @@ public final class TakeDueActor extends ActorAction {
   /** Returns whether this process may take over the given leader's elections. TLA+: {@code IsFree}. */
   public static boolean isFree(NodeContext context, Registry registry, ActorHost leader) {
     return !registry.isActive(leader) || !leader.node().equals(context.self()) && registry.hasSuspicions()
-        && registry.accusers(context.config().votes()).isDoomed(leader.node());
+        && registry.failureVotes(context.config().votes()).isDoomed(leader.node());
   }
 }

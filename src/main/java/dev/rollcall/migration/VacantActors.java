@@ -52,7 +52,7 @@ public final class VacantActors {
     Placements placements;
     try (Transaction transaction = context.begin()) {
       placements = new Placements(transaction.snapshot(), context.keys(), damage);
-      vacated = placements.vacatedBefore(now - after.toMillis(), MigrateActors.MOST);
+      vacated = placements.vacatedBefore(now - after.toMillis(), MigrateActors.MAX_ACTORS);
       vacant = placements.vacant(vacated.values());
     }
     if (!vacant.isEmpty()) {

@@ -74,7 +74,7 @@ public final class WaitQueues {
   public static void visit(NodeContext context, ProcessState process, List<QueueVisit> visits) {
     try (Transaction transaction = context.begin()) {
       transaction.prefetch(reads -> {
-        Reads.accusers(reads, context.keys(), process);
+        Reads.failureVotes(reads, context.keys(), process);
         visits.forEach(visit -> visit.declareReads(context.keys(), reads));
       });
       WaitQueues queues = new WaitQueues(context, process, transaction, visits);
@@ -142,7 +142,7 @@ public final class WaitQueues {
 
   private boolean isDoomed(ActorHost process) {
     if (doomed == null) {
-      doomed = registry.hasSuspicions() ? Set.copyOf(registry.accusers(context.config().votes()).doomed()) : Set.of();
+      doomed = registry.hasSuspicions() ? Set.copyOf(registry.failureVotes(context.config().votes()).doomed()) : Set.of();
     }
     return !process.node().equals(self.node()) && doomed.contains(process.node());
   }

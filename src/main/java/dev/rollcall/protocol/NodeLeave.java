@@ -31,7 +31,7 @@ public final class NodeLeave extends ProtocolAction {
 
   /** Drops the primary role and the lease: the commit allows a new election, and deletes a Joining node's record. */
   @Override
-  public ProcessState underWay(ProcessState before) {
+  public ProcessState inFlight(ProcessState before) {
     return before.withoutPrimaryRole().withLease(Lease.NONE);
   }
 }

@@ -17,7 +17,7 @@ public class PrimaryStepDown extends ProtocolAction {
   }
 
   /** Returns whether a primary that cannot reach the store steps down, which it does once its lease has expired. */
-  protected boolean stopsAlone(ProcessState process, ClockReading now) {
+  protected boolean stepsDownLocally(ProcessState process, ClockReading now) {
     return !process.lease().isLive(now);
   }
 
@@ -28,13 +28,13 @@ public class PrimaryStepDown extends ProtocolAction {
 
   /** Drops the primary role before the commit, after which another node may be elected at once. */
   @Override
-  public ProcessState underWay(ProcessState before) {
+  public ProcessState inFlight(ProcessState before) {
     return before.withoutPrimaryRole();
   }
 
   @Override
   protected StepOutcome storeUnavailable(ProcessState process, ClockReading now) {
-    return stopsAlone(process, now)
+    return stepsDownLocally(process, now)
         ? new StepOutcome.Performed(process.withoutPrimaryRole())
         : new StepOutcome.Refused(refusalWithoutStore(), process);
   }

@@ -125,20 +125,20 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
       return new StepOutcome.Refused(refusal, before);
     }
     return commit instanceof CommitOutcome.Committed
-        ? new StepOutcome.Performed(answered(before, attempt.after, attempt.context().reading()))
-        : new StepOutcome.OutcomeUnknown(underWay(before), before, attempt.after, attempt.receipt);
+        ? new StepOutcome.Performed(confirmed(before, attempt.after, attempt.context().reading()))
+        : new StepOutcome.OutcomeUnknown(inFlight(before), before, attempt.after, attempt.receipt);
   }
 
   @Override
   protected final void write(Attempt attempt) {
     attempt.after = effect(attempt);
     if (!isRepeatable() && attempt.hasWrites()) {
-      attempt.receipt = leaveReceipt(attempt);
+      attempt.receipt = writeReceipt(attempt);
     }
   }
 
   /** Writes and returns a receipt, which later shows whether this attempt was committed. */
-  protected Receipt leaveReceipt(Attempt attempt) {
+  protected Receipt writeReceipt(Attempt attempt) {
     Receipt receipt = new Receipt(attempt.context().tokens().get());
     attempt.registry().putReceipt(attempt.self(), receipt);
     return receipt;
@@ -161,7 +161,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
    * Returns the state that the process must expose while the action is in flight. That state must be safe whether or
    * not the action commits, because a resignation takes effect in the store before the reply arrives.
    */
-  public ProcessState underWay(ProcessState before) {
+  public ProcessState inFlight(ProcessState before) {
     return before;
   }
 
@@ -170,7 +170,7 @@ public abstract class ProtocolAction extends GuardedAction<Attempt> {
    *
    * @param now the clocks, read after the store's answer
    */
-  protected ProcessState answered(ProcessState before, ProcessState after, ClockReading now) {
+  protected ProcessState confirmed(ProcessState before, ProcessState after, ClockReading now) {
     return after.following(before, now);
   }
 }

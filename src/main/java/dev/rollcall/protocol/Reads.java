@@ -17,8 +17,8 @@ public final class Reads {
     return process.view().size() > 0 && process.view().size() <= SMALL_CLUSTER;
   }
 
-  /** Declares the keys that {@link Registry#accusers} is expected to read. */
-  public static void accusers(ReadSet reads, Keys keys, ProcessState process) {
+  /** Declares the keys that {@link Registry#failureVotes} is expected to read. */
+  public static void failureVotes(ReadSet reads, Keys keys, ProcessState process) {
     reads.range(keys.suspicions());
     if (isSmallCluster(process)) {
       reads.range(keys.nodes());
@@ -33,7 +33,7 @@ public final class Reads {
 
   /** Declares the keys that {@link Registry#electorate} is expected to read. */
   public static void electorate(ReadSet reads, Keys keys, ProcessState process) {
-    accusers(reads, keys, process);
+    failureVotes(reads, keys, process);
     reads.range(keys.nodes());
   }
 }

@@ -37,9 +37,9 @@ public interface Targets {
     Set<NodeId> doomed = Set.of();
     Set<NodeId> suspected = Set.of();
     if (registry.hasSuspicions()) {
-      Electorate accusers = registry.accusers(context.config().votes());
-      doomed = accusers.doomed();
-      suspected = accusers.suspectedBy(self);
+      Electorate failureVotes = registry.failureVotes(context.config().votes());
+      doomed = failureVotes.doomed();
+      suspected = failureVotes.suspectedBy(self);
     }
     NavigableMap<NodeId, Heartbeat> following =
         registry.successors(self, (int) Math.min(Integer.MAX_VALUE, (long) count + doomed.size() + suspected.size()));

@@ -5,7 +5,7 @@ import dev.rollcall.runtime.actors.ActorPolicy;
 import dev.rollcall.runtime.core.Goal;
 import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.ownership.Entry;
-import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.ownership.OwnershipTable;
 import java.util.List;
 
 /**
@@ -31,13 +31,13 @@ public record MemberActivity(boolean staysMember, boolean leaving, boolean hasEv
   }
 
   /** Reads in the order in which one kind of work causes the next, so that none slips through in between. */
-  static MemberActivity of(MemberContext member, ActorPolicy actors, Table elections, boolean closed,
+  static MemberActivity of(MemberContext member, ActorPolicy actors, OwnershipTable elections, boolean closed,
       boolean hasMissingActors) {
     Goal goal = closed ? new Goal.None() : member.goal();
     return new MemberActivity(goal instanceof Goal.Member, goal instanceof Goal.Leave, !member.events.isIdle(),
         hasMissingActors || actors.hasRequests(),
         actors.table().names(entry -> !entry.isIdle() && !isStarted(entry)),
-        actors.table().names(MemberActivity::isStarted), elections.names(entry -> entry.wish() == Entry.Wish.ACQUIRE),
+        actors.table().names(MemberActivity::isStarted), elections.names(entry -> entry.intent() == Entry.Intent.ACQUIRE),
         elections.names(MemberActivity::isStarted));
   }
 

@@ -14,7 +14,7 @@ import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.SharedSettings;
-import dev.rollcall.protocol.schema.Takers;
+import dev.rollcall.protocol.schema.EligibleHosts;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import java.util.ArrayList;
@@ -91,7 +91,7 @@ public final class StatusReader {
             status(suspicion.seen()), registry.counts(target, voter, suspicion)))));
     PrimaryRecord primary = registry.primary();
     Electorate electorate = registry.electorate(votes.orElseGet(() -> votes(registry)));
-    Takers takers = Takers.of(registry);
+    EligibleHosts takers = EligibleHosts.of(registry);
     List<NodeId> all = takers.all();
     List<NodeId> sound = all.stream().filter(node -> !takers.isFailing(node)).toList();
     return new ClusterStatus(keys.cluster(), format, registry.view(), primary.term(), primary.info(), electorate, nodes,

@@ -96,7 +96,7 @@ class ForgetActorsTest {
   void empty_and_oversized_batches_are_rejected() {
     assertThatThrownBy(() -> n1.triesToForget()).isInstanceOf(IllegalArgumentException.class);
     ActorId[] many =
-        IntStream.rangeClosed(0, MigrateActors.MOST).mapToObj(i -> ActorId.of("a" + i)).toArray(ActorId[]::new);
+        IntStream.rangeClosed(0, MigrateActors.MAX_ACTORS).mapToObj(i -> ActorId.of("a" + i)).toArray(ActorId[]::new);
     assertThatThrownBy(() -> n1.triesToForget(many)).hasMessageContaining("1 to 250 actors, not 251");
   }
 

@@ -90,11 +90,11 @@ class LargeMigrationTest {
     String longest = "x".repeat(120);
     SteppedHost host = cluster.member("h" + longest);
     cluster.member("t" + longest);
-    for (int i = 0; i < MigrateActors.MOST; i++) {
+    for (int i = 0; i < MigrateActors.MAX_ACTORS; i++) {
       host.activates(ActorId.of(longest + String.format("%08d", i)));
     }
     cluster.fails(host, n2);
-    Cost cost = migrates(2, MigrateActors.MOST);
+    Cost cost = migrates(2, MigrateActors.MAX_ACTORS);
     assertThat(cost.committed().getCount()).isEqualTo(1);
     assertThat(cost.committed().getMax()).isLessThan(MAX_BYTES / 4);
   }

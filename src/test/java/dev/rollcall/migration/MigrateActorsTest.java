@@ -192,7 +192,7 @@ class MigrateActorsTest {
   @Test
   void empty_and_oversized_batches_are_rejected() {
     Map<ActorId, NodeId> many = new TreeMap<>();
-    for (int i = 0; i <= MigrateActors.MOST; i++) {
+    for (int i = 0; i <= MigrateActors.MAX_ACTORS; i++) {
       many.put(ActorId.of("many" + i), n1.id);
     }
     assertThatThrownBy(() -> n1.triesToMigrate(many)).isInstanceOf(IllegalArgumentException.class)

@@ -291,7 +291,7 @@ class MigrationQueueTest {
 
   @Test
   void a_batch_size_out_of_range_is_rejected() {
-    for (int batch : new int[] {0, MigrateActors.MOST + 1}) {
+    for (int batch : new int[] {0, MigrateActors.MAX_ACTORS + 1}) {
       assertThatThrownBy(() -> queue(n1, batch)).isInstanceOf(IllegalArgumentException.class)
           .hasMessage("batch is " + batch + ", but must be 1 to 250");
     }

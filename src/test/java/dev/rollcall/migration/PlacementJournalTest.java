@@ -104,7 +104,7 @@ class PlacementJournalTest {
     PlacementRecord placement = new PlacementRecord(Long.MAX_VALUE,
         Optional.of(new ActorHost(NodeId.of("n".repeat(128)), Long.MAX_VALUE)));
     List<Change> changes = new ArrayList<>();
-    for (int i = 0; i < MigrateActors.MOST; i++) {
+    for (int i = 0; i < MigrateActors.MAX_ACTORS; i++) {
       changes.add(new Change.OfPlacement(ActorId.of(longest + String.format("%08d", i)), placement, true));
     }
     JournalEvent largest = new JournalEvent(

@@ -75,7 +75,7 @@ class VacantActorsTest {
 
   @Test
   void vacant_placements_are_deleted_in_batches() {
-    int actors = MigrateActors.MOST + 10;
+    int actors = MigrateActors.MAX_ACTORS + 10;
     for (int i = 0; i < actors; i++) {
       runsAndStops(ActorId.of("actor" + i));
     }

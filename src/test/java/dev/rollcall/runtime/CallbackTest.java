@@ -95,7 +95,7 @@ class CallbackTest {
   void when_an_executor_runs_tasks_at_once_then_heartbeats_do_not_wait() throws Exception {
     CountDownLatch blocked = new CountDownLatch(1);
     ThreadedMember n1 = cluster.start("n1", builder -> builder.executor(Runnable::run).workers(Runnable::run));
-    n1.heard().onEvent(event -> Await.opened(blocked));
+    n1.listener().onEvent(event -> Await.opened(blocked));
     CompletableFuture<?> joined = n1.member().join();
     cluster.awaitHeartbeats("n1", 8);
     assertThat(n1.member().leaseLeft()).isPositive();
@@ -103,7 +103,7 @@ class CallbackTest {
     n1.awaitComplaint(Code.LISTENER_BLOCKED);
     blocked.countDown();
     Await.result(joined);
-    assertThat(n1.heard().threads()).noneMatch("rollcall-test-n1"::equals);
+    assertThat(n1.listener().threads()).noneMatch("rollcall-test-n1"::equals);
     Await.until("it blocks no more", () -> !n1.member().health().complainsOf(Code.LISTENER_BLOCKED));
   }
 
@@ -111,7 +111,7 @@ class CallbackTest {
   void when_the_store_throws_errors_then_neither_the_thread_nor_a_worker_ends() throws Exception {
     ThreadedMember n1 = cluster.joined(1).get(0);
     AtomicBoolean fails = new AtomicBoolean(true);
-    n1.way().onCall(call -> {
+    n1.link().onCall(call -> {
       if (fails.get()) {
         throw new NoClassDefFoundError("a test's failure");
       }
@@ -148,7 +148,7 @@ class CallbackTest {
       Await.result(n1.member().actors().activate(ActorId.of("a" + i)));
     }
     AtomicBoolean fails = new AtomicBoolean(true);
-    n2.way().onCall(call -> {
+    n2.link().onCall(call -> {
       if (Thread.currentThread().getName().contains("-moves") && fails.getAndSet(false)) {
         throw new NoClassDefFoundError("a test's failure");
       }
@@ -174,7 +174,7 @@ class CallbackTest {
     AtomicReference<List<CompletableFuture<?>>> asked = new AtomicReference<>();
     AtomicReference<Throwable> failure = new AtomicReference<>();
     CountDownLatch told = new CountDownLatch(1);
-    n1.heard().onEvent(event -> {
+    n1.listener().onEvent(event -> {
       if (event.equals("joined n1")) {
         CompletableFuture<Void> left = n1.member().leave();
         asked.set(List.of(left, left.thenRun(() -> {}), n1.member().join()));

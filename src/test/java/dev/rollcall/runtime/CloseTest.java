@@ -28,7 +28,7 @@ class CloseTest {
 
   private final ThreadedCluster cluster = new ThreadedCluster();
   private final List<CompletableFuture<?>> asked = new ArrayList<>();
-  private final Heard heard = new Heard();
+  private final RecordingListener heard = new RecordingListener();
 
   @AfterEach
   void close() {
@@ -87,7 +87,7 @@ class CloseTest {
       AtomicLong calls = new AtomicLong();
       CountDownLatch inside = new CountDownLatch(1);
       CountDownLatch closed = new CountDownLatch(1);
-      member.way().onCall(call -> {
+      member.link().onCall(call -> {
         if (calls.incrementAndGet() == last) {
           inside.countDown();
           if (waits) {
@@ -117,7 +117,7 @@ class CloseTest {
       long last = 1L + random.nextInt(EVENTS);
       AtomicLong events = new AtomicLong();
       CountDownLatch closed = new CountDownLatch(1);
-      member.heard().onEvent(event -> {
+      member.listener().onEvent(event -> {
         if (events.incrementAndGet() == last) {
           member.member().close();
           closed.countDown();
@@ -132,7 +132,7 @@ class CloseTest {
   void whileTheStoreThrowsErrors() throws Exception {
     ThreadedMember member = cluster.joined(1).get(0);
     CountDownLatch thrown = new CountDownLatch(1);
-    member.way().onCall(call -> {
+    member.link().onCall(call -> {
       thrown.countDown();
       throw new AssertionError("a test's failure");
     });
@@ -149,8 +149,8 @@ class CloseTest {
   void whileItsListenerDoesNotReturn() throws Exception {
     ThreadedMember member = cluster.joined(1).get(0);
     CountDownLatch closed = new CountDownLatch(1);
-    member.heard().onEvent(event -> Await.opened(closed));
-    member.way().cut();
+    member.listener().onEvent(event -> Await.opened(closed));
+    member.link().cut();
     asked.add(member.member().leave());
     member.member().close();
     assertThat(asked).as("complete when close() returns").allMatch(CompletableFuture::isDone);
@@ -161,7 +161,7 @@ class CloseTest {
   @Test
   void whileACallOfTheStoreDoesNotReturnAndItsExecutorLosesWhatItTakes() throws Exception {
     ThreadedMember member = cluster.start("n1", builder -> builder.executor(task -> {}).workers(task -> {}));
-    member.way().pause();
+    member.link().pause();
     asked.add(member.member().join());
     asked.add(member.member().leave());
     asked.add(member.member().actors().locate(ActorId.of("a")));
@@ -170,7 +170,7 @@ class CloseTest {
     asked.add(member.member().join());
     asked.add(member.member().actors().locate(ActorId.of("a")));
     assertThat(asked).as("complete at once").allMatch(CompletableFuture::isDone);
-    member.way().resume();
+    member.link().resume();
     assertGone(member, "closed");
   }
 
@@ -188,12 +188,12 @@ class CloseTest {
       throws Exception {
     ThreadedMember member = primaryWithAnActor();
     CountDownLatch inside = new CountDownLatch(1);
-    member.way().onCall(call -> inside.countDown());
-    member.way().pause();
+    member.link().onCall(call -> inside.countDown());
+    member.link().pause();
     Await.opened(inside);
     member.member().close();
     assertThat(heard.events()).contains("deactivated a 1", "leaseLost", "primaryLost n1");
-    member.way().resume();
+    member.link().resume();
     assertGone(member, "closed");
     assertThat(heard.events()).containsOnlyOnce("deactivated a 1", "leaseLost", "primaryLost n1");
   }

@@ -16,31 +16,31 @@ class EndOfEventsTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
   private static final String[] ALL = {"deactivated a 1", "leaseLost", "primaryLost n1"};
 
-  private final WayToStore way = new WayToStore(new MemoryStore());
+  private final HookedLink way = new HookedLink(new MemoryStore());
   private final ManualMember n1 = new ManualMember("n1", way);
 
   @BeforeEach
   void a_primary_runs_an_actor() {
     ManualMember.join(n1);
     n1.driver().actors().activate(ActorId.of("a")).join();
-    assertThat(n1.heard().events()).contains("joined n1", "primaryElected n1", "activated a 1");
-    n1.heard().clear();
+    assertThat(n1.listener().events()).contains("joined n1", "primaryElected n1", "activated a 1");
+    n1.listener().clear();
   }
 
   @Test
   void when_a_member_is_closed_then_its_actors_its_lease_and_the_primary_are_over() {
     n1.driver().close();
-    assertThat(n1.heard().events()).containsExactly(ALL);
+    assertThat(n1.listener().events()).containsExactly(ALL);
     assertThat(n1.counted()).endsWith("deactivated", "leaseLost", "primaryLost");
   }
 
   @Test
   void when_the_members_thread_does_not_end_then_the_thread_that_closes_it_tells_the_end() {
     n1.claimsNothing();
-    assertThat(n1.driver().tellEnd().getCount()).isZero();
-    assertThat(n1.heard().events()).containsExactly(ALL);
+    assertThat(n1.driver().deliverFinalEvents().getCount()).isZero();
+    assertThat(n1.listener().events()).containsExactly(ALL);
     n1.driver().close();
-    assertThat(n1.heard().events()).containsExactly(ALL);
+    assertThat(n1.listener().events()).containsExactly(ALL);
     assertThat(n1.counted()).endsWith("deactivated", "leaseLost", "primaryLost");
   }
 
@@ -51,25 +51,25 @@ class EndOfEventsTest {
       if (late.isEmpty()) {
         late.add(() -> {});
         n1.claimsNothing();
-        n1.driver().tellEnd();
-        n1.heard().clear();
+        n1.driver().deliverFinalEvents();
+        n1.listener().clear();
       }
     });
     n1.driver().leave();
     n1.pass(POLL);
     n1.driver().close();
     assertThat(late).isNotEmpty();
-    assertThat(n1.heard().events()).isEmpty();
+    assertThat(n1.listener().events()).isEmpty();
   }
 
   @Test
   void when_a_member_has_left_then_nothing_is_left_to_end() {
     n1.driver().leave();
     n1.pass(POLL);
-    assertThat(n1.heard().events()).containsExactlyInAnyOrder("deactivated a 1", "left n1", "primaryLost n1");
-    n1.heard().clear();
+    assertThat(n1.listener().events()).containsExactlyInAnyOrder("deactivated a 1", "left n1", "primaryLost n1");
+    n1.listener().clear();
     n1.driver().close();
-    assertThat(n1.heard().events()).isEmpty();
+    assertThat(n1.listener().events()).isEmpty();
   }
 
   @Test
@@ -77,7 +77,7 @@ class EndOfEventsTest {
     ManualMember n2 = new ManualMember("n2", way);
     ManualMember.join(n2);
     List<String> heard = new ArrayList<>();
-    n2.driver().leave().thenRun(() -> heard.addAll(n2.heard().events()));
+    n2.driver().leave().thenRun(() -> heard.addAll(n2.listener().events()));
     n2.pass(POLL);
     assertThat(heard).contains("primaryElected n1", "left n2", "primaryLost n1");
   }
@@ -87,16 +87,16 @@ class EndOfEventsTest {
     way.cut();
     n1.pass(LEASE.multipliedBy(2));
     n1.driver().close();
-    assertThat(n1.heard().events()).containsOnlyOnce(ALL);
+    assertThat(n1.listener().events()).containsOnlyOnce(ALL);
     way.heal();
   }
 
   @Test
   void when_the_listener_throws_at_one_end_then_it_still_hears_the_others() {
-    n1.heard().onEvent(event -> {
+    n1.listener().onEvent(event -> {
       throw new IllegalStateException("a test's failure");
     });
     n1.driver().close();
-    assertThat(n1.heard().events()).containsExactly(ALL);
+    assertThat(n1.listener().events()).containsExactly(ALL);
   }
 }

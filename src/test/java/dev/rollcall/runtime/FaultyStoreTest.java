@@ -122,18 +122,18 @@ class FaultyStoreTest {
 
     Unsettled(ThreadedMember member, Bytes key) {
       this.member = member;
-      member.way().onCall(call -> onCall(call, key));
-      member.way().tells(outcome -> written ? CommitOutcome.Unknown.INSTANCE : outcome);
+      member.link().onCall(call -> onCall(call, key));
+      member.link().tells(outcome -> written ? CommitOutcome.Unknown.INSTANCE : outcome);
     }
 
-    private void onCall(WayToStore.Call call, Bytes key) {
+    private void onCall(HookedLink.Call call, Bytes key) {
       if (call.isWriteOf(key)) {
         written = true;
       } else if (written && call.name().equals("tryCommit")) {
         committing.countDown();
         Await.opened(go);
-      } else if (written && call.name().equals(WayToStore.BEGIN)) {
-        member.way().cut();
+      } else if (written && call.name().equals(HookedLink.BEGIN)) {
+        member.link().cut();
       }
     }
 
@@ -147,9 +147,9 @@ class FaultyStoreTest {
     }
 
     void end() {
-      member.way().onCall(call -> {});
-      member.way().tells(outcome -> outcome);
-      member.way().heal();
+      member.link().onCall(call -> {});
+      member.link().tells(outcome -> outcome);
+      member.link().heal();
     }
   }
 }

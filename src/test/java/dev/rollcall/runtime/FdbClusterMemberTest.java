@@ -31,11 +31,11 @@ class FdbClusterMemberTest {
         List<ThreadedMember> members = cluster.joined(3);
         List<Long> before = cluster.incarnations(3);
         server.freeze();
-        members.forEach(m -> m.heard().await("leaseLost"));
+        members.forEach(m -> m.listener().await("leaseLost"));
         Await.pass(CONFIG.failureTimeout().multipliedBy(2));
         assertThat(cluster.primary()).isEmpty();
         server.thaw();
-        members.forEach(m -> m.heard().await("leaseRegained"));
+        members.forEach(m -> m.listener().await("leaseRegained"));
         cluster.awaitPrimaryAmong(members);
         members.forEach(m -> m.awaitIn(3));
         Await.pass(CONFIG.failureTimeout().multipliedBy(2));

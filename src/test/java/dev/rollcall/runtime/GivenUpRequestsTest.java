@@ -42,19 +42,19 @@ class GivenUpRequestsTest {
   @Test
   void when_a_join_is_cancelled_then_it_is_not_kept_and_the_member_still_joins() {
     ThreadedMember n1 = cluster.start("n1");
-    n1.way().cut();
+    n1.link().cut();
     assertNotKept("join", n1.member()::join);
-    n1.way().heal();
+    n1.link().heal();
     n1.awaitIn(1);
   }
 
   @Test
   void when_a_leave_is_cancelled_then_it_is_not_kept_and_the_member_still_leaves() throws Exception {
     ThreadedMember n1 = cluster.joined(1).get(0);
-    n1.way().cut();
+    n1.link().cut();
     assertNotKept("leave", n1.member()::leave);
-    n1.way().heal();
-    n1.heard().await("left n1");
+    n1.link().heal();
+    n1.listener().await("left n1");
   }
 
   @Test
@@ -82,7 +82,7 @@ class GivenUpRequestsTest {
     actors.activate(ActorId.of("b")).cancel(false);
     runAll(orders);
     assertThat(actors.running()).isEmpty();
-    assertThat(n1.heard().events()).contains("deactivated a 1").doesNotContain("activated b 1");
+    assertThat(n1.listener().events()).contains("deactivated a 1").doesNotContain("activated b 1");
   }
 
   /** Also those that are added meanwhile. */

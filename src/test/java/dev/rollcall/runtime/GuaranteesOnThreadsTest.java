@@ -52,11 +52,11 @@ class GuaranteesOnThreadsTest {
       ThreadedMember n1 = cluster.joined(1).get(0);
       CompletableFuture<Void> interrupted = lead(reports(n1), () -> {});
 
-      n1.way().pause();
+      n1.link().pause();
 
       Await.result(interrupted);
-      n1.heard().await("leaseLost");
-      n1.way().resume();
+      n1.listener().await("leaseLost");
+      n1.link().resume();
     }
   }
 
@@ -113,7 +113,7 @@ class GuaranteesOnThreadsTest {
       ClusterMember member = n1.member();
       CompletableFuture<Long> earlier = member.election("bills").campaign();
       CompletableFuture<List<Boolean>> failed = new CompletableFuture<>();
-      n1.heard().onEvent(event -> {
+      n1.listener().onEvent(event -> {
         if (event.equals("joined n1")) {
           member.close();
           failed.complete(Stream.of(member.actors().deactivate(ActorId.of("a")), reports(n1).campaign(),
@@ -131,7 +131,7 @@ class GuaranteesOnThreadsTest {
   @Test
   void when_a_callback_waits_for_the_activation_of_another_actor_then_that_starts_only_afterwards() throws Exception {
     try (ThreadedCluster cluster = new ThreadedCluster(new MemoryStore(), CALM)) {
-      Heard heard = new Heard();
+      RecordingListener heard = new RecordingListener();
       ThreadedMember n1 = cluster.start("n1", builder -> builder.actorListener(heard));
       Actors actors = n1.member().actors();
       Await.result(n1.member().join());

@@ -37,7 +37,7 @@ class GuaranteesTest {
   private static final Duration SOON = Duration.ofSeconds(1);
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final Queue<Runnable> calls = new ArrayDeque<>();
   private final ManualMember n1 =
       new ManualMember("n1", way, calls::add, Runnable::run, Runnable::run, new LeastLoaded());
@@ -50,7 +50,7 @@ class GuaranteesTest {
   void both_are_members() {
     ManualMember.join(n2, n1);
     listen();
-    n1.heard().clear();
+    n1.listener().clear();
   }
 
   private void listen() {
@@ -68,7 +68,7 @@ class GuaranteesTest {
   }
 
   private void on(String event, Runnable action) {
-    n1.heard().onEvent(heard -> {
+    n1.listener().onEvent(heard -> {
       if (heard.equals(event)) {
         action.run();
       }
@@ -112,14 +112,14 @@ class GuaranteesTest {
     List<String> heardByThen = new ArrayList<>();
     on("activated b 1", () -> {
       actors.move(A, n2.context().self()).join();
-      heardByThen.addAll(n1.heard().events());
+      heardByThen.addAll(n1.listener().events());
     });
 
     actors.activate(B).join();
     listen();
 
     assertThat(heardByThen).containsExactly("activated a 1", "activated b 1", "deactivated a 1");
-    assertThat(n1.heard().events()).containsOnlyOnce("deactivated a 1");
+    assertThat(n1.listener().events()).containsOnlyOnce("deactivated a 1");
   }
 
   @Test
@@ -134,7 +134,7 @@ class GuaranteesTest {
     listen();
 
     assertThat(found).containsExactly(Optional.empty());
-    assertThat(n1.heard().events()).containsExactly("activated a 1", "deactivated a 1");
+    assertThat(n1.listener().events()).containsExactly("activated a 1", "deactivated a 1");
   }
 
   @Test
@@ -149,7 +149,7 @@ class GuaranteesTest {
     assertThat(actors.activate(A).join()).isEqualTo(2);
     listen();
 
-    assertThat(n1.heard().events()).containsExactly("activated a 1", "deactivated a 1", "activated a 2");
+    assertThat(n1.listener().events()).containsExactly("activated a 1", "deactivated a 1", "activated a 2");
   }
 
   @Test
@@ -158,7 +158,7 @@ class GuaranteesTest {
     way.cut();
     n1.pass(LEASE.plus(SOON));
     listen();
-    assertThat(n1.heard().events()).contains("leaseLost").noneMatch(event -> event.startsWith("activated"));
+    assertThat(n1.listener().events()).contains("leaseLost").noneMatch(event -> event.startsWith("activated"));
 
     List<ActorId> resumed = new ArrayList<>();
     on("leaseRegained", () -> resumed.addAll(actors.running().keySet()));
@@ -168,15 +168,15 @@ class GuaranteesTest {
 
     assertThat(resumed).as("they would be started twice").isEmpty();
     assertThat(actors.running()).hasSize(3);
-    assertThat(n1.heard().events()).containsSubsequence("leaseRegained", "activated a0 1", "activated a2 1")
+    assertThat(n1.listener().events()).containsSubsequence("leaseRegained", "activated a0 1", "activated a2 1")
         .containsOnlyOnce("activated a1 1");
   }
 
   @Test
   void when_many_callbacks_of_actors_are_queued_then_the_loss_of_the_lease_overtakes_them() {
-    activate(Events.MOST_WAITING + 1);
+    activate(Events.MAX_PENDING + 1);
     listen();
-    n1.heard().clear();
+    n1.listener().clear();
     actors.running().keySet().forEach(actors::deactivate);
     way.cut();
     n1.pass(LEASE.plus(SOON));
@@ -185,20 +185,20 @@ class GuaranteesTest {
 
     listen();
 
-    List<String> heard = n1.heard().events().stream().filter(event -> !event.startsWith("primary")).toList();
-    assertThat(heard).startsWith("leaseLost").endsWith("leaseRegained").hasSize(Events.MOST_WAITING + 3);
+    List<String> heard = n1.listener().events().stream().filter(event -> !event.startsWith("primary")).toList();
+    assertThat(heard).startsWith("leaseLost").endsWith("leaseRegained").hasSize(Events.MAX_PENDING + 3);
   }
 
   @Test
   void when_other_events_are_dropped_then_those_of_the_lease_are_not() {
     MemberContext member = n1.core();
-    IntStream.rangeClosed(0, Events.MOST_WAITING)
-        .forEach(i -> member.events.tell("evicted", MembershipListener::evicted));
+    IntStream.rangeClosed(0, Events.MAX_PENDING)
+        .forEach(i -> member.events.publish("evicted", MembershipListener::evicted));
 
     member.events.enqueueForLease("leaseLost", MembershipListener::leaseLost).run();
     listen();
 
-    assertThat(n1.heard().events()).endsWith("evicted", "leaseLost", "missed 1");
+    assertThat(n1.listener().events()).endsWith("evicted", "leaseLost", "missed 1");
   }
 
   @Test
@@ -214,7 +214,7 @@ class GuaranteesTest {
     pass(LEASE);
     listen();
 
-    assertThat(n1.heard().events()).containsSubsequence("leaseLost", "leaseRegained");
+    assertThat(n1.listener().events()).containsSubsequence("leaseLost", "leaseRegained");
     assertThat(reports.fence().orElseThrow().token()).isEqualTo(2);
   }
 
@@ -305,6 +305,6 @@ class GuaranteesTest {
     listen();
 
     assertThat(again).isCompletedWithValue(2L);
-    assertThat(n1.heard().events()).containsExactly("activated a 1", "deactivated a 1", "activated a 2");
+    assertThat(n1.listener().events()).containsExactly("activated a 1", "deactivated a 1", "activated a 2");
   }
 }

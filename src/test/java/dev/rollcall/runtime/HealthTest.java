@@ -27,18 +27,18 @@ class HealthTest {
   @Test
   void a_store_that_is_away_and_the_lease_that_ends_meanwhile() throws Exception {
     ThreadedMember n1 = joined();
-    n1.way().cut();
+    n1.link().cut();
     n1.awaitComplaint(Code.STORE_UNREACHABLE);
     n1.awaitComplaint(Code.LEASE_OVER);
     assertThat(n1.member().health().isHealthy()).isFalse();
-    n1.way().heal();
+    n1.link().heal();
     n1.awaitHealthy();
   }
 
   @Test
   void a_store_that_is_closed() throws Exception {
     ThreadedMember n1 = joined();
-    n1.way().onCall(call -> {
+    n1.link().onCall(call -> {
       throw new IllegalStateException("the store is closed");
     });
     n1.awaitComplaint(Code.STEP_FAILED);
@@ -47,7 +47,7 @@ class HealthTest {
     assertThat(n1.member().health().complaints())
         .anySatisfy(complaint -> assertThat(complaint.text()).contains("IllegalStateException: the store is closed"));
     assertThat(n1.member().isPrimary()).isFalse();
-    n1.way().onCall(call -> {});
+    n1.link().onCall(call -> {});
     n1.awaitHealthy();
     Await.until("it is primary again", () -> n1.member().isPrimary());
   }
@@ -55,26 +55,26 @@ class HealthTest {
   @Test
   void a_step_that_nobody_knows_the_outcome_of() throws Exception {
     ThreadedMember n1 = joined();
-    n1.way().tells(outcome -> {
-      n1.way().cut();
+    n1.link().tells(outcome -> {
+      n1.link().cut();
       return CommitOutcome.Unknown.INSTANCE;
     });
     n1.awaitComplaint(Code.STEP_UNSETTLED);
-    n1.way().tells(outcome -> outcome);
-    n1.way().heal();
+    n1.link().tells(outcome -> outcome);
+    n1.link().heal();
     n1.awaitHealthy();
   }
 
   @Test
   void a_store_that_is_slow() throws Exception {
     ThreadedMember n1 = joined();
-    n1.way().onCall(call -> {
+    n1.link().onCall(call -> {
       if (call.name().equals("tryCommit")) {
         Await.pass(MemberSettings.of(ThreadedCluster.CONFIG).heartbeatInterval());
       }
     });
     n1.awaitComplaint(Code.STORE_SLOW);
-    n1.way().onCall(call -> {});
+    n1.link().onCall(call -> {});
     n1.awaitHealthy();
   }
 

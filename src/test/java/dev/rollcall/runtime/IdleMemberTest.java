@@ -17,7 +17,7 @@ class IdleMemberTest {
 
   @Test
   void when_nothing_happens_then_a_member_polls_once_after_each_heartbeat_and_does_no_more() {
-    WayToStore way = new WayToStore(new MemoryStore());
+    HookedLink way = new HookedLink(new MemoryStore());
     ManualMember[] members = Stream.of("n1", "n2", "n3")
         .map(id -> new ManualMember(id, way, MemberSettings.of(ManualMember.CONFIG))).toArray(ManualMember[]::new);
     ManualMember.join(members);
@@ -28,7 +28,7 @@ class IdleMemberTest {
     ManualMember.pass(LEASE.multipliedBy(3), members);
     List<Integer> before = Stream.of(members).map(member -> member.measured().size()).toList();
     AtomicInteger begun = new AtomicInteger();
-    way.onCall(call -> begun.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0));
+    way.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     int leases = 20;
     ManualMember.pass(LEASE.multipliedBy(leases), members);
     int heartbeats = 0;

@@ -59,10 +59,10 @@ class MemberDriverTest {
     PrimaryRecord before = registry().primary();
     assertThat(before.holder().orElseThrow().node()).isEqualTo(N1);
     PrimaryRecord.Holder next = new PrimaryRecord.Holder(n2.context().self(), n2.driver().process().incarnation(), 2);
-    n2.heard().clear();
+    n2.listener().clear();
     StoreFixture.commit(store, t -> Registry.writable(t, KEYS).putPrimary(before.elect(next)));
     n2.pass(LEASE);
-    assertThat(n2.heard().events()).filteredOn(event -> event.startsWith("primary"))
+    assertThat(n2.listener().events()).filteredOn(event -> event.startsWith("primary"))
         .startsWith("primaryLost n1", "primaryElected n2");
   }
 
@@ -126,7 +126,7 @@ class MemberDriverTest {
   /** Nobody knows whether such a step was applied; this one was. */
   @Test
   void a_primary_whose_leave_ends_with_an_exception_claims_nothing_afterwards() {
-    WayToStore way = new WayToStore(new MemoryStore());
+    HookedLink way = new HookedLink(new MemoryStore());
     ManualMember alone = joined("n1", way);
     assertThat(alone.driver().process().believesPrimary()).isTrue();
     AtomicBoolean leaves = new AtomicBoolean();
@@ -158,10 +158,10 @@ class MemberDriverTest {
     assertThat(twin.driver().state()).isEqualTo(NodeState.ACTIVE);
     n1.pauses(enough);
     ManualMember.pass(enough, n1, n2, twin);
-    assertThat(n1.heard().events()).containsOnlyOnce("superseded").contains("leaseLost")
+    assertThat(n1.listener().events()).containsOnlyOnce("superseded").contains("leaseLost")
         .doesNotContain("failed n1", "leaseRegained");
     assertThat(twin.driver().state()).isEqualTo(NodeState.ACTIVE);
-    assertThat(twin.heard().events()).doesNotContain("superseded", "leaseLost");
+    assertThat(twin.listener().events()).doesNotContain("superseded", "leaseLost");
     // Also when the other process is gone.
     ManualMember.pass(enough, n1, n2);
     assertThat(n1.driver().process().isRunning()).isFalse();
@@ -175,7 +175,7 @@ class MemberDriverTest {
     n3.pauses(ManualMember.SETTINGS.heartbeatInterval());
     slow.beforeNextBegin(() -> n3.pauses(LEASE.multipliedBy(2)));
     n3.driver().run();
-    assertThat(n3.heard().events()).contains("leaseLost");
+    assertThat(n3.listener().events()).contains("leaseLost");
   }
 
   @Test
@@ -183,12 +183,12 @@ class MemberDriverTest {
     n2.driver().leave();
     n2.pass(LEASE.multipliedBy(2));
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEFT);
-    assertThat(n2.heard().events()).contains("left n2").doesNotContain("leaseLost");
+    assertThat(n2.listener().events()).contains("left n2").doesNotContain("leaseLost");
   }
 
   @Test
   void a_join_ends_under_a_live_lease() {
-    WayToStore slow = new WayToStore(store);
+    HookedLink slow = new HookedLink(store);
     ManualMember n3 = new ManualMember("n3", slow);
     slow.onCall(call -> {
       if (call.isWriteOf(KEYS.viewNumber())) {
@@ -205,7 +205,7 @@ class MemberDriverTest {
 
   @Test
   void when_the_store_is_away_then_a_member_tries_ever_more_rarely_and_goes_on_soon_after_it_is_back() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n3 = joined("n3", way);
     n3.pass(LEASE);
     way.cut();
@@ -218,7 +218,7 @@ class MemberDriverTest {
     way.heal();
     n3.pass(ManualMember.CONFIG.longestBackoff());
     assertThat(n3.driver().health().leaseLeft()).isPositive();
-    assertThat(n3.heard().events()).containsSubsequence("leaseLost", "leaseRegained").containsOnlyOnce("leaseLost");
+    assertThat(n3.listener().events()).containsSubsequence("leaseLost", "leaseRegained").containsOnlyOnce("leaseLost");
     assertThat(n3.complainsOf(Complaint.Code.HEARTBEAT_LATE)).isTrue();
     n3.pass(LEASE.multipliedBy(2));
     assertThat(n3.driver().health().complaints()).isEmpty();
@@ -245,14 +245,14 @@ class MemberDriverTest {
       assertThat(member.driver().process().isPrimary(member.context().reading())).isFalse();
       member.pass(Duration.ofMillis(1));
       assertThat(member.driver().health().leaseLeft()).isPositive();
-      assertThat(member.heard().events()).containsSubsequence("leaseLost", "leaseRegained").doesNotContain("failed n1");
+      assertThat(member.listener().events()).containsSubsequence("leaseLost", "leaseRegained").doesNotContain("failed n1");
     }
     assertThat(n1.driver().process().isPrimary(n1.context().reading())).isTrue();
   }
 
   @Test
   void when_the_outcome_of_a_step_is_unknown_then_the_member_claims_the_older_lease_until_it_is_settled() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n3 = joined("n3", way);
     ManualMember.pass(LEASE, n1, n2, n3);
     way.tells(outcome -> {
@@ -265,12 +265,12 @@ class MemberDriverTest {
         new Complaint(Complaint.Code.STEP_UNSETTLED, "it is not known whether the latest step took effect"));
     assertThat(n3.driver().health().leaseLeft()).isLessThan(LEASE.dividedBy(2));
     n3.pass(LEASE);
-    assertThat(n3.heard().events()).contains("leaseLost");
+    assertThat(n3.listener().events()).contains("leaseLost");
     way.tells(outcome -> outcome);
     way.heal();
     n3.pass(LEASE.dividedBy(3).plus(ManualMember.CONFIG.longestBackoff()));
     assertThat(n3.driver().health().settled()).isTrue();
-    assertThat(n3.heard().events()).contains("leaseRegained");
+    assertThat(n3.listener().events()).contains("leaseRegained");
   }
 
   @Test
@@ -307,11 +307,11 @@ class MemberDriverTest {
 
   @Test
   void when_a_member_takes_steps_then_its_metrics_hear_of_each_and_how_long_it_took() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n3 = joined("n3", way);
     assertThat(n3.measured()).contains("NodeJoin performed 0", "NodeJoinComplete performed 0");
     assertThat(n3.counted()).filteredOn(event -> !event.equals("changed"))
-        .containsExactlyElementsOf(n3.heard().events().stream().map(event -> event.split(" ")[0]).toList());
+        .containsExactlyElementsOf(n3.listener().events().stream().map(event -> event.split(" ")[0]).toList());
     way.onCall(call -> n3.pauses(Duration.ofMillis(call.name().equals("tryCommit") ? 7 : 0)));
     n3.pass(LEASE.dividedBy(2));
     assertThat(n3.measured()).contains("SendHeartbeat performed 7");
@@ -376,7 +376,7 @@ class MemberDriverTest {
 
   @Test
   void when_the_store_is_back_but_a_heartbeat_is_damaged_then_the_member_complains_only_of_that() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n3 = joined("n3", way);
     way.cut();
     n3.pass(LEASE.dividedBy(2));
@@ -389,15 +389,15 @@ class MemberDriverTest {
     assertThat(n3.complainsOf(Complaint.Code.DAMAGED_KEY)).isTrue();
   }
 
-  private static AtomicInteger transactions(WayToStore way) {
+  private static AtomicInteger transactions(HookedLink way) {
     AtomicInteger begun = new AtomicInteger();
-    way.onCall(call -> begun.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0));
+    way.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     return begun;
   }
 
   @Test
   void when_the_store_is_away_then_only_heartbeats_ask_for_it() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     Duration poll = ManualMember.SETTINGS.pollInterval();
     ManualMember n3 = new ManualMember("n3", way, ManualMember.SETTINGS.withForgetAfter(poll), new SwitchedProbes());
     for (ManualMember member : List.of(n1, n2)) {
@@ -421,7 +421,7 @@ class MemberDriverTest {
 
   @Test
   void when_a_part_of_a_member_fails_then_it_is_tried_again_ever_more_rarely_and_the_others_go_on() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n3 = joined("n3", way);
     List<Long> tries = new ArrayList<>();
     way.onCall(call -> {
@@ -433,7 +433,7 @@ class MemberDriverTest {
     tellOfArrivals(n3);
     ManualMember.pass(LEASE.multipliedBy(10), n1, n2, n3);
     assertThat(tries).as("once a poll in the end").hasSizeBetween(75, 90);
-    assertThat(n3.heard().events()).doesNotContain("leaseLost");
+    assertThat(n3.listener().events()).doesNotContain("leaseLost");
     way.onCall(call -> {});
     ManualMember.pass(LEASE.multipliedBy(4), n1, n2, n3);
     tries.clear();
@@ -458,7 +458,7 @@ class MemberDriverTest {
 
   @Test
   void when_another_part_finds_the_store_away_then_a_heartbeat_soon_asks_for_it_again() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n3 = joined("n3", way);
     ManualMember.pass(LEASE, n1, n2, n3);
     int steps = n3.measured().size();

@@ -38,13 +38,13 @@ class MembersOnAnyStoreTest {
   void when_members_join_and_leave_then_the_others_are_told() throws Exception {
     try (ThreadedCluster cluster = cluster()) {
       List<ThreadedMember> members = cluster.joined(3);
-      members.get(0).heard().await("joined n3");
+      members.get(0).listener().await("joined n3");
       ThreadedMember primary = cluster.primary().orElseThrow();
       Await.result(primary.member().leave());
       assertThat(primary.member().state()).isEqualTo(NodeState.LEFT);
       List<ThreadedMember> rest = others(members, primary);
       cluster.awaitPrimaryAmong(rest);
-      rest.forEach(m -> m.heard().await("left " + primary.id()));
+      rest.forEach(m -> m.listener().await("left " + primary.id()));
       assertThat(Await.result(primary.member().join()).size()).isEqualTo(3);
     }
   }
@@ -59,7 +59,7 @@ class MembersOnAnyStoreTest {
       primary.member().close();
       List<ThreadedMember> rest = others(members, primary);
       cluster.awaitPrimaryAmong(rest);
-      rest.forEach(m -> m.heard().await("failed " + id));
+      rest.forEach(m -> m.listener().await("failed " + id));
       ThreadedMember restarted = cluster.start(id);
       Await.result(restarted.member().join());
       restarted.awaitIn(3);
@@ -75,15 +75,15 @@ class MembersOnAnyStoreTest {
       ThreadedMember paused = cluster.primary().orElseThrow();
       String id = paused.id().toString();
       long incarnation = cluster.incarnation(id);
-      paused.heard().clear();
-      paused.way().pause();
+      paused.listener().clear();
+      paused.link().pause();
       cluster.awaitPrimaryAmong(others(members, paused));
       assertThat(paused.isPrimary()).isFalse();
-      others(members, paused).forEach(other -> other.heard().await("failed " + id));
-      paused.heard().await("leaseLost");
-      paused.way().resume();
-      paused.heard().await("leaseRegained");
-      assertThat(paused.heard().events()).containsSubsequence("leaseLost", "failed " + id, "leaseRegained");
+      others(members, paused).forEach(other -> other.listener().await("failed " + id));
+      paused.listener().await("leaseLost");
+      paused.link().resume();
+      paused.listener().await("leaseRegained");
+      assertThat(paused.listener().events()).containsSubsequence("leaseLost", "failed " + id, "leaseRegained");
       members.forEach(m -> m.awaitIn(3));
       assertThat(cluster.incarnation(id)).isGreaterThan(incarnation);
     }
@@ -96,12 +96,12 @@ class MembersOnAnyStoreTest {
       ThreadedMember paused = cluster.primary().orElseThrow();
       String id = paused.id().toString();
       List<Long> incarnations = cluster.incarnations(3);
-      paused.way().pause();
+      paused.link().pause();
       ThreadedMember next = cluster.awaitPrimaryAmong(others(members, paused));
-      paused.heard().clear();
-      paused.way().resume();
-      paused.heard().await("primaryElected " + next.id());
-      assertThat(paused.heard().events()).filteredOn(event -> event.startsWith("primary"))
+      paused.listener().clear();
+      paused.link().resume();
+      paused.listener().await("primaryElected " + next.id());
+      assertThat(paused.listener().events()).filteredOn(event -> event.startsWith("primary"))
           .containsExactly("primaryLost " + id, "primaryElected " + next.id());
       assertThat(cluster.incarnations(3)).isEqualTo(incarnations);
       assertThat(paused.isPrimary()).isFalse();
@@ -115,7 +115,7 @@ class MembersOnAnyStoreTest {
       ThreadedMember former = cluster.primary().orElseThrow();
       Await.result(former.member().resign());
       assertThat(former.isPrimary()).isFalse();
-      assertThat(former.heard().events()).contains("primaryLost " + former.id());
+      assertThat(former.listener().events()).contains("primaryLost " + former.id());
       cluster.awaitPrimaryAmong(others(members, former));
       assertThat(former.member().state()).isEqualTo(NodeState.ACTIVE);
     }

@@ -73,8 +73,8 @@ public final class ThreadedCluster implements AutoCloseable {
    * @param trouble what else stands between the member and the store
    */
   ThreadedMember start(String id, UnaryOperator<Store> trouble, UnaryOperator<ClusterMember.Builder> more) {
-    WayToStore way = new WayToStore(trouble.apply(store));
-    Heard heard = new Heard();
+    HookedLink way = new HookedLink(trouble.apply(store));
+    RecordingListener heard = new RecordingListener();
     ClusterMember.Builder builder =
         ClusterMember.builder(NAME, NodeId.of(id), way).config(config).address(id + ":7000").listener(heard);
     ThreadedMember member = new ThreadedMember(more.apply(builder).start(), way, heard);
@@ -98,7 +98,7 @@ public final class ThreadedCluster implements AutoCloseable {
 
   public ThreadedMember awaitPrimaryAmong(List<ThreadedMember> candidates) {
     Await.until(
-        () -> "one of these is primary: " + candidates.stream().map(ThreadedMember::heard).map(Heard::events).toList(),
+        () -> "one of these is primary: " + candidates.stream().map(ThreadedMember::listener).map(RecordingListener::events).toList(),
         () -> candidates.stream().anyMatch(ThreadedMember::isPrimary));
     return candidates.stream().filter(ThreadedMember::isPrimary).findFirst().orElseThrow();
   }
@@ -142,6 +142,6 @@ public final class ThreadedCluster implements AutoCloseable {
     store.close();
     assertThat(violations).as("older terms claimed after newer ones").isEmpty();
     members.forEach(
-        m -> assertThat(m.heard().wasToldTwoThingsAtOnce()).as("%s told two things at once", m.id()).isFalse());
+        m -> assertThat(m.listener().wasToldTwoThingsAtOnce()).as("%s told two things at once", m.id()).isFalse());
   }
 }

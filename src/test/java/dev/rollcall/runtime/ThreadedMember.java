@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** A running member of a {@link ThreadedCluster}, its way to the store, and what its listener heard. */
-public record ThreadedMember(ClusterMember member, WayToStore way, Heard heard) {
+public record ThreadedMember(ClusterMember member, HookedLink link, RecordingListener listener) {
   public NodeId id() {
     return member.node();
   }
@@ -43,7 +43,7 @@ public record ThreadedMember(ClusterMember member, WayToStore way, Heard heard) 
   }
 
   public void awaitIn(int size) {
-    Await.until(() -> id() + " is in a view of " + size + ", not " + member.health() + member.view() + heard.events(),
+    Await.until(() -> id() + " is in a view of " + size + ", not " + member.health() + member.view() + listener.events(),
         () -> isIn(size));
   }
 }

@@ -209,7 +209,7 @@ final class Torture implements AutoCloseable {
     log.count(Trouble.STARTED);
     DriftingClock clock = new DriftingClock();
     clock.run(rate(), rate());
-    WayToStore way = new WayToStore(troubledStore());
+    HookedLink way = new HookedLink(troubledStore());
     HostileCode code = new HostileCode(node, new Random(random.nextLong()), log, () -> calm, threads, later);
     MembershipConfig config = config();
     MemberSettings settings = MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(2))

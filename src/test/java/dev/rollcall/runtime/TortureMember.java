@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 final class TortureMember {
   private final int number;
   private final ClusterMember member;
-  private final WayToStore way;
+  private final HookedLink way;
   private final DriftingClock clock;
   private final TortureLog log;
   private final TortureElections elections;
@@ -26,7 +26,7 @@ final class TortureMember {
   /**
    * @param number that no other process of the torture has
    */
-  TortureMember(int number, ClusterMember member, WayToStore way, DriftingClock clock, HostileCode code,
+  TortureMember(int number, ClusterMember member, HookedLink way, DriftingClock clock, HostileCode code,
       TortureLog log) {
     this.number = number;
     this.member = member;
@@ -44,7 +44,7 @@ final class TortureMember {
     return member.node();
   }
 
-  WayToStore way() {
+  HookedLink way() {
     return way;
   }
 

@@ -31,10 +31,10 @@ class WallClockTest {
     members.forEach(m -> m.awaitIn(3));
     ThreadedMember primary = cluster.awaitPrimaryAmong(members);
     List<Long> before = cluster.incarnations(3);
-    members.forEach(m -> m.heard().clear());
+    members.forEach(m -> m.listener().clear());
     Await.pass(ThreadedCluster.CONFIG.failureTimeout().multipliedBy(2));
     assertThat(cluster.incarnations(3)).isEqualTo(before);
-    members.forEach(m -> assertThat(m.heard().events())
+    members.forEach(m -> assertThat(m.listener().events())
         .noneMatch(event -> event.startsWith("failed") || event.startsWith("primary")));
     assertThat(readings.get()).as("readings of the clock").isPositive();
     // And elections go on.

@@ -27,7 +27,7 @@ public final class Journal {
   /** A disabled journal, which never accesses the store. */
   public static final Journal OFF = new Journal(Duration.ZERO);
 
-  public static final Duration LONGEST = Duration.ofDays(10_000);
+  public static final Duration MAX_RETENTION = Duration.ofDays(10_000);
 
   /** The number of oldest events that each append checks for expiry. */
   private static final int EXPIRY_SAMPLE = 2;
@@ -47,9 +47,9 @@ public final class Journal {
    * @throws IllegalArgumentException if the retention is out of range
    */
   public static Journal keeping(Duration retention) {
-    if (retention.compareTo(Duration.ofMillis(1)) < 0 || retention.compareTo(LONGEST) > 0) {
+    if (retention.compareTo(Duration.ofMillis(1)) < 0 || retention.compareTo(MAX_RETENTION) > 0) {
       throw new IllegalArgumentException(
-          "retention is " + retention + ", but must be at least PT0.001S and at most " + LONGEST);
+          "retention is " + retention + ", but must be at least PT0.001S and at most " + MAX_RETENTION);
     }
     return new Journal(retention);
   }
@@ -58,7 +58,7 @@ public final class Journal {
   public static Journal keptIn(Store store, Keys keys) {
     try (Transaction transaction = store.begin()) {
       boolean kept = !transaction.snapshot().getRange(keys.journalRange(), 1, false).isEmpty();
-      return kept ? keeping(LONGEST) : OFF;
+      return kept ? keeping(MAX_RETENTION) : OFF;
     }
   }
 

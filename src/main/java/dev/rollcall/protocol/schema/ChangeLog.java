@@ -16,10 +16,10 @@ import java.util.function.Consumer;
 /**
  * The log of recent membership changes, with one entry per view, written by the transaction that creates the view. It
  * lets a process update its view incrementally. The log may have gaps, because earlier releases write no entries and
- * only the latest {@value #KEPT} are retained; readers then fall back to reading all records. Stateless.
+ * only the latest {@value #MAX_ENTRIES} are retained; readers then fall back to reading all records. Stateless.
  */
 public final class ChangeLog {
-  public static final int KEPT = 1_000;
+  public static final int MAX_ENTRIES = 1_000;
 
   private static final int VERSION = 1;
 
@@ -55,7 +55,7 @@ public final class ChangeLog {
   public static void declareReads(Keys keys, long from, ReadSet reads) {
     reads.key(keys.viewNumber());
     if (from > 0 && from < Long.MAX_VALUE) {
-      reads.range(new KeyRange(keys.change(from + 1), keys.changes().end()), KEPT);
+      reads.range(new KeyRange(keys.change(from + 1), keys.changes().end()), MAX_ENTRIES);
     }
   }
 
@@ -67,7 +67,7 @@ public final class ChangeLog {
   static List<MembershipChange> read(
       ReadView reads, Keys keys, long from, long to, Consumer<DamagedValueException> damage) {
     List<MembershipChange> changes = new ArrayList<>();
-    if (from >= to || to - from > KEPT) {
+    if (from >= to || to - from > MAX_ENTRIES) {
       return changes;
     }
     try {

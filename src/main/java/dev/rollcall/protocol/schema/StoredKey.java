@@ -133,7 +133,7 @@ public final class StoredKey {
       case HOST -> placements.load(host());
       case ARRIVED -> placements.arrived(node());
       case EPOCH_FLOOR -> placements.epochFloor();
-      case VACANCIES -> placements.vacanciesInAll();
+      case VACANCIES -> placements.totalVacancies();
       case GROUP_VACANCIES -> placements.vacancies(group());
       case PLACED, ARRIVAL -> {
         return placements.placement(actor()).isAt(host());

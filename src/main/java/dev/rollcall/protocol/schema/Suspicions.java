@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the suspicions of a {@link Registry} and determines which are valid. Not thread-safe. */
 final class Suspicions {
-  /** The number of records to prefetch for {@link Registry#accusers}; enough for a small vote threshold. */
+  /** The number of records to prefetch for {@link Registry#failureVotes}; enough for a small vote threshold. */
   private static final int FIRST_RECORDS = 16;
 
   private final Registry registry;

@@ -13,9 +13,9 @@ import dev.rollcall.runtime.ownership.Entry.Claim;
 import dev.rollcall.runtime.ownership.Entry.Ending;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Owner;
-import dev.rollcall.runtime.ownership.Situation.Phase;
-import dev.rollcall.runtime.ownership.Table;
-import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.ownership.MemberStatus.Phase;
+import dev.rollcall.runtime.ownership.OwnershipTable;
+import dev.rollcall.runtime.ownership.OwnershipAction;
 import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.StoreUnavailableException;
 import java.util.ArrayDeque;
@@ -37,7 +37,7 @@ final class ActorRequests {
   private final MemberContext member;
   private final ActorContext context;
   private final Owner owner;
-  private final Table table;
+  private final OwnershipTable table;
   /** The first request of each queue is the current one. */
   private final Map<ActorId, Deque<Request<?>>> queues = new HashMap<>();
   /** How many placements of each actor are under way. They do not go through the machine. */
@@ -47,7 +47,7 @@ final class ActorRequests {
   /** Whether the change is made by a worker, which may then run the dependent stages of a future itself. */
   private boolean isOnWorker;
 
-  ActorRequests(MemberContext member, Table table, ActorContext context) {
+  ActorRequests(MemberContext member, OwnershipTable table, ActorContext context) {
     this.member = member;
     this.context = context;
     this.owner = context.dispatcher.owner;
@@ -81,7 +81,7 @@ final class ActorRequests {
 
     /** Returns the value of the future when the machine has granted the request. */
     @Nullable
-    T granted(Table.@Nullable Result cause) {
+    T granted(OwnershipTable.@Nullable Result cause) {
       return null;
     }
 
@@ -106,12 +106,12 @@ final class ActorRequests {
       }
     }
 
-    Refusal reason(Table.@Nullable Result cause) {
+    Refusal reason(OwnershipTable.@Nullable Result cause) {
       return cause != null && cause.outcome() instanceof ActorOutcome.Refused refused ? refused.reason()
-          : table.situation().phase() == Phase.ACTIVE ? Refusal.NOT_PLACED_HERE : Refusal.NOT_IN_THIS_STATE;
+          : table.status().phase() == Phase.ACTIVE ? Refusal.NOT_PLACED_HERE : Refusal.NOT_IN_THIS_STATE;
     }
 
-    final void answer(Machine.Effect verdict, Table.@Nullable Result cause) {
+    final void answer(Machine.Effect verdict, OwnershipTable.@Nullable Result cause) {
       if (verdict == Machine.Effect.GRANT) {
         T value = granted(cause);
         end(open -> open.complete(value));
@@ -134,7 +134,7 @@ final class ActorRequests {
       dequeue();
       if (answer != null) {
         Consumer<CompletableFuture<T>> outcome =
-            table.situation().phase() == Phase.CLOSED ? context.dispatcher.futures::cancel : completion;
+            table.status().phase() == Phase.CLOSED ? context.dispatcher.futures::cancel : completion;
         Runnable complete = () -> Optional.ofNullable(answer).ifPresent(outcome);
         owner.last(isOnWorker ? complete : () -> context.dispatcher.workers.add(complete));
       }
@@ -156,19 +156,19 @@ final class ActorRequests {
         dequeue();
       } else {
         isBegun = true;
-        table.request(actor, Transition.ACTIVATE);
+        table.request(actor, OwnershipAction.ACTIVATE);
       }
     }
 
     @Override
-    Long granted(Table.@Nullable Result cause) {
+    Long granted(OwnershipTable.@Nullable Result cause) {
       return table.entry(actor).held();
     }
 
     @Override
-    Refusal reason(Table.@Nullable Result cause) {
+    Refusal reason(OwnershipTable.@Nullable Result cause) {
       Claim claim = table.entry(actor).claim();
-      if (table.situation().phase() != Phase.ACTIVE) {
+      if (table.status().phase() != Phase.ACTIVE) {
         return Refusal.NOT_IN_THIS_STATE;
       } else if (claim == Claim.HELD) {
         return Refusal.NO_LIVE_LEASE;
@@ -201,7 +201,7 @@ final class ActorRequests {
         boolean isHere =
             found.filter(at -> at.epoch() == entry.held() && at.host().node().equals(member.self)).isPresent();
         if (!isHere && table.entry(actor).mayWork() && table.entry(actor).held() == entry.held()) {
-          table.request(actor, Transition.DEACTIVATE);
+          table.request(actor, OwnershipAction.DEACTIVATE);
         } else {
           dequeue();
         }
@@ -245,7 +245,7 @@ final class ActorRequests {
 
     @Override
     void begin() {
-      if (table.entry(actor).isIdle() && table.situation().phase() == Phase.ACTIVE && table.situation().lease()
+      if (table.entry(actor).isIdle() && table.status().phase() == Phase.ACTIVE && table.status().lease()
           && member.steps.shown().believesPrimary()) {
         prepare(this::takeOverIfReleased, this::ask, thrown -> fail(asRefusal(actor, thrown)));
       } else {
@@ -269,7 +269,7 @@ final class ActorRequests {
     private void ask(boolean wasReleased) {
       isBegun = true;
       discards = wasReleased;
-      table.request(actor, Transition.DEACTIVATE);
+      table.request(actor, OwnershipAction.DEACTIVATE);
     }
   }
 
@@ -290,9 +290,9 @@ final class ActorRequests {
     add(new Request<Void>(actor, null) {
       @Override
       void begin() {
-        isBegun = table.entry(actor).mayWork() && table.entry(actor).held() == epoch && table.situation().lease();
+        isBegun = table.entry(actor).mayWork() && table.entry(actor).held() == epoch && table.status().lease();
         if (isBegun) {
-          table.request(actor, Transition.MOVE);
+          table.request(actor, OwnershipAction.MOVE);
         } else {
           dequeue();
         }
@@ -308,16 +308,16 @@ final class ActorRequests {
       void begin() {
         prepare(
             () -> !target.equals(member.self)
-                && context.directory.takesRunning(target, member.damage::found),
+                && context.directory.acceptsRunning(target, member.damage::found),
             this::ask, this::fail);
       }
 
       private void ask(boolean targetTakesActors) {
-        if (Machine.step(table.situation(), table.entry(actor), Transition.MOVE, 0).isEmpty()) {
+        if (Machine.step(table.status(), table.entry(actor), OwnershipAction.MOVE, 0).isEmpty()) {
           fail(new ActorRefusedException(actor, Refusal.NOT_PLACED_HERE));
         } else if (targetTakesActors) {
           aim.run();
-          table.request(actor, Transition.MOVE);
+          table.request(actor, OwnershipAction.MOVE);
         } else {
           fail(new ActorRefusedException(actor,
               table.entry(actor).mayWork() ? Refusal.TARGET_NOT_ACTIVE : Refusal.NOT_PLACED_HERE));
@@ -325,7 +325,7 @@ final class ActorRequests {
       }
 
       @Override
-      Placement granted(Table.@Nullable Result cause) {
+      Placement granted(OwnershipTable.@Nullable Result cause) {
         return ((ActorOutcome.Performed) Objects.requireNonNull(cause).outcome()).placement(actor);
       }
     });
@@ -367,7 +367,7 @@ final class ActorRequests {
     return queue == null ? null : queue.peek();
   }
 
-  void answer(ActorId actor, Machine.Effect verdict, Table.@Nullable Result cause) {
+  void answer(ActorId actor, Machine.Effect verdict, OwnershipTable.@Nullable Result cause) {
     Objects.requireNonNull(current(actor), "no request").answer(verdict, cause);
   }
 

@@ -8,7 +8,7 @@ import dev.rollcall.runtime.core.MemberContext;
 import dev.rollcall.runtime.core.MemberTask;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.runtime.ownership.Entry;
-import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.ownership.OwnershipTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +26,7 @@ public final class RequiredActorsTask extends MemberTask {
   private static final int BATCH = 500;
 
   private final Actors actors;
-  private final Table table;
+  private final OwnershipTable table;
   private final List<ActorId> required;
   private final Set<ActorId> missing = new TreeSet<>();
   private final Map<ActorId, CompletableFuture<Placement>> requests = new TreeMap<>();
@@ -35,7 +35,7 @@ public final class RequiredActorsTask extends MemberTask {
   private long incarnation;
   private int next;
 
-  public RequiredActorsTask(MemberContext member, Actors actors, Table table, List<ActorId> required) {
+  public RequiredActorsTask(MemberContext member, Actors actors, OwnershipTable table, List<ActorId> required) {
     super(member);
     this.actors = actors;
     this.table = table;

@@ -34,7 +34,7 @@ public final class ActorStepMetrics implements ActorStepListener {
   @Override
   public void tried(GuardedAction<?> action, @Nullable Refusal refusal, boolean isKnown, int actors, long beganNanos) {
     Duration took = member.clock.since(beganNanos);
-    String result = refusal != null ? Steps.result(refusal) : isKnown ? "performed" : "unknown";
+    String result = refusal != null ? StepRunner.result(refusal) : isKnown ? "performed" : "unknown";
     boolean moved = refusal == null && isKnown && (action instanceof MigrateActors || action instanceof HandOverActors);
     Runnable report = () -> {
       member.metrics.step(action.name(), result, took);

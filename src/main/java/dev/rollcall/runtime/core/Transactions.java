@@ -22,7 +22,7 @@ import dev.rollcall.protocol.GuardedAction;
 import dev.rollcall.protocol.Guards;
 import dev.rollcall.protocol.NodeContext;
 import dev.rollcall.protocol.ProcessState;
-import dev.rollcall.runtime.ownership.Table;
+import dev.rollcall.runtime.ownership.OwnershipTable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,8 +34,8 @@ public final class Transactions {
   /** Before the guard of the lease, so that a member without one still learns that the name is not placed at it. */
   private static final Guard<ActorAttempt> PLACED_HERE =
       new Guard<>("here", Refusal.NOT_PLACED_HERE, attempt -> attempt.placement().isAt(attempt.host()));
-  private static final Table.Result OF_OTHER_INCARNATION =
-      new Table.Result(new ActorOutcome.Refused(Refusal.NOT_IN_THIS_STATE), null);
+  private static final OwnershipTable.Result OF_OTHER_INCARNATION =
+      new OwnershipTable.Result(new ActorOutcome.Refused(Refusal.NOT_IN_THIS_STATE), null);
 
   private final MemberContext member;
   private final NodeContext node;
@@ -54,7 +54,7 @@ public final class Transactions {
   }
 
   /** Returns the step for any try but a move. */
-  public StepGroup.Step step(Table.Try attempt) {
+  public StepGroup.Step step(OwnershipTable.Try attempt) {
     Map<ActorId, NodeId> here = Map.of(attempt.name(), member.self);
     long epoch = attempt.entry().held();
     return switch (attempt.entry().txn()) {
@@ -69,7 +69,7 @@ public final class Transactions {
   }
 
   /** Returns the step for a move. */
-  public StepGroup.Step move(Table.Try attempt, NodeId target, Limits limits) {
+  public StepGroup.Step move(OwnershipTable.Try attempt, NodeId target, Limits limits) {
     return new StepGroup.Step(limits.on(actions.action(HandOverActors.class)), Map.of(attempt.name(), target), 0);
   }
 
@@ -78,11 +78,11 @@ public final class Transactions {
   }
 
   /** Performs the steps of these tries as a group, and returns the result of each, as {@link StepGroup#perform}. */
-  public Optional<Map<Table.Try, Table.Result>> perform(Map<Table.Try, StepGroup.Step> steps) {
+  public Optional<Map<OwnershipTable.Try, OwnershipTable.Result>> perform(Map<OwnershipTable.Try, StepGroup.Step> steps) {
     ProcessState process = member.steps.shown();
-    Map<Table.Try, Table.Result> results = new LinkedHashMap<>();
+    Map<OwnershipTable.Try, OwnershipTable.Result> results = new LinkedHashMap<>();
     steps.keySet().forEach(attempt -> results.put(attempt, OF_OTHER_INCARNATION));
-    List<Table.Try> current =
+    List<OwnershipTable.Try> current =
         steps.keySet().stream().filter(attempt -> attempt.incarnation() == process.incarnation()).toList();
     List<StepGroup.Result> performed =
         StepGroup.perform(node, process, current.stream().map(steps::get).toList()).orElse(null);
@@ -97,18 +97,18 @@ public final class Transactions {
         String kind = areOfElections() ? "election" : "actor";
         member.failures.error(kind + " failed", " " + kind + "=" + current.get(i).name() + "; will retry", thrown);
       }
-      results.put(current.get(i), new Table.Result(performed.get(i).outcome(), thrown));
+      results.put(current.get(i), new OwnershipTable.Result(performed.get(i).outcome(), thrown));
     }
     return Optional.of(results);
   }
 
   /** Returns the fence of a name that runs here now. Reads nothing from the store. */
-  public Optional<Fence> fence(Table table, ActorId name) {
+  public Optional<Fence> fence(OwnershipTable table, ActorId name) {
     return table.held(name).map(held -> fence(name, held));
   }
 
   /** Returns the fence of a claim. Reads nothing from the store. */
-  public Fence fence(ActorId name, Table.Held held) {
+  public Fence fence(ActorId name, OwnershipTable.Held held) {
     return new ActorFence(node.keys(), name, new ActorHost(member.self, held.incarnation()), held.epoch());
   }
 }

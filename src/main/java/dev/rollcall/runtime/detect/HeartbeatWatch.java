@@ -206,7 +206,7 @@ public final class HeartbeatWatch {
       registry.heartbeats();
     }
     if (registry.hasSuspicions()) {
-      Electorate accusers = registry.accusers(member.config.votes());
+      Electorate accusers = registry.failureVotes(member.config.votes());
       doomed = new TreeSet<>(accusers.doomed());
       doomed.remove(member.self);
       suspected = accusers.suspectedBy(member.self);

@@ -39,7 +39,7 @@ final class PollReads {
   <T> T poll(ReadView snapshot, Consumer<ReadSet> more, Function<ReadView, T> poll) {
     Keys all = member.node.keys();
     snapshot.prefetch(more.andThen(reads -> {
-      Reads.accusers(reads, all, member.process());
+      Reads.failureVotes(reads, all, member.process());
       reads.key(all.node(member.self));
       reads.key(all.primary());
       keys.forEach(reads::key);

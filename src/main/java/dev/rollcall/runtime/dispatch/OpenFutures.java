@@ -30,7 +30,7 @@ public final class OpenFutures {
   }
 
   /** Returns a future that completes only after some calls have returned. Waiting for it in one of those throws. */
-  public <T> CompletableFuture<T> toldAfter(BooleanSupplier caller) {
+  public <T> CompletableFuture<T> completedAfter(BooleanSupplier caller) {
     return servedBy((future, nanos) -> {
       if (caller.getAsBoolean()) {
         throw waitsForItself();
@@ -50,7 +50,7 @@ public final class OpenFutures {
   }
 
   /** Returns a future that may complete on any thread. */
-  public <T> CompletableFuture<T> toldAnywhere() {
+  public <T> CompletableFuture<T> completedAnywhere() {
     return opened(new CompletableFuture<>());
   }
 

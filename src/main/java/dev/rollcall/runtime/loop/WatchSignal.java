@@ -40,7 +40,7 @@ public final class WatchSignal {
   }
 
   /** Reports a possible change. Thread-safe. */
-  public void tell() {
+  public void raise() {
     told.set(true);
     wake.run();
   }
@@ -83,7 +83,7 @@ public final class WatchSignal {
       if (failure != null) {
         failed.set(failure);
       }
-      tell();
+      raise();
     });
   }
 

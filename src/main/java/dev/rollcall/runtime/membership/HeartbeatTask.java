@@ -72,7 +72,7 @@ public final class HeartbeatTask extends MemberTask {
       boolean wasPrimary = member.process().believesPrimary();
       member.take(SendHeartbeat.class, outcome -> {
         if (wasPrimary && !member.process().believesPrimary()) {
-          viewSync.lostOffice();
+          viewSync.steppedDown();
         }
         ended(began, outcome);
       });

@@ -94,9 +94,9 @@ public final class RecoverTask extends MemberTask {
     log.warn("expelled {} incarnation={} reason={}", member.logId(), incarnation,
         superseded ? "superseded" : "failed");
     if (superseded) {
-      member.events.tell("superseded", MembershipListener::superseded);
+      member.events.publish("superseded", MembershipListener::superseded);
     } else {
-      member.events.tell("failed", listener -> listener.failed(member.self, view));
+      member.events.publish("failed", listener -> listener.failed(member.self, view));
     }
     if (!member.wantsMembership()) {
       return;
@@ -111,7 +111,7 @@ public final class RecoverTask extends MemberTask {
           member.self + " was marked as failed, and does not rejoin because rejoin is off"));
     }
     if (evicted) {
-      member.events.tell("evicted", MembershipListener::evicted);
+      member.events.publish("evicted", MembershipListener::evicted);
     }
   }
 

@@ -273,7 +273,7 @@ public final class ObserverDriver implements AutoCloseable {
   /** Records that a lookup found the store unavailable, and has this driver find out when that ends. Thread-safe. */
   void lookupFailed(String why) {
     outage.begin(why);
-    signal.tell();
+    signal.raise();
   }
 
   /** Returns why the latest read failed, or why changes are seen late; empty if all is well. Thread-safe. */

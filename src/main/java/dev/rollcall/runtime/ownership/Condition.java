@@ -4,11 +4,11 @@ import dev.rollcall.runtime.ownership.Entry.Claim;
 import dev.rollcall.runtime.ownership.Entry.Ending;
 import dev.rollcall.runtime.ownership.Entry.Request;
 import dev.rollcall.runtime.ownership.Entry.Txn;
-import dev.rollcall.runtime.ownership.Entry.Wish;
+import dev.rollcall.runtime.ownership.Entry.Intent;
 import dev.rollcall.runtime.ownership.Entry.Work;
-import dev.rollcall.runtime.ownership.Situation.Phase;
+import dev.rollcall.runtime.ownership.MemberStatus.Phase;
 
-/** The guards of the {@link Transition transitions}. Each is one conjunct of an action in {@code Ownership.tla}. */
+/** The guards of the {@link OwnershipAction transitions}. Each is one conjunct of an action in {@code Ownership.tla}. */
 public enum Condition {
   ACTOR, ELECTION,
   LEASE, NO_LEASE, OUT, ACTIVE, JOINED, NOT_CLOSED,
@@ -36,9 +36,9 @@ public enum Condition {
       case MAY_WORK -> v.mayWork();
       case RUNS -> v.runs();
       case MOVABLE -> v.claim == Claim.FREE || v.claim == Claim.ACQUIRING || v.runs();
-      case MAY_YIELD -> v.isElection || v.wish == Wish.NONE;
+      case MAY_YIELD -> v.isElection || v.intent == Intent.NONE;
       case UNMARKED_WISH ->
-          (v.wish == Wish.RELEASE && v.ending != Ending.VACATE) || (v.wish == Wish.MOVE && v.ending == Ending.NONE);
+          (v.intent == Intent.RELEASE && v.ending != Ending.VACATE) || (v.intent == Intent.MOVE && v.ending == Ending.NONE);
 
       case IN_FLIGHT -> v.txn != Txn.NONE;
       case ACQUISITION -> v.txn == Txn.ACQUIRE || v.txn == Txn.ADOPT;
@@ -49,10 +49,10 @@ public enum Condition {
       case WAITING -> v.request == Request.WAITING;
       case OPEN -> v.isOpen();
       case FULFILLED -> v.isElection
-          ? v.claim == Claim.FREE || (v.claim != Claim.HELD && !v.lease) : v.wish == Wish.ACQUIRE && v.runs();
+          ? v.claim == Claim.FREE || (v.claim != Claim.HELD && !v.lease) : v.intent == Intent.ACQUIRE && v.runs();
       case HOPELESS -> v.claim == Claim.FREE
-          ? v.phase != Phase.ACTIVE || (v.wish != Wish.ACQUIRE && v.work != Work.IDLE)
-          : v.claim == Claim.HELD && v.wish == Wish.ACQUIRE && (v.phase != Phase.ACTIVE || (v.mayWork() && !v.lease));
+          ? v.phase != Phase.ACTIVE || (v.intent != Intent.ACQUIRE && v.work != Work.IDLE)
+          : v.claim == Claim.HELD && v.intent == Intent.ACQUIRE && (v.phase != Phase.ACTIVE || (v.mayWork() && !v.lease));
       case DECIDED -> v.request != Request.NONE && !v.isOpen();
 
       case IDLE -> v.work == Work.IDLE;

@@ -8,14 +8,14 @@ package dev.rollcall.runtime.ownership;
  * @param doubt whether an earlier try of this acquisition or release may have been applied
  * @param held the epoch of the claim; 0 if there is none
  * @param ending how the claim is to end, whatever is requested later
- * @param wish what the latest request asks for
- * @param told the epoch that the start callback was given; 0 once the work is idle again
+ * @param intent what the latest request asks for
+ * @param startedEpoch the epoch that the start callback was given; 0 once the work is idle again
  */
-public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending ending, Wish wish, Request request,
-    Work work, long told) {
+public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending ending, Intent intent, Request request,
+    Work work, long startedEpoch) {
   /** A name with which the member has nothing to do. */
   public static final Entry NONE =
-      new Entry(Claim.FREE, Txn.NONE, false, 0, Ending.NONE, Wish.NONE, Request.NONE, Work.IDLE, 0);
+      new Entry(Claim.FREE, Txn.NONE, false, 0, Ending.NONE, Intent.NONE, Request.NONE, Work.IDLE, 0);
 
   /** The state towards the store. */
   public enum Claim { FREE, ACQUIRING, HELD, RELEASING }
@@ -41,7 +41,7 @@ public record Entry(Claim claim, Txn txn, boolean doubt, long held, Ending endin
   }
 
   /** What the application asks for. */
-  public enum Wish { NONE, ACQUIRE, RELEASE, MOVE }
+  public enum Intent { NONE, ACQUIRE, RELEASE, MOVE }
 
   /** The state of a request's future. */
   public enum Request {

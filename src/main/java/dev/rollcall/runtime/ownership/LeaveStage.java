@@ -1,7 +1,7 @@
 package dev.rollcall.runtime.ownership;
 
 /**
- * How far a member has come in leaving, in order. The member's goal holds the stage; the {@link Situation.Phase phases}
+ * How far a member has come in leaving, in order. The member's goal holds the stage; the {@link MemberStatus.Phase phases}
  * of its tables, and whether it serves locks, are derived from it.
  */
 public enum LeaveStage {
@@ -17,12 +17,12 @@ public enum LeaveStage {
   LEFT;
 
   /** Returns the phase of a table whose member has an incarnation and is not closed. */
-  Situation.Phase phase(Situation.Kind kind) {
+  MemberStatus.Phase phase(MemberStatus.Kind kind) {
     return switch (this) {
-      case SERVING -> Situation.Phase.ACTIVE;
-      case STOPPING_ACTORS -> kind == Situation.Kind.ELECTION ? Situation.Phase.ACTIVE : Situation.Phase.LEAVING;
-      case RELEASING_LOCKS -> Situation.Phase.LEAVING;
-      case DRAINING, LEFT -> Situation.Phase.OUT;
+      case SERVING -> MemberStatus.Phase.ACTIVE;
+      case STOPPING_ACTORS -> kind == MemberStatus.Kind.ELECTION ? MemberStatus.Phase.ACTIVE : MemberStatus.Phase.LEAVING;
+      case RELEASING_LOCKS -> MemberStatus.Phase.LEAVING;
+      case DRAINING, LEFT -> MemberStatus.Phase.OUT;
     };
   }
 }

@@ -5,7 +5,7 @@ import dev.rollcall.runtime.ownership.Entry.Ending;
 import dev.rollcall.runtime.ownership.Entry.Request;
 import dev.rollcall.runtime.ownership.Entry.Txn;
 import dev.rollcall.runtime.ownership.Entry.Work;
-import dev.rollcall.runtime.ownership.Situation.Phase;
+import dev.rollcall.runtime.ownership.MemberStatus.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +13,8 @@ import java.util.Optional;
 /** The state machine of one name, as pure functions: no store, no clock, no thread. TLA+: {@code Ownership}. */
 public final class Machine {
   /** The steps that need no event. An actor is scheduled before it is marked, so one that has arrived starts first. */
-  private static final List<Transition> AUTOMATIC = List.of(Transition.ANSWER, Transition.GRANT, Transition.REFUSE,
-      Transition.CANCEL, Transition.SCHEDULE, Transition.MARK, Transition.STOP, Transition.RELEASE, Transition.ACQUIRE);
+  private static final List<OwnershipAction> AUTOMATIC = List.of(OwnershipAction.ANSWER, OwnershipAction.GRANT, OwnershipAction.REFUSE,
+      OwnershipAction.CANCEL, OwnershipAction.SCHEDULE, OwnershipAction.MARK, OwnershipAction.STOP, OwnershipAction.RELEASE, OwnershipAction.ACQUIRE);
 
   private Machine() {}
 
@@ -22,11 +22,11 @@ public final class Machine {
   public enum Effect {
     /** Run the entry's transaction, and report its result. */
     TRANSACT,
-    /** Set the timer for {@link Transition#RETRY}. */
+    /** Set the timer for {@link OwnershipAction#RETRY}. */
     PAUSE,
-    /** Set the timer for {@link Transition#DRAIN_TIMEOUT}. */
+    /** Set the timer for {@link OwnershipAction#DRAIN_TIMEOUT}. */
     DRAIN,
-    /** Have an executor take {@link Transition#BEGIN} and invoke the start callback. */
+    /** Have an executor take {@link OwnershipAction#BEGIN} and invoke the start callback. */
     START,
     /** Invoke the stop callback. */
     STOP,
@@ -43,7 +43,7 @@ public final class Machine {
   }
 
   /** The state after a step, and its effects in order. */
-  public record Step(Situation situation, Entry entry, List<Effect> effects) {
+  public record Step(MemberStatus status, Entry entry, List<Effect> effects) {
     public Step {
       effects = List.copyOf(effects);
     }
@@ -52,11 +52,11 @@ public final class Machine {
   /**
    * Takes the transition of an event, and then all automatic ones.
    *
-   * @param epoch the parameter of {@link Transition#ACQUIRED}
+   * @param epoch the parameter of {@link OwnershipAction#ACQUIRED}
    * @return empty if a guard does not hold
    */
-  public static Optional<Step> step(Situation situation, Entry entry, Transition event, long epoch) {
-    Variables variables = new Variables(situation, entry, epoch);
+  public static Optional<Step> step(MemberStatus status, Entry entry, OwnershipAction event, long epoch) {
+    Variables variables = new Variables(status, entry, epoch);
     if (!holdAll(event.guards(), variables)) {
       return Optional.empty();
     }
@@ -68,19 +68,19 @@ public final class Machine {
         next = -1;
       }
     }
-    return Optional.of(new Step(variables.situation(), now, effects));
+    return Optional.of(new Step(variables.status(), now, effects));
   }
 
   /** Takes one transition alone, as an action of the specification does, if these guards hold. */
   public static Optional<Step> take(
-      Situation situation, Entry entry, Transition transition, List<Condition> guards, long epoch) {
-    Variables variables = new Variables(situation, entry, epoch);
+      MemberStatus status, Entry entry, OwnershipAction transition, List<Condition> guards, long epoch) {
+    Variables variables = new Variables(status, entry, epoch);
     if (!holdAll(guards, variables)) {
       return Optional.empty();
     }
     List<Effect> effects = new ArrayList<>(2);
     Entry after = take(transition, variables, entry, effects);
-    return Optional.of(new Step(variables.situation(), after, effects));
+    return Optional.of(new Step(variables.status(), after, effects));
   }
 
   private static boolean holdAll(List<Condition> guards, Variables variables) {
@@ -93,10 +93,10 @@ public final class Machine {
   }
 
   /** The effects follow from the change of state, so no transition can forget one. */
-  private static Entry take(Transition transition, Variables variables, Entry before, List<Effect> effects) {
+  private static Entry take(OwnershipAction transition, Variables variables, Entry before, List<Effect> effects) {
     transition.effect(variables);
     Entry after = variables.entry();
-    if (before.mayWork() && !after.mayWork() && after.told() > 0) {
+    if (before.mayWork() && !after.mayWork() && after.startedEpoch() > 0) {
       effects.add(Effect.INTERRUPT);
     }
     if (before.txn() == Txn.NONE && after.txn() != Txn.NONE) {

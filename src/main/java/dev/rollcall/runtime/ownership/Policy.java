@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  * change of the {@link Owner}, so it must defer whatever blocks or calls the application.
  */
 public interface Policy {
-  /** Has a thread run the transaction and {@linkplain Table.Try#conclude conclude} it. */
-  void transact(Table.Try attempt);
+  /** Has a thread run the transaction and {@linkplain OwnershipTable.Try#conclude conclude} it. */
+  void transact(OwnershipTable.Try attempt);
 
-  /** Has a thread {@linkplain Table.Call#begin begin} the callback, invoke it, and report its end. */
-  void call(Table.Call call);
+  /** Has a thread {@linkplain OwnershipTable.Call#begin begin} the callback, invoke it, and report its end. */
+  void call(OwnershipTable.Call call);
 
   /** Interrupts the work for the name, which may no longer go on. */
   default void interrupt(ActorId name) {}
@@ -26,10 +26,10 @@ public interface Policy {
    * @param answer {@code GRANT}, {@code REFUSE} or {@code DOUBT}
    * @param cause the result that led to this step; null if another event did
    */
-  void answer(ActorId name, Machine.Effect answer, Table.@Nullable Result cause);
+  void answer(ActorId name, Machine.Effect answer, OwnershipTable.@Nullable Result cause);
 
   /** Is called after each step and its effects. May take further steps for this name. */
-  void changed(ActorId name, Entry before, Entry after, Table.@Nullable Result cause);
+  void changed(ActorId name, Entry before, Entry after, OwnershipTable.@Nullable Result cause);
 
   /** Called when {@link Owner#stage} or {@link Owner#terminal} may have changed, after the table has followed. */
   void stageChanged(LeaveStage before);

@@ -4,10 +4,10 @@ import dev.rollcall.runtime.ownership.Entry.Claim;
 import dev.rollcall.runtime.ownership.Entry.Ending;
 import dev.rollcall.runtime.ownership.Entry.Request;
 import dev.rollcall.runtime.ownership.Entry.Txn;
-import dev.rollcall.runtime.ownership.Entry.Wish;
+import dev.rollcall.runtime.ownership.Entry.Intent;
 import dev.rollcall.runtime.ownership.Entry.Work;
-import dev.rollcall.runtime.ownership.Situation.Kind;
-import dev.rollcall.runtime.ownership.Situation.Phase;
+import dev.rollcall.runtime.ownership.MemberStatus.Kind;
+import dev.rollcall.runtime.ownership.MemberStatus.Phase;
 
 /**
  * The variables of {@code Ownership.tla} during one step, and the operators that several of its actions share. Not
@@ -16,7 +16,7 @@ import dev.rollcall.runtime.ownership.Situation.Phase;
 public final class Variables {
   final Kind kind;
   final boolean isElection;
-  /** The parameter of {@link Transition#ACQUIRED}. */
+  /** The parameter of {@link OwnershipAction#ACQUIRED}. */
   final long epoch;
   Phase phase;
   boolean lease;
@@ -25,34 +25,34 @@ public final class Variables {
   boolean doubt;
   long held;
   Ending ending;
-  Wish wish;
+  Intent intent;
   Request request;
   Work work;
-  long told;
+  long startedEpoch;
 
-  Variables(Situation situation, Entry entry, long epoch) {
-    this.kind = situation.kind();
+  Variables(MemberStatus status, Entry entry, long epoch) {
+    this.kind = status.kind();
     this.isElection = kind == Kind.ELECTION;
     this.epoch = epoch;
-    this.phase = situation.phase();
-    this.lease = situation.lease();
+    this.phase = status.phase();
+    this.lease = status.lease();
     this.claim = entry.claim();
     this.txn = entry.txn();
     this.doubt = entry.doubt();
     this.held = entry.held();
     this.ending = entry.ending();
-    this.wish = entry.wish();
+    this.intent = entry.intent();
     this.request = entry.request();
     this.work = entry.work();
-    this.told = entry.told();
+    this.startedEpoch = entry.startedEpoch();
   }
 
-  Situation situation() {
-    return new Situation(kind, phase, lease);
+  MemberStatus status() {
+    return new MemberStatus(kind, phase, lease);
   }
 
   Entry entry() {
-    return new Entry(claim, txn, doubt, held, ending, wish, request, work, told);
+    return new Entry(claim, txn, doubt, held, ending, intent, request, work, startedEpoch);
   }
 
   boolean isOpen() {
@@ -72,15 +72,15 @@ public final class Variables {
   }
 
   boolean mayBeApplied() {
-    return doubt && (claim == Claim.RELEASING || (wish == Wish.ACQUIRE && !lease));
+    return doubt && (claim == Claim.RELEASING || (intent == Intent.ACQUIRE && !lease));
   }
 
   Request ifSent(Request answer) {
     return request == Request.SENT ? answer : request;
   }
 
-  void asks(Wish what) {
-    wish = what;
+  void asks(Intent what) {
+    intent = what;
     request = Request.WAITING;
   }
 
@@ -91,7 +91,7 @@ public final class Variables {
     held = 0;
     ending = Ending.NONE;
     request = answer;
-    wish = isElection || answer == Request.WAITING ? wish : Wish.NONE;
+    intent = isElection || answer == Request.WAITING ? intent : Intent.NONE;
   }
 
   void ends(Ending how) {
@@ -102,7 +102,7 @@ public final class Variables {
 
   void acquiring() {
     claim = Claim.ACQUIRING;
-    txn = wish == Wish.ACQUIRE && ending == Ending.NONE ? Txn.ACQUIRE : Txn.ADOPT;
+    txn = intent == Intent.ACQUIRE && ending == Ending.NONE ? Txn.ACQUIRE : Txn.ADOPT;
     request = !isElection && isOpen() ? Request.SENT : request;
   }
 
@@ -111,7 +111,7 @@ public final class Variables {
       freed(request);
       return;
     }
-    boolean serves = (wish == Wish.RELEASE && ending == Ending.VACATE) || (wish == Wish.MOVE && ending == Ending.MOVE);
+    boolean serves = (intent == Intent.RELEASE && ending == Ending.VACATE) || (intent == Intent.MOVE && ending == Ending.MOVE);
     claim = Claim.RELEASING;
     txn = ending == Ending.VACATE ? Txn.VACATE : ending == Ending.MOVE ? Txn.MOVE : Txn.ABANDON;
     request = !isElection && isOpen() && serves ? Request.SENT : request;
@@ -124,7 +124,7 @@ public final class Variables {
   }
 
   void drops() {
-    boolean mayPlace = wish == Wish.ACQUIRE && (txn == Txn.ACQUIRE || doubt);
+    boolean mayPlace = intent == Intent.ACQUIRE && (txn == Txn.ACQUIRE || doubt);
     boolean isInDoubt = request == Request.SENT && (claim == Claim.RELEASING || mayPlace);
     freed(isElection || !isOpen() ? request : isInDoubt ? Request.UNKNOWN : Request.REFUSED);
   }

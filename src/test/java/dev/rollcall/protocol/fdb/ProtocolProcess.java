@@ -84,7 +84,7 @@ final class ProtocolProcess {
       throw new IllegalStateException(id + " has to settle " + unsettled.name() + " before " + action.name());
     }
     ProcessState before = state;
-    publish(action.underWay(before));
+    publish(action.inFlight(before));
     return ended(action, about, action.perform(context, before, about));
   }
 

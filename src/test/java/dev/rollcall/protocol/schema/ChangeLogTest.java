@@ -129,18 +129,18 @@ class ChangeLogTest {
   void only_the_latest_changes_are_retained() {
     joins(A, 2);
     MembershipView first = registry().view();
-    for (int i = 0; i < ChangeLog.KEPT; i++) {
+    for (int i = 0; i < ChangeLog.MAX_ENTRIES; i++) {
       if (i % 2 == 0) {
         joins(B, 3 + i);
       } else {
         leaves(B);
       }
-      if (i == ChangeLog.KEPT - 2) {
-        assertThat(registry().changesSince(1)).hasSize(ChangeLog.KEPT - 1);
+      if (i == ChangeLog.MAX_ENTRIES - 2) {
+        assertThat(registry().changesSince(1)).hasSize(ChangeLog.MAX_ENTRIES - 1);
       }
     }
-    assertThat(store.snapshot().getRange(KEYS.changes())).hasSize(ChangeLog.KEPT);
-    assertThat(registry().changesSince(1)).hasSize(ChangeLog.KEPT);
+    assertThat(store.snapshot().getRange(KEYS.changes())).hasSize(ChangeLog.MAX_ENTRIES);
+    assertThat(registry().changesSince(1)).hasSize(ChangeLog.MAX_ENTRIES);
     assertThat(registry().changesSince(0)).isEmpty();
     assertThat(registry().viewSince(first)).isEqualTo(registry().view());
     StoreFixture.commit(store, transaction -> {
@@ -148,7 +148,7 @@ class ChangeLogTest {
       EarlierRelease.installView(transaction, KEYS);
     });
     joins(B, 5_000);
-    assertThat(store.snapshot().getRange(KEYS.changes())).as("none is left behind").hasSize(ChangeLog.KEPT - 2);
+    assertThat(store.snapshot().getRange(KEYS.changes())).as("none is left behind").hasSize(ChangeLog.MAX_ENTRIES - 2);
   }
 
   @ParameterizedTest

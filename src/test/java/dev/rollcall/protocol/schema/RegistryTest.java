@@ -290,7 +290,7 @@ class RegistryTest {
       });
       for (int votes = 1; votes < 6; votes++) {
         Electorate all = new Registry(cluster.snapshot(), keys).electorate(votes);
-        Electorate poll = new Registry(cluster.snapshot(), keys).accusers(votes);
+        Electorate poll = new Registry(cluster.snapshot(), keys).failureVotes(votes);
         assertThat(poll.doomed()).as("seed %d", seed).isEqualTo(all.doomed());
         assertThat(nodes).allMatch(voter -> poll.suspectedBy(voter).equals(all.suspectedBy(voter)));
       }

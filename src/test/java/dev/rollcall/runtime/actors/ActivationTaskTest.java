@@ -10,7 +10,7 @@ import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -42,7 +42,7 @@ class ActivationTaskTest {
       ManualMember.SETTINGS.drainTimeout().plus(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   /** Runs the actors first. */
   private final ManualMember n1 = new ManualMember("n1", store);
   /** Gets the actors. */
@@ -297,7 +297,7 @@ class ActivationTaskTest {
     way.heal();
     ManualMember.pass(REFRESH, n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
-    assertThat(n2.heard().events()).containsSubsequence("activated a 1", "deactivated a 1", "joined n2");
+    assertThat(n2.listener().events()).containsSubsequence("activated a 1", "deactivated a 1", "joined n2");
     assertThat(n2.driver().actors().count()).isZero();
     n2.driver().actors().activate(B).join();
     assertThat(runs(B)).isTrue();
@@ -344,7 +344,7 @@ class ActivationTaskTest {
     n2.driver().actors().activate(A).join();
     n2.driver().close();
     assertThat(watches).isNotEmpty().allMatch(CompletableFuture::isDone);
-    assertThat(n2.heard().events()).containsOnlyOnce("deactivated a 1");
+    assertThat(n2.listener().events()).containsOnlyOnce("deactivated a 1");
   }
 
   @Test

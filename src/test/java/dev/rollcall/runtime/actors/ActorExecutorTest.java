@@ -79,8 +79,8 @@ class ActorExecutorTest {
     ACTORS.forEach(actor -> member.member().actors().activate(actor).join());
     starting.await();
     cluster.start("n2").member().join().join();
-    Await.until(() -> "n1 hears of n2: " + member.heard().events(),
-        () -> member.heard().events().contains("joined n2"));
+    Await.until(() -> "n1 hears of n2: " + member.listener().events(),
+        () -> member.listener().events().contains("joined n2"));
     assertThat(heard).isEmpty();
     mayStart.countDown();
     member.member().leave().join();

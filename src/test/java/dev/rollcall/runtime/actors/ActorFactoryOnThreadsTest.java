@@ -76,7 +76,7 @@ class ActorFactoryOnThreadsTest {
     activate(n1, "shard-", 32);
     Await.until("all are open at n1", () -> open.size() == 32);
 
-    n1.way().cut();
+    n1.link().cut();
 
     Await.until("all are open at n2", () -> moved.size() == 32);
     assertThat(openTwice).isEmpty();
@@ -102,11 +102,11 @@ class ActorFactoryOnThreadsTest {
     activate(n1, "slow-", 100);
     Await.opened(blocked);
 
-    n1.way().pause();
+    n1.link().pause();
     try {
       Await.until(() -> "these are closed: " + open, open::isEmpty);
     } finally {
-      n1.way().resume();
+      n1.link().resume();
     }
 
     end.countDown();
@@ -131,7 +131,7 @@ class ActorFactoryOnThreadsTest {
     Await.until("all are open", () -> open.size() == 1_000);
     assertThat(n1.threads()).filteredOn(name -> name.contains("-open-")).hasSizeBetween(1, OPENING_THREADS);
 
-    n1.way().cut();
+    n1.link().cut();
     Await.opened(closing);
     end.countDown();
 

@@ -11,7 +11,7 @@ import dev.rollcall.Actors;
 import dev.rollcall.Fence;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.memory.MemoryStore;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -32,7 +32,7 @@ class ActorFactoryTest {
   private static final Duration STEP = Duration.ofMillis(100);
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final List<String> calls = new ArrayList<>();
   private final List<Fence> fences = new ArrayList<>();
   private final List<String> logged = new ArrayList<>();

@@ -11,7 +11,7 @@ import dev.rollcall.LeastLoaded;
 import dev.rollcall.NodeId;
 import dev.rollcall.Placement;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -29,7 +29,7 @@ class ActorReleaseTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final Queue<Runnable> calls = new ArrayDeque<>();
   /** Its listener hears nothing until {@link #listen} is called. */
   private final ManualMember n1 =
@@ -110,7 +110,7 @@ class ActorReleaseTest {
     assertThat(again).isNotDone();
     listen();
     assertThat(again).isCompletedWithValue(2L);
-    assertThat(n1.heard().events()).containsSubsequence("activated a 1", "deactivated a 1", "activated a 2");
+    assertThat(n1.listener().events()).containsSubsequence("activated a 1", "deactivated a 1", "activated a 2");
   }
 
   @Test
@@ -135,7 +135,7 @@ class ActorReleaseTest {
     assertThat(moved).isCompletedWithValue(new Placement(host(n2), 2));
     ManualMember.pass(LEASE, n1, n2);
     assertThat(n2.driver().actors().runs(A)).isTrue();
-    assertThat(n1.heard().events()).containsOnlyOnce("deactivated a 1");
+    assertThat(n1.listener().events()).containsOnlyOnce("deactivated a 1");
   }
 
   @Test
@@ -182,7 +182,7 @@ class ActorReleaseTest {
   void when_a_listener_waits_for_an_actor_that_can_stop_only_after_it_then_it_learns_so_at_once() {
     Actors actors = runsHere();
     List<Throwable> thrown = new ArrayList<>();
-    n1.heard().onEvent(event -> {
+    n1.listener().onEvent(event -> {
       if (event.equals("deactivated a 1")) {
         thrown.add(catchThrowable(() -> actors.activate(A).get(1, TimeUnit.SECONDS)));
         thrown.add(catchThrowable(() -> actors.place(A).get(1, TimeUnit.SECONDS)));
@@ -216,7 +216,7 @@ class ActorReleaseTest {
     listen();
     assertThat(moved).isCompletedExceptionally();
     assertThat(actors.running()).containsEntry(A, 3L);
-    assertThat(n1.heard().events()).containsSubsequence("deactivated a 1", "activated a 3");
+    assertThat(n1.listener().events()).containsSubsequence("deactivated a 1", "activated a 3");
   }
 
   @Test
@@ -227,7 +227,7 @@ class ActorReleaseTest {
     ManualMember.pass(LEASE, n1, n2);
     n2.driver().join();
     List<Integer> counts = new ArrayList<>();
-    n1.heard().onEvent(event -> {
+    n1.listener().onEvent(event -> {
       if (event.equals("activated a0 2")) {
         ManualMember.pass(ManualMember.SETTINGS.drainTimeout().multipliedBy(3), n1, n2);
         counts.add(n1.driver().actors().count());
@@ -259,9 +259,9 @@ class ActorReleaseTest {
     n2.driver().leave();
     pass.accept(LEASE);
     assertThat(n3.driver().actors().count()).isEqualTo(40);
-    n3.heard().onEvent(event -> {
+    n3.listener().onEvent(event -> {
       if (event.startsWith("deactivated")) {
-        n3.heard().onEvent(later -> {});
+        n3.listener().onEvent(later -> {});
         pass.accept(ManualMember.SETTINGS.drainTimeout().plus(LEASE.multipliedBy(2)));
       }
     });

@@ -12,7 +12,7 @@ import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.migration.MigrationResult;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.Bytes;
@@ -38,7 +38,7 @@ class ActorStartTest {
   private static final Duration TIMEOUT = ManualMember.CONFIG.failureTimeout();
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", store);
   private final ManualMember n2 = new ManualMember("n2", way);
   private final ManualMember n3 = new ManualMember("n3", store);
@@ -57,7 +57,7 @@ class ActorStartTest {
 
   /** This happens as its start fails. */
   private static void cannotStart(ManualMember member, Runnable meanwhile) {
-    member.heard().onEvent(event -> {
+    member.listener().onEvent(event -> {
       if (event.startsWith("activated a ")) {
         meanwhile.run();
         throw new IllegalStateException("a test's failure");
@@ -74,7 +74,7 @@ class ActorStartTest {
   private static List<Duration> tries(ManualMember... members) {
     List<Duration> tries = new ArrayList<>();
     for (ManualMember member : members) {
-      member.heard().onEvent(event -> {
+      member.listener().onEvent(event -> {
         if (event.startsWith("activated a ")) {
           tries.add(Duration.ofNanos(members[0].context().clock().getAsLong()));
           throw new IllegalStateException("a test's failure");
@@ -112,7 +112,7 @@ class ActorStartTest {
     assertThat(n2.driver().actors().count()).isZero();
     ManualMember.pass(POLL.multipliedBy(2), n1, n2, n3);
     assertThat(runs(n1) || runs(n3)).isTrue();
-    assertThat(n2.heard().events()).contains("activated a 1").noneMatch(event -> event.startsWith("deactivated"));
+    assertThat(n2.listener().events()).contains("activated a 1").noneMatch(event -> event.startsWith("deactivated"));
     assertThat(n2.driver().health().complaints()).singleElement().satisfies(complaint -> {
       assertThat(complaint.code()).isEqualTo(Code.ACTOR_START_FAILED);
       assertThat(complaint.text()).contains("activated threw for a", thrown.toString());
@@ -127,11 +127,11 @@ class ActorStartTest {
     cannotStart(n1, new IllegalStateException("not yet"));
     n1.driver().actors().activate(A).join();
     n1.pass(POLL.dividedBy(2));
-    n1.heard().onEvent(event -> {});
-    assertThat(n1.heard().events()).doesNotContain("activated a 2");
+    n1.listener().onEvent(event -> {});
+    assertThat(n1.listener().events()).doesNotContain("activated a 2");
     assertThat(status().actorsReleased()).isEqualTo(1);
     n1.pass(POLL.multipliedBy(2));
-    assertThat(n1.heard().events()).contains("activated a 2");
+    assertThat(n1.listener().events()).contains("activated a 2");
     assertThat(runs(n1)).isTrue();
     assertThat(status().actorsReleased()).isZero();
     n1.pass(TIMEOUT);
@@ -211,7 +211,7 @@ class ActorStartTest {
     way.heal();
     ManualMember.pass(POLL.multipliedBy(3), n1, n2, n3);
     assertThat(runs(n1) || runs(n3)).isTrue();
-    assertThat(n2.heard().events()).noneMatch(event -> event.startsWith("deactivated"));
+    assertThat(n2.listener().events()).noneMatch(event -> event.startsWith("deactivated"));
   }
 
   @Test
@@ -233,12 +233,12 @@ class ActorStartTest {
     cannotStart(n2, way::cut);
     n2.driver().actors().activate(A).join();
     ManualMember.pass(TIMEOUT.plus(POLL.multipliedBy(6)), n1, n2, n3);
-    assertThat(n2.heard().events()).contains("leaseLost");
+    assertThat(n2.listener().events()).contains("leaseLost");
     assertThat(runs(n1) || runs(n3)).isTrue();
     way.heal();
     ManualMember.pass(TIMEOUT.multipliedBy(3), n1, n2, n3);
     assertThat(List.of(n1, n2, n3)).allMatch(member -> member.driver().health().isHealthy());
-    assertThat(n2.heard().events()).noneMatch(event -> event.startsWith("deactivated"));
+    assertThat(n2.listener().events()).noneMatch(event -> event.startsWith("deactivated"));
   }
 
   static Stream<Consumer<ManualMember>> endings() {
@@ -257,7 +257,7 @@ class ActorStartTest {
     }
     ManualMember.pass(TIMEOUT.plus(POLL.multipliedBy(6)), n1, n2, n3);
     assertThat(runs(n1) || runs(n3)).isTrue();
-    assertThat(n2.heard().events()).noneMatch(event -> event.startsWith("deactivated"));
+    assertThat(n2.listener().events()).noneMatch(event -> event.startsWith("deactivated"));
   }
 
   @Test
@@ -270,7 +270,7 @@ class ActorStartTest {
     ManualMember.pass(TIMEOUT.multipliedBy(2), n1, n2, n3);
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
     assertThat(n2.driver().health().isHealthy()).isTrue();
-    n2.heard().onEvent(event -> {});
+    n2.listener().onEvent(event -> {});
     n2.driver().actors().activate(A).join();
     ManualMember.pass(POLL, n1, n2, n3);
     assertThat(runs(n2)).isTrue();
@@ -285,10 +285,10 @@ class ActorStartTest {
     assertThatThrownBy(() -> n1.driver().actors().deactivate(A).join()).cause()
         .isInstanceOfSatisfying(ActorRefusedException.class,
             refused -> assertThat(refused.reason()).isEqualTo(Refusal.NOT_PLACED_HERE));
-    n1.heard().onEvent(event -> {});
+    n1.listener().onEvent(event -> {});
     n1.pass(POLL.multipliedBy(2));
     n1.driver().actors().deactivate(A).join();
-    assertThat(n1.heard().events()).endsWith("activated a 2", "deactivated a 2");
+    assertThat(n1.listener().events()).endsWith("activated a 2", "deactivated a 2");
     n1.driver().actors().activate(A).join();
     assertThat(runs(n1)).isTrue();
   }
@@ -296,7 +296,7 @@ class ActorStartTest {
   @Test
   void it_may_be_given_up_for_good_where_it_cannot_start() {
     joined(n1, n2, n3);
-    n2.heard().onEvent(event -> {
+    n2.listener().onEvent(event -> {
       if (event.startsWith("activated a ")) {
         n2.driver().actors().deactivate(A);
       }
@@ -304,14 +304,14 @@ class ActorStartTest {
     n2.driver().actors().activate(A).join();
     ManualMember.pass(TIMEOUT, n1, n2, n3);
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
-    assertThat(n2.heard().events()).contains("deactivated a 1");
+    assertThat(n2.listener().events()).contains("deactivated a 1");
   }
 
   /** More than are read at once. */
   @Test
   void hundreds_that_cannot_be_started_do_not_keep_the_primary_busy() {
     joined(n1);
-    n1.heard().onEvent(event -> {
+    n1.listener().onEvent(event -> {
       if (event.startsWith("activated ")) {
         throw new IllegalStateException("a test's failure");
       }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.ActorId;
 import dev.rollcall.Actors;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.StoreFixture;
@@ -23,7 +23,7 @@ class ActorsInDoubtTest {
   private static final Duration LEASE = ManualMember.CONFIG.leaseDuration();
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", way);
   private final ManualMember n2 = new ManualMember("n2", store);
   private final Actors actors = n1.driver().actors();
@@ -102,7 +102,7 @@ class ActorsInDoubtTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void when_giving_an_actor_up_comes_into_doubt_before_its_activation_has_ended_then_it_is_given_up(boolean moves) {
-    n1.heard().onEvent(event -> {
+    n1.listener().onEvent(event -> {
       if (event.equals("activated a 1")) {
         lost(moves ? () -> actors.move(A, n2.context().self()) : () -> actors.deactivate(A));
       }
@@ -120,7 +120,7 @@ class ActorsInDoubtTest {
     });
     n1.pass(Duration.ofMillis(100));
 
-    assertThat(n1.heard().events()).filteredOn(event -> event.contains("activated"))
+    assertThat(n1.listener().events()).filteredOn(event -> event.contains("activated"))
         .containsExactly("activated a 1", "deactivated a 1", "activated a 2", "deactivated a 2");
     runsWhereItIsPlaced();
   }

@@ -14,7 +14,7 @@ import dev.rollcall.StaleFenceException;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.OutcomeUnknownException;
@@ -71,7 +71,7 @@ class ActorsTest {
 
   @Test
   void an_activation_that_meets_the_close_ends_as_closed_whether_it_was_applied_or_not() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = joined(new ManualMember("n1", way));
     way.onCall(call -> {
       if (call.name().equals("tryCommit")) {
@@ -87,7 +87,7 @@ class ActorsTest {
 
   @Test
   void after_an_unknown_outcome_no_refusal_says_that_nothing_was_changed() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = joined(new ManualMember("n1", way));
     Actors actors = n1.driver().actors();
     way.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
@@ -138,12 +138,12 @@ class ActorsTest {
     conflicts.set(0);
     n1.pass(LEASE);
     assertThat(actors.locate(A).join()).isEmpty();
-    assertThat(n1.heard().events()).containsOnlyOnce("activated a 1").containsOnlyOnce("deactivated a 1");
+    assertThat(n1.listener().events()).containsOnlyOnce("activated a 1").containsOnlyOnce("deactivated a 1");
   }
 
   @Test
   void an_activation_whose_outcome_is_unknown_is_settled_soon_without_its_caller() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = joined(new ManualMember("n1", way));
     Actors actors = n1.driver().actors();
     way.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
@@ -151,13 +151,13 @@ class ActorsTest {
     way.tells(outcome -> outcome);
     n1.pass(Duration.ofSeconds(1));
     assertThat(actors.runs(A)).isTrue();
-    assertThat(n1.heard().events()).containsOnlyOnce("activated a 1");
+    assertThat(n1.listener().events()).containsOnlyOnce("activated a 1");
     way.tells(outcome -> CommitOutcome.Unknown.INSTANCE);
     assertThatThrownBy(() -> actors.deactivate(A).join()).hasCauseInstanceOf(OutcomeUnknownException.class);
     assertThat(actors.runs(A)).as("it may be placed elsewhere").isFalse();
     way.tells(outcome -> outcome);
     n1.pass(Duration.ofSeconds(1));
-    assertThat(n1.heard().events()).endsWith("deactivated a 1");
+    assertThat(n1.listener().events()).endsWith("deactivated a 1");
     assertThat(actors.locate(A).join()).isEmpty();
   }
 
@@ -202,13 +202,13 @@ class ActorsTest {
     actors.activate(A).join();
     n1.driver().leave();
     n1.pass(LEASE);
-    assertThat(n1.heard().events()).filteredOn(event -> event.contains("activated"))
+    assertThat(n1.listener().events()).filteredOn(event -> event.contains("activated"))
         .containsExactly("activated a 1", "deactivated a 1", "activated a 2", "deactivated a 2");
   }
 
   @Test
   void an_actor_that_is_activated_while_its_member_is_closed_is_never_started() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = joined(new ManualMember("n1", way));
     way.onCall(call -> {
       if (call.name().equals("tryCommit")) {
@@ -217,7 +217,7 @@ class ActorsTest {
       }
     });
     assertThatThrownBy(() -> n1.driver().actors().activate(A).join()).isInstanceOf(CancellationException.class);
-    assertThat(n1.heard().events()).noneMatch(event -> event.contains("activated"));
+    assertThat(n1.listener().events()).noneMatch(event -> event.contains("activated"));
   }
 
   @Test
@@ -229,7 +229,7 @@ class ActorsTest {
         .hasCauseInstanceOf(DamagedValueException.class);
     assertThat(n1.wantsToRun()).as("to read it again").isTrue();
     assertThat(n1.driver().actors().runs(A)).isFalse();
-    assertThat(n1.heard().events()).contains("deactivated a 1");
+    assertThat(n1.listener().events()).contains("deactivated a 1");
   }
 
   @Test
@@ -256,7 +256,7 @@ class ActorsTest {
 
   @Test
   void an_activation_of_unknown_outcome_is_settled_once_a_damaged_placement_is_repaired() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = joined(new ManualMember("n1", way));
     n1.triesAgain();
     AtomicReference<Runnable> repair = new AtomicReference<>();
@@ -275,7 +275,7 @@ class ActorsTest {
 
   @Test
   void an_activation_that_ends_with_an_error_is_settled_soon_too() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = joined(new ManualMember("n1", way));
     way.tells(outcome -> {
       throw new AssertionError("a test's failure");
@@ -349,11 +349,11 @@ class ActorsTest {
     CompletableFuture<Void> left = n1.driver().leave();
     Duration drain = ManualMember.SETTINGS.drainTimeout();
     ManualMember.pass(drain.minus(LEASE), n1, n2);
-    assertThat(n2.heard().events()).doesNotContain("activated a 2");
+    assertThat(n2.listener().events()).doesNotContain("activated a 2");
     assertThat(n1.driver().actors().runs(A)).as("it stopped before the listener was told").isFalse();
     ManualMember.pass(LEASE.multipliedBy(3), n1, n2);
-    assertThat(n1.heard().events()).doesNotContain("deactivated a 1");
-    assertThat(n2.heard().events()).contains("activated a 2");
+    assertThat(n1.listener().events()).doesNotContain("deactivated a 1");
+    assertThat(n2.listener().events()).contains("activated a 2");
     assertThat(n2.driver().actors().runs(A)).isTrue();
     try (Transaction transaction = store.begin()) {
       assertThatThrownBy(() -> old.check(transaction)).isInstanceOf(StaleFenceException.class);
@@ -361,13 +361,13 @@ class ActorsTest {
     callbackExecutor.blocked = false;
     callbackExecutor.kept.forEach(Runnable::run);
     ManualMember.pass(LEASE, n1, n2);
-    assertThat(n1.heard().events()).containsSubsequence("deactivated a 1", "left n1");
+    assertThat(n1.listener().events()).containsSubsequence("deactivated a 1", "left n1");
     assertThat(left).isCompleted();
   }
 
   @Test
   void a_lease_that_was_lost_is_regained_though_the_node_left_and_joined_in_between() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = joined(new ManualMember("n1", way));
     way.cut();
     n1.pass(LEASE.multipliedBy(2));
@@ -375,13 +375,13 @@ class ActorsTest {
     n1.driver().join();
     way.heal();
     n1.pass(LEASE);
-    assertThat(n1.heard().events()).containsSubsequence("leaseLost", "left n1", "joined n1")
+    assertThat(n1.listener().events()).containsSubsequence("leaseLost", "left n1", "joined n1")
         .containsSubsequence("leaseLost", "leaseRegained");
     way.cut();
     n1.pass(LEASE.multipliedBy(2));
     way.heal();
     n1.pass(LEASE);
-    assertThat(n1.heard().events()).filteredOn(event -> event.startsWith("lease"))
+    assertThat(n1.listener().events()).filteredOn(event -> event.startsWith("lease"))
         .containsExactly("leaseLost", "leaseRegained", "leaseLost", "leaseRegained");
   }
 }

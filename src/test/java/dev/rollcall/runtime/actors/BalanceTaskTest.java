@@ -12,7 +12,7 @@ import dev.rollcall.NodeLoad;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.Tags;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -68,9 +68,9 @@ class BalanceTaskTest {
     IntSummaryStatistics even = loads();
     assertThat(even.getSum()).isEqualTo(actors);
     assertThat(even.getMax() - even.getMin()).isLessThanOrEqualTo(difference);
-    int heard = Stream.of(members).mapToInt(member -> member.heard().events().size()).sum();
+    int heard = Stream.of(members).mapToInt(member -> member.listener().events().size()).sum();
     ManualMember.pass(LEASE.multipliedBy(20), members);
-    assertThat(Stream.of(members).mapToInt(member -> member.heard().events().size()).sum()).as("and then rests")
+    assertThat(Stream.of(members).mapToInt(member -> member.listener().events().size()).sum()).as("and then rests")
         .isEqualTo(heard);
   }
 
@@ -93,13 +93,13 @@ class BalanceTaskTest {
     assertThat(members[1].driver().actors().count()).isEqualTo(40);
     Actors others = members[2].driver().actors();
     assertThat(others.count()).isZero();
-    assertThat(Arrays.stream(members).flatMap(member -> member.heard().events().stream()))
+    assertThat(Arrays.stream(members).flatMap(member -> member.listener().events().stream()))
         .noneMatch(event -> event.startsWith("deactivated"));
   }
 
   @Test
   void when_the_application_asks_again_for_an_actor_while_the_store_is_away_then_the_actor_stays() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     members[1] = new ManualMember("n2", way);
     ManualMember.join(members);
     activate(members[1], 0, 40);
@@ -192,7 +192,7 @@ class BalanceTaskTest {
     IntStream.range(0, 900).forEach(i -> many[0].driver().actors().place(ActorId.of("a" + i)).join());
     ManualMember.pass(LEASE.multipliedBy(20), many);
     assertThat(Stream.of(many).mapToInt(member -> member.driver().actors().count())).containsOnly(10);
-    assertThat(Stream.of(many).flatMap(member -> member.heard().events().stream()))
+    assertThat(Stream.of(many).flatMap(member -> member.listener().events().stream()))
         .noneMatch(event -> event.startsWith("deactivated"));
     many[0].driver().leave();
     ManualMember.pass(LEASE, many);

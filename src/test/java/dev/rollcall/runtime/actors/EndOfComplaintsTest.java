@@ -12,7 +12,7 @@ import dev.rollcall.migration.MigrationQueue;
 import dev.rollcall.protocol.schema.ActorKeys;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -36,7 +36,7 @@ class EndOfComplaintsTest {
   };
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private PlacementStrategy strategy = new LeastLoaded();
   private final ManualMember n1 = new ManualMember("n1", way, Runnable::run, Runnable::run, Runnable::run,
       (candidates, loads) -> strategy.choose(candidates, loads));
@@ -59,7 +59,7 @@ class EndOfComplaintsTest {
   void of_an_actor_that_starts_at_last() {
     ManualMember.join(n1);
     AtomicInteger starts = new AtomicInteger();
-    n1.heard().onEvent(event -> {
+    n1.listener().onEvent(event -> {
       if (event.startsWith("activated a ") && starts.incrementAndGet() <= 2) {
         throw new IllegalStateException("not yet");
       }

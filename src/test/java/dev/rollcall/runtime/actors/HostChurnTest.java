@@ -81,7 +81,7 @@ class HostChurnTest {
     assertThat(count(fresh)).as("after ten leases").isPositive();
     flap(flaps, 1);
     assertThat(count(fresh)).isBetween(ACTORS / 2 - 3, ACTORS / 2);
-    assertThat(flaps.heard().events()).noneMatch(event -> event.startsWith("activated"));
+    assertThat(flaps.listener().events()).noneMatch(event -> event.startsWith("activated"));
   }
 
   @Test
@@ -104,14 +104,14 @@ class HostChurnTest {
     placeAll();
 
     for (ManualMember restarts : members) {
-      members.forEach(member -> member.heard().clear());
+      members.forEach(member -> member.listener().clear());
       restarts.driver().leave();
       pass(LEASE);
       restarts.driver().join();
       pass(LEASE.multipliedBy(2));
 
       assertThat(members.stream().filter(member -> !member.equals(restarts))
-          .flatMap(member -> member.heard().events().stream())).noneMatch(event -> event.startsWith("deactivated"));
+          .flatMap(member -> member.listener().events().stream())).noneMatch(event -> event.startsWith("deactivated"));
     }
     assertThat(members.stream().mapToInt(HostChurnTest::count).sum()).isEqualTo(ACTORS);
   }

@@ -8,7 +8,7 @@ import dev.rollcall.NodeState;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.protocol.schema.Hosting;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.status.ClusterStatus;
 import dev.rollcall.status.StatusReader;
 import dev.rollcall.store.memory.MemoryStore;
@@ -31,7 +31,7 @@ final class Hosts {
       : candidates.stream().collect(Collectors.toMap(MigrationCandidate::actor, candidate -> loads.lastKey()));
 
   final MemoryStore store = new MemoryStore();
-  final WayToStore way = new WayToStore(store);
+  final HookedLink way = new HookedLink(store);
   final List<ManualMember> members = new ArrayList<>();
   PlacementStrategy strategy = new LeastLoaded();
 
@@ -70,7 +70,7 @@ final class Hosts {
 
   /** Makes the starts of all actors with this prefix throw. */
   static void fails(ManualMember member, String prefix) {
-    member.heard().onEvent(event -> {
+    member.listener().onEvent(event -> {
       if (event.startsWith("activated " + prefix)) {
         throw new IllegalStateException("a test's failure");
       }
@@ -78,7 +78,7 @@ final class Hosts {
   }
 
   static void repair(ManualMember member) {
-    member.heard().onEvent(event -> {});
+    member.listener().onEvent(event -> {});
   }
 
   /** Places actors one after another, and returns their nodes. */
@@ -88,7 +88,7 @@ final class Hosts {
   }
 
   static long starts(ManualMember member) {
-    return member.heard().events().stream().filter(event -> event.startsWith("activated ")).count();
+    return member.listener().events().stream().filter(event -> event.startsWith("activated ")).count();
   }
 
   static int count(ManualMember member) {
@@ -96,7 +96,7 @@ final class Hosts {
   }
 
   long stops() {
-    return members.stream().flatMap(member -> member.heard().events().stream())
+    return members.stream().flatMap(member -> member.listener().events().stream())
         .filter(event -> event.startsWith("deactivated ")).count();
   }
 

@@ -12,7 +12,7 @@ import dev.rollcall.migration.MigrationResult;
 import dev.rollcall.protocol.NodeJoin;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -37,7 +37,7 @@ class MigrationTaskTest {
   private static final Duration TOO_LONG = ManualMember.SETTINGS.drainTimeout().plus(LEASE.multipliedBy(2));
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final AtomicInteger calls = new AtomicInteger();
   private PlacementStrategy strategy = new LeastLoaded();
   private final List<Runnable> kept = new ArrayList<>();
@@ -66,8 +66,8 @@ class MigrationTaskTest {
       n2.driver().actors().activate(actor).join();
     }
     calls.set(0);
-    n1.heard().clear();
-    while (!n1.heard().events().contains("failed n2")) {
+    n1.listener().clear();
+    while (!n1.listener().events().contains("failed n2")) {
       n1.pass(Duration.ofMillis(50));
     }
   }
@@ -130,7 +130,7 @@ class MigrationTaskTest {
     assertThat(n1.driver().health().complaints()).extracting(Complaint::text).anyMatch(text -> text.matches(
         "the placement strategy has run for 1\\d{4} ms to place 2 actors"));
     assertThat(n1.driver().process().believesPrimary()).isTrue();
-    assertThat(n1.heard().events()).doesNotContain("leaseLost", "primaryLost n1");
+    assertThat(n1.listener().events()).doesNotContain("leaseLost", "primaryLost n1");
     keeps = false;
     List.copyOf(kept).forEach(Runnable::run);
     assertThat(calls).hasValue(1);

@@ -108,7 +108,7 @@ class PlaceRequestsTest {
     assertThat(place(A).join()).isEqualTo(new Placement(host(n2), 1));
     ManualMember.pass(ManualMember.SETTINGS.pollInterval(), n1, n2);
     assertThat(n2.driver().actors().running()).containsExactly(Map.entry(A, 1L));
-    assertThat(n2.heard().events()).contains("activated a 1");
+    assertThat(n2.listener().events()).contains("activated a 1");
   }
 
   @Test
@@ -173,7 +173,7 @@ class PlaceRequestsTest {
     };
     assertThat(n1.awaits(place(A))).isEqualTo(new Placement(host(n2), 1));
     assertThat(n1.driver().actors().locate(A).join()).isEmpty();
-    assertThat(n2.heard().events()).contains("deactivated a 1");
+    assertThat(n2.listener().events()).contains("deactivated a 1");
   }
 
   @Test

@@ -13,7 +13,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeLoad;
 import dev.rollcall.PlacementStrategy;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -88,7 +88,7 @@ class PlacementLimitTest {
 
   @Test
   void when_a_request_often_loses_the_race_for_room_then_it_is_placed_all_the_same() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember asks =
         new ManualMember("n1", way, Runnable::run, Runnable::run, Runnable::run, new LeastLoaded(LIMIT));
     ManualMember.join(asks, n2);
@@ -144,7 +144,7 @@ class PlacementLimitTest {
 
     ManualMember.pass(LEASE.multipliedBy(10), primary, n1, n2);
 
-    assertThat(n1.heard().events()).anyMatch(event -> event.startsWith("deactivated"));
+    assertThat(n1.listener().events()).anyMatch(event -> event.startsWith("deactivated"));
     assertThat(count(n2)).isEqualTo(LIMIT);
     assertThat(count(n1)).isEqualTo(10);
   }

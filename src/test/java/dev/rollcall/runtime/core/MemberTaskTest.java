@@ -6,7 +6,7 @@ import dev.rollcall.Complaint.Code;
 import dev.rollcall.protocol.schema.Damage;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
@@ -123,7 +123,7 @@ class MemberTaskTest {
 
   @Test
   void when_a_call_of_the_store_takes_longer_than_a_step_may_then_health_says_so_before_it_returns() {
-    WayToStore way = new WayToStore(new MemoryStore());
+    HookedLink way = new HookedLink(new MemoryStore());
     ManualMember n2 = new ManualMember("n2", way);
     ManualMember.join(n2);
     List<Boolean> reachable = new ArrayList<>();

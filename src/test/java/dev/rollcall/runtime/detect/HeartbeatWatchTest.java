@@ -13,7 +13,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.SwitchedProbes;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -40,7 +40,7 @@ class HeartbeatWatchTest {
   private final Map<NodeId, Long> living = new TreeMap<>();
   private final List<NodeId> others = IntStream.range(100, 300).mapToObj(i -> NodeId.of("n" + i)).toList();
   private final Map<NodeId, Long> incarnations = new TreeMap<>();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private ManualMember member = new ManualMember("m", way);
   private long beat;
 
@@ -138,7 +138,7 @@ class HeartbeatWatchTest {
     assertThat(passes(60)).isLessThanOrEqualTo(FEW + 1);
     dies(1, 2);
     assertThat(passes(60)).isLessThanOrEqualTo(FEW + 1);
-    assertThat(member.heard().events()).contains("failed n100", "failed n101");
+    assertThat(member.listener().events()).contains("failed n100", "failed n101");
   }
 
   @Test
@@ -146,7 +146,7 @@ class HeartbeatWatchTest {
     joins(0);
     passes(40);
     dies(0, 2);
-    for (int i = 0; i < 25 && !member.heard().events().contains("suspected n100"); i++) {
+    for (int i = 0; i < 25 && !member.listener().events().contains("suspected n100"); i++) {
       passes(1);
     }
     assertThat(watched()).as("besides the dead, and at once").isEqualTo(MemberSettings.MANY_WATCHED + 2);

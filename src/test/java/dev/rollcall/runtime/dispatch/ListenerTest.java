@@ -48,15 +48,15 @@ class ListenerTest {
     ThreadedMember n1 = cluster.joined(1).get(0);
     ThreadedMember n2 = cluster.start("n2");
     Await.result(n2.member().join());
-    n1.heard().await("joined n2");
+    n1.listener().await("joined n2");
     Await.result(n2.member().leave());
-    n1.heard().await("left n2");
+    n1.listener().await("left n2");
     Await.result(n1.member().leave());
-    n1.heard().await("left n1");
-    assertThat(n1.heard().events()).containsSubsequence("primaryElected n1", "viewChanged [n1]", "joined n1",
+    n1.listener().await("left n1");
+    assertThat(n1.listener().events()).containsSubsequence("primaryElected n1", "viewChanged [n1]", "joined n1",
         "viewChanged [n1, n2]", "joined n2", "viewChanged [n1]", "left n2", "left n1");
-    assertThat(n1.heard().events()).filteredOn(e -> e.startsWith("joined")).hasSize(2);
-    assertThat(n1.heard().threads()).containsOnly("rollcall-test-n1-listener");
+    assertThat(n1.listener().events()).filteredOn(e -> e.startsWith("joined")).hasSize(2);
+    assertThat(n1.listener().threads()).containsOnly("rollcall-test-n1-listener");
   }
 
   @Test
@@ -64,7 +64,7 @@ class ListenerTest {
     for (String last : List.of("leave", "close")) {
       ThreadedMember n1 = cluster.start("n1");
       CountDownLatch called = new CountDownLatch(1);
-      n1.heard().onEvent(event -> {
+      n1.listener().onEvent(event -> {
         if (event.equals("joined n1")) {
           callsEverythingHarmless(n1.member());
           // A lock that the caller of this callback held would keep this thread waiting.
@@ -99,17 +99,17 @@ class ListenerTest {
   void aSlowListenerDelaysNoHeartbeatAndHearsAllInTheEnd() throws Exception {
     ThreadedMember n1 = cluster.start("n1");
     CountDownLatch slow = new CountDownLatch(1);
-    n1.heard().onEvent(event -> Await.opened(slow));
+    n1.listener().onEvent(event -> Await.opened(slow));
     CompletableFuture<MembershipView> joined = n1.member().join();
     cluster.awaitHeartbeats("n1", 20);
     assertThat(n1.member().leaseLeft()).isPositive();
     assertThat(n1.isPrimary()).isTrue();
     assertThat(joined).as("completes after what led there was told").isNotDone();
-    assertThat(n1.heard().events()).hasSize(1);
+    assertThat(n1.listener().events()).hasSize(1);
     slow.countDown();
     Await.result(joined);
-    n1.heard().await("joined n1");
-    assertThat(n1.heard().wasToldTwoThingsAtOnce()).isFalse();
+    n1.listener().await("joined n1");
+    assertThat(n1.listener().wasToldTwoThingsAtOnce()).isFalse();
   }
 
   @Test
@@ -126,11 +126,11 @@ class ListenerTest {
         });
     AtomicInteger events = new AtomicInteger();
     ThreadedMember n1 = cluster.start("n1");
-    n1.heard().onEvent(event -> throwers.get(events.getAndIncrement() % throwers.size()).run());
+    n1.listener().onEvent(event -> throwers.get(events.getAndIncrement() % throwers.size()).run());
     Await.result(n1.member().join());
     cluster.awaitHeartbeats("n1", 4);
     Await.result(n1.member().leave());
-    assertThat(n1.heard().events()).contains("joined n1", "left n1");
+    assertThat(n1.listener().events()).contains("joined n1", "left n1");
     assertThat(events.get()).isGreaterThan(throwers.size());
   }
 
@@ -155,7 +155,7 @@ class ListenerTest {
     long incarnation = cluster.incarnation("n1");
     cluster.awaitHeartbeats("n1", 8);
     assertThat(n1.isPrimary()).isTrue();
-    n1.heard().await("joined n1");
+    n1.listener().await("joined n1");
     Await.result(n1.member().leave());
     assertThat(cluster.incarnation("n1")).isZero();
     assertThat(incarnation).as("it joined once").isEqualTo(2);
@@ -167,7 +167,7 @@ class ListenerTest {
     CountDownLatch dependent = new CountDownLatch(1);
     ThreadedMember n1 = cluster.start("n1");
     // A listener that waits keeps the future from being complete before what depends on it is added.
-    n1.heard().onEvent(event -> Await.opened(dependent));
+    n1.listener().onEvent(event -> Await.opened(dependent));
     AtomicReference<String> joinedOn = new AtomicReference<>();
     CompletableFuture<MembershipView> joined = n1.member().join();
     CompletableFuture<Void> then = joined.thenRun(() -> joinedOn.set(Thread.currentThread().getName()));
@@ -189,10 +189,10 @@ class ListenerTest {
       throw new RejectedExecutionException("a test's failure");
     }));
     Await.result(n1.member().join());
-    n1.heard().await("joined n1");
+    n1.listener().await("joined n1");
     CompletableFuture<MembershipView> again = n1.member().join();
     Await.result(again);
-    n1.way().cut();
+    n1.link().cut();
     CompletableFuture<Void> left = n1.member().leave();
     n1.member().close();
     assertThatThrownBy(() -> Await.result(left)).isInstanceOf(CancellationException.class);

@@ -19,7 +19,7 @@ class OpenFuturesTest {
 
   @Test
   void when_a_listener_waits_for_what_completes_after_it_then_that_fails_at_once() throws Exception {
-    CompletableFuture<Integer> future = futures.toldAfter(telling::get);
+    CompletableFuture<Integer> future = futures.completedAfter(telling::get);
     CompletableFuture<Integer> dependent = future.thenApply(value -> value + 1);
     telling.set(true);
     for (CompletableFuture<Integer> waited : List.of(future, dependent)) {
@@ -36,14 +36,14 @@ class OpenFuturesTest {
 
   @Test
   void when_the_member_is_closed_then_all_futures_end_and_so_do_later_ones() {
-    CompletableFuture<Integer> done = futures.toldAnywhere();
+    CompletableFuture<Integer> done = futures.completedAnywhere();
     done.complete(1);
-    List<CompletableFuture<Integer>> open = List.of(futures.toldAnywhere(), futures.toldAfter(telling::get));
+    List<CompletableFuture<Integer>> open = List.of(futures.completedAnywhere(), futures.completedAfter(telling::get));
     futures.close();
     assertThat(done.join()).isEqualTo(1);
     assertThat(open).allSatisfy(OpenFuturesTest::wasCancelled);
-    wasCancelled(futures.toldAnywhere());
-    wasCancelled(futures.toldAfter(telling::get));
+    wasCancelled(futures.completedAnywhere());
+    wasCancelled(futures.completedAfter(telling::get));
   }
 
   private static void wasCancelled(CompletableFuture<?> future) {

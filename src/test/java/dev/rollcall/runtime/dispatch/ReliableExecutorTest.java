@@ -74,7 +74,7 @@ class ReliableExecutorTest {
     moody.refusal = null;
     n1.pass(LEASE);
     assertThat(joined).isCompleted();
-    assertThat(n1.heard().events()).containsOnlyOnce("joined n1");
+    assertThat(n1.listener().events()).containsOnlyOnce("joined n1");
     assertThat(n1.driver().health().isHealthy()).isTrue();
     n1.driver().actors().locate(ActorId.of("a"));
     assertThat(n1.wantsToRun()).isFalse();
@@ -133,7 +133,7 @@ class ReliableExecutorTest {
     assertThat(joined).isCompleted();
     assertThat(activated).isCompleted();
     List.copyOf(losing.lost).forEach(Runnable::run);
-    assertThat(n1.heard().events()).containsOnlyOnce("joined n1");
+    assertThat(n1.listener().events()).containsOnlyOnce("joined n1");
     n1.pass(LEASE);
     assertThat(n1.driver().health().isHealthy()).isTrue();
   }
@@ -190,7 +190,7 @@ class ReliableExecutorTest {
     n1.driver().close();
     assertThat(joined).isDone();
     assertThat(activated).isDone();
-    assertThat(n1.heard().events()).contains("joined n1");
+    assertThat(n1.listener().events()).contains("joined n1");
     CompletableFuture<Void> later = new CompletableFuture<>();
     n1.afterEvents(() -> later.complete(null));
     assertThat(later).isCompleted();
@@ -201,28 +201,28 @@ class ReliableExecutorTest {
     List<Runnable> orders = new ArrayList<>();
     ManualMember n1 = member(orders::add, Runnable::run, Runnable::run);
     Events events = n1.core().events;
-    for (int i = 0; i < Events.MOST_WAITING + 2; i++) {
-      events.tell("evicted", MembershipListener::evicted);
+    for (int i = 0; i < Events.MAX_PENDING + 2; i++) {
+      events.publish("evicted", MembershipListener::evicted);
     }
-    n1.heard().onEvent(first -> n1.heard().onEvent(second -> {
-      n1.heard().onEvent(any -> {});
-      events.tell("superseded", MembershipListener::superseded);
+    n1.listener().onEvent(first -> n1.listener().onEvent(second -> {
+      n1.listener().onEvent(any -> {});
+      events.publish("superseded", MembershipListener::superseded);
     }));
     List.copyOf(orders).forEach(Runnable::run);
-    assertThat(n1.heard().events()).hasSize(Events.MOST_WAITING + 1).endsWith("evicted", "missed 3")
+    assertThat(n1.listener().events()).hasSize(Events.MAX_PENDING + 1).endsWith("evicted", "missed 3")
         .doesNotContain("superseded");
-    n1.heard().clear();
-    events.tell("superseded", MembershipListener::superseded);
-    events.tell("evicted", MembershipListener::evicted);
+    n1.listener().clear();
+    events.publish("superseded", MembershipListener::superseded);
+    events.publish("evicted", MembershipListener::evicted);
     List.copyOf(orders).forEach(Runnable::run);
-    assertThat(n1.heard().events()).as("it hears all again").containsExactly("superseded", "evicted");
+    assertThat(n1.listener().events()).as("it hears all again").containsExactly("superseded", "evicted");
   }
 
   @Test
   void when_a_listener_does_not_return_for_a_lease_then_health_names_the_call() {
     ManualMember n1 = new ManualMember("n1", store);
     List<Complaint> complaints = new ArrayList<>();
-    n1.heard().onEvent(event -> {
+    n1.listener().onEvent(event -> {
       if (event.equals("joined n1")) {
         n1.pauses(LEASE);
         complaints.addAll(n1.driver().health().complaints());
@@ -243,7 +243,7 @@ class ReliableExecutorTest {
   void when_another_thread_waits_for_a_future_that_completes_after_the_listener_then_it_may() {
     ManualMember n1 = new ManualMember("n1", store);
     List<Throwable> thrown = new ArrayList<>();
-    n1.heard().onEvent(event -> {
+    n1.listener().onEvent(event -> {
       try {
         n1.openFuture().get(0, TimeUnit.SECONDS);
       } catch (Exception e) {

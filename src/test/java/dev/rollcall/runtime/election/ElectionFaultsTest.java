@@ -15,7 +15,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
@@ -39,7 +39,7 @@ class ElectionFaultsTest {
   private static final Bytes WOKEN = new Keys("test").elections().actors().woken(NodeId.of("n1"));
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", way);
   private final List<String> heard = new ArrayList<>();
   /** What late workers have yet to do. */
@@ -88,7 +88,7 @@ class ElectionFaultsTest {
     long incarnation = n1.driver().process().incarnation();
     AtomicBoolean isPaused = new AtomicBoolean();
     way.onCall(call -> {
-      if (call.name().equals(WayToStore.BEGIN) && !isPaused.getAndSet(true)) {
+      if (call.name().equals(HookedLink.BEGIN) && !isPaused.getAndSet(true)) {
         n1.pauses(timeUntilLeads(n2, n2));
       }
     });

@@ -10,7 +10,7 @@ import dev.rollcall.Fence;
 import dev.rollcall.LeaderInfo;
 import dev.rollcall.StaleFenceException;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -121,7 +121,7 @@ class ElectionsTest {
   @Test
   void when_the_leader_leaves_then_another_leads_before_it_has_left() {
     ManualMember[] members = standing(2);
-    members[0].heard().onEvent(event -> heard.add("n1 heard " + event));
+    members[0].listener().onEvent(event -> heard.add("n1 heard " + event));
     members[0].driver().leave();
     ManualMember.passInSteps(STEP, LEASE, members);
     assertThat(heard).containsSubsequence("n1 lost 1", "n1 heard left n1");
@@ -154,7 +154,7 @@ class ElectionsTest {
   void many_simultaneous_campaigns_share_their_transactions_and_none_is_refused() {
     AtomicInteger commits = new AtomicInteger();
     ManualMember[] members = IntStream.rangeClosed(1, 4).mapToObj(i -> {
-      WayToStore way = new WayToStore(store);
+      HookedLink way = new HookedLink(store);
       way.onCall(call -> commits.addAndGet(call.name().equals("tryCommit") ? 1 : 0));
       return new ManualMember("n" + i, way);
     }).toArray(ManualMember[]::new);

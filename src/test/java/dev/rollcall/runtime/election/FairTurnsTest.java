@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.rollcall.Election;
 import dev.rollcall.LeastLoaded;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -61,7 +61,7 @@ class FairTurnsTest {
   }
 
   private void join(int count) {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     way.onCall(call -> transactions.addAndGet(call.name().equals("begin") ? 1 : 0));
     members = IntStream.rangeClosed(1, count).mapToObj(i -> new ManualMember("n" + i, way, Runnable::run,
         i == 1 ? this::delay : Runnable::run, Runnable::run, new LeastLoaded())).toArray(ManualMember[]::new);

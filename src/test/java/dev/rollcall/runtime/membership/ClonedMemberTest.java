@@ -43,11 +43,11 @@ class ClonedMemberTest {
 
     assertThat(clone.process().isRunning()).isFalse();
     assertThat(clone.goal()).isInstanceOf(Goal.Terminal.class);
-    assertThat(machine.heard().events()).containsExactly("superseded");
+    assertThat(machine.listener().events()).containsExactly("superseded");
     assertThat(store.snapshot()).isEqualTo(contents);
     original.pass(ManualMember.CONFIG.leaseDuration().multipliedBy(2));
     assertThat(original.driver().state()).isEqualTo(NodeState.ACTIVE);
-    assertThat(original.heard().events()).doesNotContain("superseded");
+    assertThat(original.listener().events()).doesNotContain("superseded");
   }
 
   @ParameterizedTest
@@ -65,7 +65,7 @@ class ClonedMemberTest {
     member.driver().join();
     member.pass(ManualMember.CONFIG.leaseDuration().multipliedBy(200));
     assertThat(member.driver().state()).as(repeat).isEqualTo(NodeState.ACTIVE);
-    assertThat(member.heard().events()).as(repeat).doesNotContain("superseded", "failed n1");
+    assertThat(member.listener().events()).as(repeat).doesNotContain("superseded", "failed n1");
     assertThat(new Registry(store.snapshot(), new Keys("test")).record(member.context().self()).incarnation())
         .as(repeat).isEqualTo(member.driver().process().incarnation());
   }

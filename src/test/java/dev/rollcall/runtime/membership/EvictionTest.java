@@ -35,7 +35,7 @@ class EvictionTest {
     assertThat(Eviction.ask(store, KEYS.cluster(), N1, 2)).isTrue();
     n1.pass(REFRESH);
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
-    assertThat(n1.heard().events()).containsSubsequence("evicted", "left n1").containsOnlyOnce("evicted");
+    assertThat(n1.listener().events()).containsSubsequence("evicted", "left n1").containsOnlyOnce("evicted");
     n1.pass(REFRESH.multipliedBy(10));
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
     joins();
@@ -60,7 +60,7 @@ class EvictionTest {
     n1.pauses(Duration.ofMinutes(1));
     n2.pass(Duration.ofMinutes(1));
     n1.pass(REFRESH.multipliedBy(3));
-    assertThat(n1.heard().events()).containsSubsequence("failed n1", "evicted");
+    assertThat(n1.listener().events()).containsSubsequence("failed n1", "evicted");
     assertThat(n1.driver().state()).isEqualTo(NodeState.LEFT);
   }
 }

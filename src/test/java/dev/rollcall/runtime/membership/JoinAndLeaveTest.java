@@ -40,13 +40,13 @@ class JoinAndLeaveTest {
     MembershipView second = Await.result(n2.member().join());
     assertThat(second.members()).containsExactly(NodeId.of("n1"), NodeId.of("n2"));
     n1.awaitIn(2);
-    n1.heard().await("joined n2");
-    n2.heard().await("joined n2");
-    n2.heard().await("primaryElected n1");
+    n1.listener().await("joined n2");
+    n2.listener().await("joined n2");
+    n2.listener().await("primaryElected n1");
     assertThat(n1.isPrimary()).isTrue();
     assertThat(n2.isPrimary()).isFalse();
     assertThat(n2.member().primary().orElseThrow().node()).isEqualTo(NodeId.of("n1"));
-    assertThat(n2.heard().events()).doesNotContain("joined n1");
+    assertThat(n2.listener().events()).doesNotContain("joined n1");
   }
 
   @Test
@@ -83,7 +83,7 @@ class JoinAndLeaveTest {
     cluster.awaitPrimaryAmong(rest);
     rest.forEach(m -> {
       m.awaitIn(2);
-      m.heard().await("left " + primary.id());
+      m.listener().await("left " + primary.id());
     });
     assertThat(cluster.record(primary.id().toString())).isNull();
     assertThat(Await.result(primary.member().join()).members()).hasSize(3);
@@ -108,7 +108,7 @@ class JoinAndLeaveTest {
   @Test
   void whoHasNotJoinedHasLeftAtOnce() throws Exception {
     ThreadedMember n1 = cluster.start("n1");
-    n1.way().cut();
+    n1.link().cut();
     Await.result(n1.member().leave());
     CompletableFuture<MembershipView> joining = n1.member().join();
     CompletableFuture<Void> leaving = n1.member().leave();
@@ -137,7 +137,7 @@ class JoinAndLeaveTest {
     assertThat(primary.member().leaseLeft()).isZero();
     List<ThreadedMember> rest = members.stream().filter(m -> m != primary).toList();
     cluster.awaitPrimaryAmong(rest);
-    rest.forEach(m -> m.heard().await("failed " + primary.id()));
+    rest.forEach(m -> m.listener().await("failed " + primary.id()));
     assertThat(cluster.record(primary.id().toString()).state()).isEqualTo(NodeState.FAILED);
     assertThatThrownBy(() -> Await.result(primary.member().join())).isInstanceOf(CancellationException.class);
     assertThatThrownBy(() -> Await.result(primary.member().leave())).isInstanceOf(CancellationException.class);

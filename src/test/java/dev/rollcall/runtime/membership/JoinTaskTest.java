@@ -12,7 +12,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.SwitchedProbes;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Transaction;
@@ -153,7 +153,7 @@ class JoinTaskTest {
   @Test
   void when_the_store_is_away_then_the_join_says_so_and_ends_soon_after_it_is_back() {
     joined("n1");
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     way.cut();
     ManualMember n2 = new ManualMember("n2", way);
     n2.driver().join();
@@ -206,7 +206,7 @@ class JoinTaskTest {
   @Test
   void when_a_takeover_conflicts_with_another_step_then_it_is_tried_again_before_the_next_poll() {
     joined("n1");
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember next = new ManualMember("n1", way);
     Bytes record = KEYS.node(NodeId.of("n1"));
     AtomicInteger conflicts = new AtomicInteger();
@@ -224,13 +224,13 @@ class JoinTaskTest {
   @Test
   void when_a_join_waits_for_another_process_then_it_says_the_same_until_the_store_is_away() {
     joined("n1");
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember second = new ManualMember("n1", way);
     second.driver().join();
     second.pass(POLL.dividedBy(2));
     Optional<String> said = second.driver().health().waitingFor();
     AtomicInteger begun = new AtomicInteger();
-    way.onCall(call -> begun.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0));
+    way.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     second.isSuspended(Duration.ofMillis(5));
     second.pass(POLL.multipliedBy(2));
     assertThat(second.driver().health().waitingFor()).isEqualTo(said);
@@ -261,7 +261,7 @@ class JoinTaskTest {
       registry.installView();
     });
     assertThat(timeToJoin(n3)).isLessThanOrEqualTo(POLL);
-    assertThat(n3.heard().events()).doesNotContain("failed n3");
+    assertThat(n3.listener().events()).doesNotContain("failed n3");
   }
 
   @Test
@@ -272,7 +272,7 @@ class JoinTaskTest {
     assertThat(registry().state(NodeId.of("n2"))).isEqualTo(NodeState.FAILED);
     n2.pauses(TIMEOUT.plus(POLL));
     n2.pass(GRAIN);
-    assertThat(n2.heard().events()).contains("failed n2");
+    assertThat(n2.listener().events()).contains("failed n2");
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
     for (int i = 0; i < 10; i++) {
       assertThat(n2.driver().health().complaints()).isEmpty();
@@ -283,7 +283,7 @@ class JoinTaskTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void when_a_primary_was_failed_while_it_was_paused_or_had_no_store_then_it_joins_again_as_a_member(boolean paused) {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = new ManualMember("n1", way);
     timeToJoin(n1);
     n1.pass(POLL);
@@ -292,7 +292,7 @@ class JoinTaskTest {
     Duration enough = TIMEOUT.plus(POLL.multipliedBy(2));
     n2.pass(enough);
     assertThat(n2.driver().process().primaryTerm()).isGreaterThan(n1.driver().process().primaryTerm());
-    n1.heard().clear();
+    n1.listener().clear();
     if (paused) {
       n1.pauses(enough);
     } else {
@@ -303,7 +303,7 @@ class JoinTaskTest {
     assertThat(n1.driver().process().isPrimary(n1.context().reading())).isFalse();
     assertThat(n1.driver().state()).as("it cannot know").isEqualTo(NodeState.ACTIVE);
     ManualMember.pass(POLL.multipliedBy(2), n1, n2);
-    assertThat(n1.heard().events()).containsSubsequence("leaseLost", "failed n1", "leaseRegained").contains("joined n1")
+    assertThat(n1.listener().events()).containsSubsequence("leaseLost", "failed n1", "leaseRegained").contains("joined n1")
         .doesNotContain("viewChanged []").noneMatch(event -> event.startsWith("left"));
     assertThat(n1.driver().process().incarnation()).isGreaterThan(incarnation);
     assertThat(n1.driver().process().believesPrimary()).isFalse();
@@ -343,7 +343,7 @@ class JoinTaskTest {
 
   @Test
   void when_the_end_of_an_incarnation_conflicts_with_other_steps_then_it_is_tried_again_with_growing_pauses() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     joined("n1");
     ManualMember n3 = new ManualMember("n3", way);
     timeToJoin(n3);
@@ -364,7 +364,7 @@ class JoinTaskTest {
     assertThat(n3.runs() - before).isLessThan(100);
     way.onCall(call -> {});
     n3.pass(BACKOFF);
-    assertThat(n3.heard().events()).contains("failed n3");
+    assertThat(n3.listener().events()).contains("failed n3");
     assertThat(n3.driver().state()).isEqualTo(NodeState.ACTIVE);
   }
 }

@@ -43,11 +43,11 @@ class JoinWaitTest {
   void a_join_waits_for_the_store() throws Exception {
     ThreadedMember n1 = cluster.start("n1");
     assertThat(waitingFor(n1)).isEqualTo("nothing");
-    n1.way().cut();
+    n1.link().cut();
     var joined = n1.member().join();
     awaitWaitingFor(n1, "the store, which cannot be reached");
     assertThat(n1.member().health().storeReachable()).isFalse();
-    n1.way().heal();
+    n1.link().heal();
     awaitMember(n1, joined);
   }
 
@@ -64,9 +64,9 @@ class JoinWaitTest {
         .containsPattern(
             "; without another heartbeat, its record is taken over at \\d{4}-[-:.TZ\\d]+ at the earliest$");
     assertThat(second.member().health().complaints()).extracting(Complaint::code).contains(Code.JOIN_WAITING);
-    first.way().pause();
+    first.link().pause();
     awaitMember(second, joined);
-    first.way().resume();
+    first.link().resume();
   }
 
   @Test
@@ -75,10 +75,10 @@ class JoinWaitTest {
     ThreadedMember second = cluster.start("n1");
     var joined = second.member().join();
     awaitWaitingFor(second, "another process");
-    second.way().cut();
+    second.link().cut();
     awaitWaitingFor(second, "the store");
     assertThat(second.member().health().storeReachable()).isFalse();
-    second.way().heal();
+    second.link().heal();
     awaitWaitingFor(second, "another process");
     assertThat(second.member().health().storeReachable()).isTrue();
     assertThat(joined).isNotDone();

@@ -12,7 +12,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.Fault;
@@ -78,7 +78,7 @@ class LeaveTaskTest {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     assertThat(timeToLeave(n2, n1)).isLessThan(Duration.ofMillis(1));
     assertThat(new Registry(store.snapshot(), KEYS).record(NodeId.of("n2"))).isNull();
-    assertThat(n2.heard().events()).endsWith("left n2", "primaryLost n1").doesNotContain("leaseLost");
+    assertThat(n2.listener().events()).endsWith("left n2", "primaryLost n1").doesNotContain("leaseLost");
     assertThat(n2.driver().primary()).isEmpty();
     assertThat(n2.driver().process().view().size()).isZero();
     assertThat(n2.driver().health().complaints()).isEmpty();
@@ -140,7 +140,7 @@ class LeaveTaskTest {
     ManualMember.pass(DRAIN.dividedBy(2), n1, n2);
     assertThat(n2.driver().state()).isEqualTo(NodeState.ACTIVE);
     List.copyOf(kept).forEach(Runnable::run);
-    assertThat(n2.heard().events()).endsWith("deactivated a 1");
+    assertThat(n2.listener().events()).endsWith("deactivated a 1");
     assertThat(n2.wantsToRun()).isTrue();
     n2.pass(GRAIN);
     assertThat(n2.driver().state()).isEqualTo(NodeState.LEAVING);
@@ -167,7 +167,7 @@ class LeaveTaskTest {
     ManualMember n2 = joined(() -> CompletableFuture.completedFuture(null));
     n2.driver().actors().activate(A).join();
     assertThat(timeToLeave(n2)).isLessThanOrEqualTo(GRAIN);
-    assertThat(n2.heard().events()).containsSubsequence("deactivated a 1", "left n2");
+    assertThat(n2.listener().events()).containsSubsequence("deactivated a 1", "left n2");
     n1.pass(GRAIN);
     assertThat(n1.driver().actors().runs(A)).isTrue();
   }
@@ -212,12 +212,12 @@ class LeaveTaskTest {
     Bytes counter = KEYS.actors().host(new ActorHost(n2.context().self(), n2.driver().process().incarnation()));
     StoreFixture.commit(store, transaction -> transaction.set(counter, Bytes.of((byte) 9)));
     assertThat(timeToLeave(n2, n1)).isBetween(GRAIN, POLL.multipliedBy(2));
-    assertThat(n2.heard().events()).contains("damaged " + Keys.describe(counter));
+    assertThat(n2.listener().events()).contains("damaged " + Keys.describe(counter));
   }
 
   @Test
   void when_a_member_could_not_hand_its_actors_over_then_it_waits_for_the_primary_also_after_an_outage() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n2 = joined(new ManualMember(
         "n2", way, Runnable::run, Runnable::run, Runnable::run, (candidates, loads) -> Map.of()));
     n2.driver().actors().activate(A).join();
@@ -235,14 +235,14 @@ class LeaveTaskTest {
 
   @Test
   void when_the_store_is_away_then_a_primary_claims_nothing_after_its_lease_and_leaves_soon_after_it_is_back() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     assertThat(timeToLeave(n1)).isLessThanOrEqualTo(GRAIN);
     ManualMember n2 = joined(new ManualMember("n2", way));
     assertThat(n2.driver().process().believesPrimary()).isTrue();
     way.cut();
     CompletableFuture<Void> left = n2.driver().leave();
     n2.pass(ManualMember.CONFIG.leaseDuration().plus(POLL));
-    assertThat(n2.heard().events()).contains("leaseLost");
+    assertThat(n2.listener().events()).contains("leaseLost");
     assertThat(n2.driver().process().isPrimary(n2.context().reading())).isFalse();
     assertThat(left).isNotDone();
     way.heal();
@@ -254,7 +254,7 @@ class LeaveTaskTest {
   /** It was taken all the same. */
   @Test
   void when_the_last_step_ends_with_an_exception_then_the_member_has_left() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n2 = joined(new ManualMember("n2", way));
     way.tells(outcome -> {
       if (new Registry(store.snapshot(), KEYS).record(n2.context().self()) == null) {
@@ -270,7 +270,7 @@ class LeaveTaskTest {
   void when_no_member_can_take_its_actors_then_the_last_member_leaves_at_once() {
     n1.driver().actors().activate(A).join();
     assertThat(timeToLeave(n1)).isLessThanOrEqualTo(GRAIN.multipliedBy(2));
-    assertThat(n1.heard().events()).containsSubsequence("deactivated a 1", "left n1");
+    assertThat(n1.listener().events()).containsSubsequence("deactivated a 1", "left n1");
     n1.driver().join();
     n1.pass(POLL.multipliedBy(2));
     assertThat(n1.driver().actors().runs(A)).isTrue();
@@ -299,7 +299,7 @@ class LeaveTaskTest {
       registry.putRecord(node, registry.existingRecord(node).to(NodeState.LEAVING));
     });
     assertThat(timeToLeave(n2, n1)).isLessThanOrEqualTo(POLL);
-    assertThat(n2.heard().events()).contains("left n2").doesNotContain("failed n2");
+    assertThat(n2.listener().events()).contains("left n2").doesNotContain("failed n2");
     assertThat(new Registry(store.snapshot(), KEYS).failures(node)).isEmpty();
   }
 
@@ -308,7 +308,7 @@ class LeaveTaskTest {
     ManualMember slow = new ManualMember("n9", new MemoryStore());
     ManualMember.join(slow);
     List<String> events = new ArrayList<>();
-    slow.heard().onEvent(event -> {
+    slow.listener().onEvent(event -> {
       events.add(event.split(" ")[0]);
       if (event.startsWith("activated")) {
         slow.driver().leave();

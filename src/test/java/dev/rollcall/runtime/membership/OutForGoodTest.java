@@ -75,9 +75,9 @@ class OutForGoodTest {
     ManualMember n1 = joined(ManualMember.SETTINGS);
     assertThat(Eviction.ask(store, KEYS.cluster(), n1.context().self(), n1.driver().process().incarnation())).isTrue();
     List<Boolean> whileLeaving = new ArrayList<>();
-    n1.heard().onEvent(event -> whileLeaving.add(n1.driver().health().needsRestart()));
+    n1.listener().onEvent(event -> whileLeaving.add(n1.driver().health().needsRestart()));
     n1.pass(REFRESH);
-    assertThat(n1.heard().events()).contains("evicted");
+    assertThat(n1.listener().events()).contains("evicted");
     assertThat(whileLeaving.get(0)).isFalse();
     assertOut(n1, Code.EVICTED);
   }

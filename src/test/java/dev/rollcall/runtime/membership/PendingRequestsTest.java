@@ -14,7 +14,7 @@ import dev.rollcall.PeerProbes;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.Fault;
@@ -35,7 +35,7 @@ class PendingRequestsTest {
   private static final Duration SOON = Duration.ofMillis(1);
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", way);
 
   @Test
@@ -70,7 +70,7 @@ class PendingRequestsTest {
     assertThat(left).isCompleted();
     assertThat(joined).isCompleted();
     assertThat(n2.driver().process().incarnation()).isGreaterThan(incarnation);
-    assertThat(n2.heard().events()).containsSubsequence("joined n2", "left n2", "joined n2");
+    assertThat(n2.listener().events()).containsSubsequence("joined n2", "left n2", "joined n2");
   }
 
   @Test
@@ -81,7 +81,7 @@ class PendingRequestsTest {
     assertThat(n1.driver().join().cancel(false)).isTrue();
     n1.pass(POLL);
     assertThat(left).isCompleted();
-    assertThat(n1.heard().events()).containsSubsequence("left n1", "joined n1");
+    assertThat(n1.listener().events()).containsSubsequence("left n1", "joined n1");
     assertThat(n1.driver().state()).isEqualTo(NodeState.ACTIVE);
   }
 
@@ -125,7 +125,7 @@ class PendingRequestsTest {
     CompletableFuture<MembershipView> meanwhile = n2.driver().join();
     way.heal();
     ManualMember.pass(POLL, n2, n3);
-    assertThat(n2.heard().events()).contains("leaseLost", "failed n2").doesNotContain("leaseRegained");
+    assertThat(n2.listener().events()).contains("leaseLost", "failed n2").doesNotContain("leaseRegained");
     assertThat(new Registry(store.snapshot(), KEYS).failures(n2.context().self()).orElseThrow().count())
         .isEqualTo(1);
     assertThatThrownBy(() -> meanwhile.getNow(null)).hasCauseInstanceOf(IllegalStateException.class)
@@ -148,7 +148,7 @@ class PendingRequestsTest {
     n2.pass(enough);
     n3.pauses(enough);
     ManualMember.pass(POLL.multipliedBy(10), n2, n3);
-    assertThat(n3.heard().events()).contains("leaseLost", "failed n3").doesNotContain("leaseRegained");
+    assertThat(n3.listener().events()).contains("leaseLost", "failed n3").doesNotContain("leaseRegained");
     assertThat(n3.driver().state()).isEqualTo(NodeState.LEFT);
     assertThat(new Registry(store.snapshot(), KEYS).record(n3.context().self())).isNull();
   }

@@ -12,7 +12,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.Transaction;
@@ -30,7 +30,7 @@ class RejoinDelayTest {
   private static final Duration STEP = Duration.ofSeconds(1);
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", way);
   private final ManualMember n2 = member("n2");
 
@@ -131,7 +131,7 @@ class RejoinDelayTest {
     failuresAre(new Failures(100, 0).encode());
     waits();
     AtomicInteger begun = new AtomicInteger();
-    way.onCall(call -> begun.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0));
+    way.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     ManualMember.pass(STEP.multipliedBy(10), n1, n2);
     assertThat(begun.get()).as("once a poll").isBetween(3, 5);
     way.cut();

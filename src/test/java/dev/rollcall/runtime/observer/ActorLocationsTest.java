@@ -12,7 +12,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.WritablePlacements;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
@@ -30,7 +30,7 @@ class ActorLocationsTest {
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", store);
   private final ManualMember n2 = new ManualMember("n2", store);
   private final AtomicInteger reads = new AtomicInteger();
@@ -47,7 +47,7 @@ class ActorLocationsTest {
     observer.run();
     // As for an actor beyond those that are watched.
     way.watches(watch -> new CompletableFuture<>());
-    way.onCall(call -> reads.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0));
+    way.onCall(call -> reads.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
   }
 
   private static ActorHost host(ManualMember member) {

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.ActorId;
 import dev.rollcall.runtime.Await;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.ArrayList;
@@ -93,7 +93,7 @@ class ConcurrentLookupsTest {
 
   @Test
   void when_the_shared_read_fails_then_all_callers_fail_and_the_next_call_reads_again() {
-    holdReadsAt(WayToStore.BEGIN);
+    holdReadsAt(HookedLink.BEGIN);
     router.way.cut();
     List<FutureTask<String>> answers = locate(CALLERS);
     released.countDown();

@@ -10,10 +10,10 @@ import dev.rollcall.UnsupportedFormatException;
 import dev.rollcall.protocol.schema.EarlierRelease;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
-import dev.rollcall.runtime.Heard;
+import dev.rollcall.runtime.RecordingListener;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.OtherNodes;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.loop.Deadline;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Seeds;
@@ -37,10 +37,10 @@ class ObserverDriverTest {
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", store);
   private final ManualMember n2 = new ManualMember("n2", store);
-  private final Heard heard = new Heard();
+  private final RecordingListener heard = new RecordingListener();
   private long nowNanos;
   private boolean woken;
   private final ObserverDriver observer = new ObserverDriver(
@@ -120,7 +120,7 @@ class ObserverDriverTest {
     heard.clear();
     way.cut();
     AtomicInteger tries = new AtomicInteger();
-    way.onCall(call -> tries.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0));
+    way.onCall(call -> tries.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     passes(Duration.ofMinutes(5));
     assertThat(observer.isCurrent()).isFalse();
     assertThat(observer.complaint().orElseThrow().code()).isEqualTo(Code.STORE_UNREACHABLE);
@@ -221,7 +221,7 @@ class ObserverDriverTest {
     AtomicInteger begun = new AtomicInteger();
     List<String> writes = new ArrayList<>();
     way.onCall(call -> {
-      begun.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0);
+      begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0);
       if (call.name().startsWith("set") || call.name().startsWith("clear") || call.name().equals("add")) {
         writes.add(call.name());
       }

@@ -8,7 +8,7 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.WritablePlacements;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreFixture;
 import java.time.Duration;
@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 final class Router {
   static final Keys KEYS = new Keys("test");
 
-  final WayToStore way;
+  final HookedLink way;
   final ObserverDriver driver;
   final ActorLocations actors;
   final ActorLocations leaders;
@@ -39,7 +39,7 @@ final class Router {
   }
 
   Router(Store store, PlacementWatches.Budget budget) {
-    way = new WayToStore(store);
+    way = new HookedLink(store);
     driver = new ObserverDriver(
         way, KEYS, MembershipListener.SILENT, () -> nowNanos, () -> Instant.EPOCH, () -> 0.5, () -> {});
     actors = new ActorLocations(way, KEYS, () -> nowNanos, driver, read -> background.execute(read), budget);
@@ -54,7 +54,7 @@ final class Router {
 
   void onCall(Consumer<String> hook) {
     way.onCall(call -> {
-      transactions.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0);
+      transactions.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0);
       hook.accept(call.name());
     });
   }

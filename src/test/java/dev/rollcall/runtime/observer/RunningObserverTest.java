@@ -10,8 +10,8 @@ import dev.rollcall.LeaderInfo;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.runtime.Await;
-import dev.rollcall.runtime.Heard;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.RecordingListener;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,7 +22,7 @@ class RunningObserverTest {
   private static final NodeId N1 = NodeId.of("n1");
 
   private final MemoryStore store = new MemoryStore();
-  private final Heard heard = new Heard();
+  private final RecordingListener heard = new RecordingListener();
 
   @Test
   void when_a_cluster_is_observed_then_its_state_is_known_at_once_and_changes_are_heard() {
@@ -50,7 +50,7 @@ class RunningObserverTest {
 
   @Test
   void when_watches_are_lost_and_a_leader_has_resigned_then_asking_again_finds_the_next_term() throws Exception {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     way.watches(watch -> new CompletableFuture<>());
     try (ClusterMember member = ClusterMember.builder("orders", N1, store).start();
         ClusterObserver observer = ClusterObserver.open(way, "orders")) {
@@ -67,7 +67,7 @@ class RunningObserverTest {
 
   @Test
   void when_the_store_hangs_then_the_last_known_leader_is_named_until_it_answers() throws Exception {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     try (ClusterMember member = ClusterMember.builder("orders", N1, store).start();
         ClusterObserver observer = ClusterObserver.open(way, "orders")) {
       Await.result(member.join());
@@ -84,7 +84,7 @@ class RunningObserverTest {
 
   @Test
   void when_the_store_is_away_then_an_observer_opens_and_knows_nothing_yet() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     way.cut();
     try (ClusterObserver observer = ClusterObserver.open(way, "orders")) {
       assertThat(observer.isCurrent()).isFalse();

@@ -8,7 +8,7 @@ import dev.rollcall.ClusterObserver;
 import dev.rollcall.Complaint.Code;
 import dev.rollcall.Election;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.runtime.observer.PlacementWatches.Budget;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.memory.MemoryStore;
@@ -39,8 +39,8 @@ class WatchBudgetTest {
   }
 
   /** Returns a client that refuses watches as FoundationDB's does. */
-  private WayToStore limitedClient(AtomicInteger open) {
-    WayToStore client = new WayToStore(store);
+  private HookedLink limitedClient(AtomicInteger open) {
+    HookedLink client = new HookedLink(store);
     client.watches(watch -> {
       if (open.get() >= CLIENT_LIMIT) {
         watch.cancel(true);
@@ -56,7 +56,7 @@ class WatchBudgetTest {
   @Test
   void when_many_observers_are_busy_then_a_member_of_the_same_client_still_gets_its_watches() {
     AtomicInteger open = new AtomicInteger();
-    WayToStore client = limitedClient(open);
+    HookedLink client = limitedClient(open);
     List<ClusterObserver> observers = new ArrayList<>();
     try {
       for (int i = 0; i < 20; i++) {

@@ -123,12 +123,12 @@ class CleanupTaskTest {
   @Test
   void when_actors_have_no_host_for_long_enough_then_all_of_them_are_forgotten_at_once() {
     n1.pass(Duration.ofMinutes(1));
-    for (int i = 0; i <= 2 * MigrateActors.MOST; i++) {
+    for (int i = 0; i <= 2 * MigrateActors.MAX_ACTORS; i++) {
       ActorId actor = ActorId.of("a" + i);
       n1.driver().actors().activate(actor).join();
       n1.driver().actors().deactivate(actor).join();
     }
-    assertThat(timeUntil(() -> vacant() <= MigrateActors.MOST + 1, n1))
+    assertThat(timeUntil(() -> vacant() <= MigrateActors.MAX_ACTORS + 1, n1))
         .isBetween(FORGET_AFTER, FORGET_AFTER.plus(LOOK).plus(STEP));
     assertThat(timeUntil(() -> vacant() == 0, n1)).isLessThanOrEqualTo(STEP);
   }

@@ -13,7 +13,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.SwitchedProbes;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
 import java.time.Duration;
@@ -98,9 +98,9 @@ class PrimaryElectionTest {
     n1.driver().resign();
     ManualMember.passInSteps(step, step, n1, n2, n3);
     assertThat(isPrimary(n3)).isTrue();
-    assertThat(n2.heard().events()).doesNotContain("primaryLost n1");
+    assertThat(n2.listener().events()).doesNotContain("primaryLost n1");
     n2.pass(SLOT.dividedBy(4));
-    assertThat(n2.heard().events()).endsWith("primaryLost n1", "primaryElected n3");
+    assertThat(n2.listener().events()).endsWith("primaryLost n1", "primaryElected n3");
   }
 
   @Test
@@ -174,7 +174,7 @@ class PrimaryElectionTest {
     links[0].heal();
     ManualMember.pass(POLL.multipliedBy(2), members);
     assertThat(members[0].driver().health().isHealthy()).isTrue();
-    assertThat(members[0].heard().events()).doesNotContain("primaryLost n1");
+    assertThat(members[0].listener().events()).doesNotContain("primaryLost n1");
     assertThat(members[0].triedInVain()).isEmpty();
   }
 
@@ -213,13 +213,13 @@ class PrimaryElectionTest {
     Arrays.stream(links).forEach(SwitchedProbes::knowOnlyTheProbed);
     ManualMember[] members = joined(links);
     for (ManualMember member : members) {
-      member.heard().clear();
+      member.listener().clear();
     }
     for (int i = 0; i < members.length; i++) {
       links[i].cutFrom(i < 4 ? new String[] {"n5", "n6", "n7", "n8", "n9"} : new String[] {"n1", "n2", "n3", "n4"});
     }
     ManualMember.pass(TIMEOUT, members);
-    assertThat(members[8].heard().events()).filteredOn(event -> event.startsWith("primary")).hasSize(2)
+    assertThat(members[8].listener().events()).filteredOn(event -> event.startsWith("primary")).hasSize(2)
         .startsWith("primaryLost n1").last().asString().matches("primaryElected n[5-9]");
     assertThat(members).flatExtracting(ManualMember::triedInVain).isEmpty();
     for (SwitchedProbes each : links) {
@@ -265,7 +265,7 @@ class PrimaryElectionTest {
 
   @Test
   void when_a_primary_loses_the_store_then_it_resigns_by_itself_at_the_end_of_its_lease() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = new ManualMember("n1", way);
     n1.driver().join();
     n1.pass(POLL);
@@ -280,7 +280,7 @@ class PrimaryElectionTest {
 
   @Test
   void when_an_election_conflicts_with_another_step_then_it_is_tried_again_before_the_next_poll() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = new ManualMember("n1", store);
     ManualMember n2 = new ManualMember("n2", way);
     ManualMember.join(n1, n2);
@@ -303,7 +303,7 @@ class PrimaryElectionTest {
     // It sees their last heartbeats together.
     ManualMember.pass(POLL, members[0], members[1], members[2], members[4]);
     List<Long> times = new ArrayList<>();
-    n4.heard().onEvent(event -> {
+    n4.listener().onEvent(event -> {
       if (event.equals("primaryLost n1") || event.equals("primaryElected n4")) {
         times.add(n4.context().clock().getAsLong());
       }
@@ -366,12 +366,12 @@ class PrimaryElectionTest {
     ManualMember.passInSteps(GRAIN, SLOT, more);
     ManualMember.passInSteps(GRAIN, POLL, n2);
     assertThat(n2.driver().process().view().size()).isEqualTo(links.length - 1);
-    assertThat(n2.heard().events()).doesNotContain("primaryLost n2");
+    assertThat(n2.listener().events()).doesNotContain("primaryLost n2");
   }
 
   @Test
   void when_a_resignation_conflicts_with_another_step_then_it_is_tried_again_before_the_next_poll() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     SwitchedProbes links = new SwitchedProbes();
     ManualMember n1 = new ManualMember("n1", way, ManualMember.SETTINGS, links);
     ManualMember.join(n1, new ManualMember("n2", store), new ManualMember("n3", store));
@@ -468,7 +468,7 @@ class PrimaryElectionTest {
           .toArray(ManualMember[]::new);
       // The others see the last heartbeat of n1 a little later.
       ManualMember.pass(POLL, members[0]);
-      ManualMember.timeUntil(() -> first.heard().events().contains("suspected n1"), GRAIN,
+      ManualMember.timeUntil(() -> first.listener().events().contains("suspected n1"), GRAIN,
           Stream.concat(Stream.of(first), Arrays.stream(others)).toArray(ManualMember[]::new));
       assertThat(isPrimary(first)).as("n%d", finder + 1).isTrue();
     }
@@ -476,7 +476,7 @@ class PrimaryElectionTest {
 
   @Test
   void when_an_election_over_a_silent_primary_conflicts_again_and_again_then_the_candidate_pauses_between_its_tries() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n2 = new ManualMember("n2", way);
     ManualMember.join(new ManualMember("n1", store), n2);
     AtomicInteger conflicts = new AtomicInteger();

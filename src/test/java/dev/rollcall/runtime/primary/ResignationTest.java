@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.rollcall.NodeState;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.runtime.ManualMember;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.MemoryStore;
@@ -54,7 +54,7 @@ class ResignationTest {
   private static boolean isToldOfLossFirst(ManualMember member, CompletableFuture<Void> resigned) {
     String lost = "primaryLost " + member.context().self();
     List<String> before = new ArrayList<>();
-    resigned.thenRun(() -> before.addAll(member.heard().events()));
+    resigned.thenRun(() -> before.addAll(member.listener().events()));
     member.pass(GRAIN);
     return before.contains(lost);
   }
@@ -117,7 +117,7 @@ class ResignationTest {
 
   @Test
   void when_a_primary_is_asked_to_resign_while_the_store_is_away_then_it_does_so_once_it_is_back() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = new ManualMember("n1", way);
     ManualMember n2 = new ManualMember("n2", store);
     ManualMember.join(n1, n2);
@@ -136,7 +136,7 @@ class ResignationTest {
 
   @Test
   void when_the_lease_of_a_primary_ends_before_it_could_resign_then_that_is_complete_and_it_does_not_stand_for_a_lease() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = new ManualMember("n1", way);
     ManualMember.join(n1);
     way.cut();
@@ -144,14 +144,14 @@ class ResignationTest {
     Duration lease = ManualMember.CONFIG.leaseDuration();
     ManualMember.timeUntil(resigned::isDone, GRAIN, n1);
     assertThat(resigned).isCompleted();
-    assertThat(n1.heard().events()).contains("leaseLost", "primaryLost n1");
+    assertThat(n1.listener().events()).contains("leaseLost", "primaryLost n1");
     way.heal();
     assertThat(timeUntilPrimary(n1)).isBetween(lease.minus(GRAIN), lease.plus(SLOT));
   }
 
   @Test
   void when_a_primary_is_closed_before_it_could_resign_then_the_request_is_cancelled() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = new ManualMember("n1", way);
     ManualMember.join(n1);
     way.cut();
@@ -187,7 +187,7 @@ class ResignationTest {
 
   @Test
   void when_a_request_to_resign_conflicts_with_another_step_then_it_is_tried_again_before_the_next_poll() {
-    WayToStore way = new WayToStore(store);
+    HookedLink way = new HookedLink(store);
     ManualMember n1 = new ManualMember("n1", way);
     ManualMember.join(n1);
     AtomicInteger conflicts = new AtomicInteger();

@@ -34,7 +34,7 @@ class MemberChangesTest {
   void both_are_members() {
     ManualMember.join(n1, n2);
     n1.pass(POLL);
-    n1.heard().clear();
+    n1.listener().clear();
   }
 
   /** Has a member leave and join again at once. */
@@ -53,7 +53,7 @@ class MemberChangesTest {
   void when_a_node_has_left_and_joined_again_in_between_then_both_are_told() {
     restart(n2);
     n1.pass(SOON);
-    assertThat(n1.heard().events()).containsExactly("viewChanged [n1]", "left n2", "viewChanged [n1, n2]", "joined n2");
+    assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "left n2", "viewChanged [n1, n2]", "joined n2");
   }
 
   @ParameterizedTest
@@ -62,12 +62,12 @@ class MemberChangesTest {
     ManualMember next = new ManualMember("n2", store, ManualMember.SETTINGS.withRejoinDelay(rejoinDelay));
     join(next);
     n1.pass(SOON);
-    assertThat(n1.heard().events()).containsExactly("viewChanged [n1]", "failed n2", "viewChanged [n1, n2]",
+    assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2", "viewChanged [n1, n2]",
         "joined n2");
-    n1.heard().clear();
+    n1.listener().clear();
     restart(next);
     n1.pass(SOON);
-    assertThat(n1.heard().events()).as("the failure is over").contains("left n2").doesNotContain("failed n2");
+    assertThat(n1.listener().events()).as("the failure is over").contains("left n2").doesNotContain("failed n2");
   }
 
   @Test
@@ -80,7 +80,7 @@ class MemberChangesTest {
     next.pass(SOON);
     assertThat(next.driver().state()).isEqualTo(NodeState.JOINING);
     n1.pass(SOON);
-    assertThat(n1.heard().events()).containsExactly("viewChanged [n1]", "failed n2");
+    assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2");
   }
 
   @Test
@@ -91,7 +91,7 @@ class MemberChangesTest {
       operator.pauses(POLL);
     }
     n1.pass(SOON);
-    assertThat(n1.heard().events()).containsExactly("viewChanged [n1]", "failed n2");
+    assertThat(n1.listener().events()).containsExactly("viewChanged [n1]", "failed n2");
   }
 
   /** A process of an earlier release does not record that it was asked to leave. */
@@ -107,7 +107,7 @@ class MemberChangesTest {
       EarlierRelease.installView(transaction, KEYS);
     });
     n1.pass(SOON);
-    assertThat(n1.heard().events())
+    assertThat(n1.listener().events())
         .containsExactly("viewChanged [n1]", ago.compareTo(Duration.ofDays(1)) > 0 ? "left n2" : "failed n2");
   }
 }

@@ -15,7 +15,7 @@ import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.OtherNodes;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Seeds;
 import dev.rollcall.store.StoreFixture;
@@ -36,7 +36,7 @@ class ViewEventsTest {
   private static final Duration POLL = ManualMember.SETTINGS.pollInterval();
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final ManualMember n1 =
       new ManualMember("n1", way, ManualMember.SETTINGS.withRefreshInterval(Duration.ofDays(1)));
 
@@ -45,16 +45,16 @@ class ViewEventsTest {
   void when_others_come_and_go_then_a_member_is_told_each_change_in_order(long seed) {
     String repeat = Seeds.announce("ViewEventsTest", seed);
     ManualMember.join(n1);
-    n1.heard().clear();
+    n1.listener().clear();
     OtherNodes others = new OtherNodes(store, KEYS, seed);
     for (int round = 0; round < 50; round++) {
       others.changeSome(20);
       n1.pass(SOON);
-      assertThat(n1.heard().changes()).as(repeat).isEqualTo(others.changes());
+      assertThat(n1.listener().changes()).as(repeat).isEqualTo(others.changes());
     }
     List<String> named = others.changes().stream()
         .map(change -> change.kind().name().toLowerCase(java.util.Locale.ROOT) + " " + change.node()).toList();
-    assertThat(n1.heard().events()).as(repeat).filteredOn(event -> !event.startsWith("viewChanged")).isEqualTo(named);
+    assertThat(n1.listener().events()).as(repeat).filteredOn(event -> !event.startsWith("viewChanged")).isEqualTo(named);
     assertThat(n1.driver().process().view()).isEqualTo(new Registry(store.snapshot(), KEYS).view());
   }
 
@@ -66,12 +66,12 @@ class ViewEventsTest {
     OtherNodes others = new OtherNodes(store, KEYS, 1);
     IntStream.range(0, 3).forEach(i -> others.change(NodeId.of("m1")));
     n1.pass(POLL);
-    assertThat(n1.heard().events()).as("no watch tells it").endsWith("joined n1");
-    n1.heard().clear();
+    assertThat(n1.listener().events()).as("no watch tells it").endsWith("joined n1");
+    n1.listener().clear();
     n1.pass(ManualMember.CONFIG.failureTimeout().plus(POLL));
-    assertThat(n1.heard().changes()).extracting(MembershipChange::viewNumber).containsExactly(2L, 3L, 4L, 5L, 6L);
-    assertThat(n1.heard().changes().subList(1, 4)).isEqualTo(others.changes());
-    assertThat(n1.heard().events()).endsWith("viewChanged [m1, n1]", "failed n2");
+    assertThat(n1.listener().changes()).extracting(MembershipChange::viewNumber).containsExactly(2L, 3L, 4L, 5L, 6L);
+    assertThat(n1.listener().changes().subList(1, 4)).isEqualTo(others.changes());
+    assertThat(n1.listener().events()).endsWith("viewChanged [m1, n1]", "failed n2");
   }
 
   @Test
@@ -89,7 +89,7 @@ class ViewEventsTest {
       }
     };
     ManualMember.join(n1);
-    n1.heard().forwardTo(listener);
+    n1.listener().forwardTo(listener);
     OtherNodes others = new OtherNodes(store, KEYS, 1);
     others.change(NodeId.of("m1"));
     others.change(NodeId.of("m2"));
@@ -101,7 +101,7 @@ class ViewEventsTest {
   @Test
   void when_a_member_of_an_earlier_release_changes_the_view_then_the_views_are_compared() {
     ManualMember.join(n1);
-    n1.heard().clear();
+    n1.listener().clear();
     OtherNodes others = new OtherNodes(store, KEYS, 1);
     others.change(NodeId.of("m1"));
     StoreFixture.commit(store, transaction -> {
@@ -111,30 +111,30 @@ class ViewEventsTest {
     });
     others.change(NodeId.of("m3"));
     n1.pass(SOON);
-    assertThat(n1.heard().events()).containsExactly(
+    assertThat(n1.listener().events()).containsExactly(
         "viewChanged [m1, n1]", "joined m1", "viewChanged [m1, m2, m3, n1]", "joined m2", "joined m3");
-    assertThat(n1.heard().changes()).contains(
+    assertThat(n1.listener().changes()).contains(
         new MembershipChange(4, NodeId.of("m2"), Kind.JOINED, 70, "m2:1", Tags.NONE));
   }
 
   @Test
   void when_a_change_is_damaged_then_it_is_reported_and_the_views_are_compared() {
     ManualMember.join(n1);
-    n1.heard().clear();
+    n1.listener().clear();
     new OtherNodes(store, KEYS, 1).change(NodeId.of("m1"));
     StoreFixture.commit(store, transaction -> transaction.set(KEYS.change(2), Bytes.of((byte) 9)));
     n1.pass(SOON);
-    assertThat(n1.heard().events())
+    assertThat(n1.listener().events())
         .containsExactly("damaged cluster/test/changes/2", "viewChanged [m1, n1]", "joined m1");
   }
 
   @Test
   void when_a_thousand_changes_come_at_once_then_none_is_dropped() {
     ManualMember.join(n1);
-    n1.heard().clear();
+    n1.listener().clear();
     OtherNodes others = new OtherNodes(store, KEYS, 1);
     IntStream.range(0, 1_000).forEach(i -> others.change(NodeId.of("m" + i % 10)));
     n1.pass(SOON);
-    assertThat(n1.heard().changes()).isEqualTo(others.changes());
+    assertThat(n1.listener().changes()).isEqualTo(others.changes());
   }
 }

@@ -12,7 +12,7 @@ import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.WritableRegistry;
 import dev.rollcall.runtime.ManualMember;
 import dev.rollcall.runtime.SwitchedProbes;
-import dev.rollcall.runtime.WayToStore;
+import dev.rollcall.runtime.HookedLink;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.StoreFixture;
 import dev.rollcall.store.memory.MemoryStore;
@@ -33,7 +33,7 @@ class ViewSyncTest {
   private static final MemberSettings ONLY_WHEN_TOLD = ManualMember.SETTINGS.withRefreshInterval(Duration.ofDays(1));
 
   private final MemoryStore store = new MemoryStore();
-  private final WayToStore way = new WayToStore(store);
+  private final HookedLink way = new HookedLink(store);
   private final ManualMember n1 = new ManualMember("n1", way, ONLY_WHEN_TOLD);
   private final ManualMember n2 = new ManualMember("n2", store);
   private final ManualMember n3 = new ManualMember("n3", store);
@@ -48,10 +48,10 @@ class ViewSyncTest {
     n3.driver().leave();
     ManualMember.pass(POLL, n1, n2, n3);
     ManualMember.pass(ManualMember.CONFIG.failureTimeout().plus(POLL.multipliedBy(2)), n1);
-    assertThat(n1.heard().events()).containsExactly("primaryElected n1", "viewChanged [n1]", "joined n1",
+    assertThat(n1.listener().events()).containsExactly("primaryElected n1", "viewChanged [n1]", "joined n1",
         "viewChanged [n1, n2]", "joined n2", "viewChanged [n1, n2, n3]", "joined n3", "viewChanged [n1, n2]", "left n3",
         "suspected n2", "viewChanged [n1]", "failed n2");
-    assertThat(n2.heard().events()).startsWith("primaryElected n1", "viewChanged [n1, n2]", "joined n2");
+    assertThat(n2.listener().events()).startsWith("primaryElected n1", "viewChanged [n1, n2]", "joined n2");
     n1.driver().leave();
     n1.pass(POLL);
     assertThat(n1.driver().primary()).isEmpty();
@@ -79,12 +79,12 @@ class ViewSyncTest {
   @Test
   void when_a_primary_loses_the_store_for_longer_than_its_lease_then_it_hears_the_loss_before_the_lease_is_back() {
     ManualMember.join(n1);
-    n1.heard().clear();
+    n1.listener().clear();
     way.cut();
     n1.pass(ManualMember.CONFIG.leaseDuration().plus(POLL.multipliedBy(2)));
     way.heal();
     n1.pass(POLL.multipliedBy(2));
-    assertThat(n1.heard().events()).containsExactly("leaseLost", "primaryLost n1", "leaseRegained",
+    assertThat(n1.listener().events()).containsExactly("leaseLost", "primaryLost n1", "leaseRegained",
         "primaryElected n1");
   }
 
@@ -95,7 +95,7 @@ class ViewSyncTest {
     way.onCall(call -> {
       if (call.name().equals("watch")) {
         polled.set(true);
-      } else if (call.name().equals(WayToStore.BEGIN) && polled.get()) {
+      } else if (call.name().equals(HookedLink.BEGIN) && polled.get()) {
         way.onCall(any -> {});
         way.cut();
       }
@@ -106,7 +106,7 @@ class ViewSyncTest {
     way.heal();
     n1.pass(ManualMember.CONFIG.longestBackoff().multipliedBy(2));
     assertThat(size(n1)).isEqualTo(2);
-    assertThat(n1.heard().events()).endsWith("viewChanged [n1, n2]", "joined n2");
+    assertThat(n1.listener().events()).endsWith("viewChanged [n1, n2]", "joined n2");
   }
 
   @Test
@@ -166,12 +166,12 @@ class ViewSyncTest {
     ManualMember.join(n2);
     n1.driver().join();
     n1.pass(Duration.ofMillis(1));
-    assertThat(n1.heard().events()).contains("viewChanged [n1, n2]", "primaryElected n2");
+    assertThat(n1.listener().events()).contains("viewChanged [n1, n2]", "primaryElected n2");
     List<Long> times = new ArrayList<>();
-    n1.heard().clear();
-    n1.heard().onEvent(event -> times.add(n1.context().clock().getAsLong()));
+    n1.listener().clear();
+    n1.listener().onEvent(event -> times.add(n1.context().clock().getAsLong()));
     n1.pass(ManualMember.CONFIG.failureTimeout().plus(POLL));
-    assertThat(n1.heard().events())
+    assertThat(n1.listener().events())
         .containsExactly("suspected n2", "primaryLost n2", "primaryElected n1", "viewChanged [n1]", "failed n2");
     assertThat(Duration.ofNanos(times.get(2) - times.get(0))).isLessThan(SOON);
     Duration patience = ManualMember.CONFIG.failureTimeout()
@@ -183,7 +183,7 @@ class ViewSyncTest {
   private void n1LosesTheOffice() {
     ManualMember.join(n1, n2, n3);
     ManualMember.pass(POLL, n1, n2, n3);
-    n1.heard().clear();
+    n1.listener().clear();
     n1.pauses(ManualMember.timeUntil(
         () -> Stream.of(n2, n3).anyMatch(member -> member.driver().process().believesPrimary()), SOON, n2, n3));
   }
@@ -192,7 +192,7 @@ class ViewSyncTest {
   void when_a_primary_lost_the_office_while_it_stood_still_then_it_is_told_before_its_lease_is_back() {
     n1LosesTheOffice();
     n1.pass(SOON);
-    assertThat(n1.heard().events()).hasSize(4).startsWith("leaseLost", "primaryLost n1", "leaseRegained")
+    assertThat(n1.listener().events()).hasSize(4).startsWith("leaseLost", "primaryLost n1", "leaseRegained")
         .last().asString().matches("primaryElected n[23]");
   }
 
@@ -209,7 +209,7 @@ class ViewSyncTest {
     });
     n1.pass(POLL);
     assertThat(conflicts).hasValueGreaterThan(3);
-    assertThat(n1.heard().events()).hasSize(4).startsWith("leaseLost", "primaryLost n1").endsWith("leaseRegained")
+    assertThat(n1.listener().events()).hasSize(4).startsWith("leaseLost", "primaryLost n1").endsWith("leaseRegained")
         .element(2).asString().matches("primaryElected n[23]");
   }
 
@@ -219,7 +219,7 @@ class ViewSyncTest {
     // The primary's first clean-up is due now.
     n1.pass(Duration.ofMillis(10));
     AtomicInteger begun = new AtomicInteger();
-    way.onCall(call -> begun.addAndGet(call.name().equals(WayToStore.BEGIN) ? 1 : 0));
+    way.onCall(call -> begun.addAndGet(call.name().equals(HookedLink.BEGIN) ? 1 : 0));
     int changes = 10;
     for (int i = 0; i < changes; i++) {
       ManualMember next = new ManualMember("m" + i, store);
@@ -259,7 +259,7 @@ class ViewSyncTest {
     });
     n2.driver().leave();
     ManualMember.pass(POLL.multipliedBy(4), n1, n2);
-    n1.heard().clear();
+    n1.listener().clear();
     StoreFixture.commit(store, transaction -> {
       WritableRegistry registry = Registry.writable(transaction, new Keys("test"));
       registry.fail(NodeId.of("n1"));
@@ -269,7 +269,7 @@ class ViewSyncTest {
     assertThat(n1.driver().state()).isEqualTo(NodeState.ACTIVE);
     way.onCall(call -> {});
     n1.pass(POLL.multipliedBy(2));
-    assertThat(n1.heard().events()).contains("failed n1", "joined n1");
+    assertThat(n1.listener().events()).contains("failed n1", "joined n1");
   }
 
   @Test
@@ -283,6 +283,6 @@ class ViewSyncTest {
     assertThat(size(alone)).isEqualTo(3);
     links.cutFrom("n2", "n3");
     ManualMember.timeUntil(() -> !alone.driver().process().believesPrimary(), SOON, alone);
-    assertThat(alone.heard().events()).endsWith("primaryLost n0");
+    assertThat(alone.listener().events()).endsWith("primaryLost n0");
   }
 }

@@ -73,7 +73,7 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
       return new ModelExploration(
           new ModelCheck.Result(model, List.of(), found.tlc(), model.pin(), List.of()), found, "");
     }
-    ModelExploration beside = besideTlc(specDir, model, model.workers(), factory, options, variants, progress);
+    ModelExploration beside = inLockstep(specDir, model, model.workers(), factory, options, variants, progress);
     if (alone.isEmpty() || beside.exploration.divergence().isPresent()) {
       return beside;
     } else if (alone.get().divergence().isPresent()) {
@@ -92,7 +92,7 @@ public record ModelExploration(ModelCheck.Result verdict, Exploration exploratio
    *
    * @param workers the number of TLC workers; with 1, the trace to the first divergence is shortest and deterministic
    */
-  public static ModelExploration besideTlc(
+  public static ModelExploration inLockstep(
       Path specDir, Manifest.Model model, int workers, ExplorableSystem.Factory factory, ExploreOptions options,
       List<Variant> variants, ProgressListener progress) {
     TlcRun run = ModelCheck.runOf(specDir, model, progress).withWorkers(workers);

@@ -5,7 +5,7 @@ import dev.rollcall.conformance.explore.Exploration;
 import dev.rollcall.conformance.explore.ExploreOptions;
 import dev.rollcall.conformance.explore.Explorer;
 import dev.rollcall.conformance.model.ModelCheck;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.tlc.RunStats;
 import dev.rollcall.conformance.tlc.SpecInfo;
@@ -84,13 +84,13 @@ public final class Preflight {
     if (!fits()) {
       lines.add(problem());
     }
-    Table actions = new Table().texts("action", "parameters", "");
+    TextTable actions = new TextTable().texts("action", "parameters", "");
     sampler.actions().forEach((name, params) -> actions.row(name, params.entrySet().stream()
         .map(param -> param.getKey() + " = " + param.getValue().examples()).collect(Collectors.joining("; ")),
         note(name)));
     found.tlc().spec().actions().stream().map(action -> action.name()).distinct()
         .filter(name -> !sampler.actions().containsKey(name)).forEach(name -> actions.row(name, "", "not taken yet"));
-    Table variables = new Table().texts("variable", "Java type", "values");
+    TextTable variables = new TextTable().texts("variable", "Java type", "values");
     sampler.seen().forEach((name, samples) -> variables.row(name, samples.javaType(), samples.examples()));
     lines.add("");
     lines.addAll(actions.lines());

@@ -27,7 +27,7 @@ public final class GitHubActions {
    * @param environment the environment variables
    * @param out the stream from which GitHub reads workflow commands
    */
-  public static void tell(Verdict verdict, Path specDir, Map<String, String> environment, PrintStream out)
+  public static void report(Verdict verdict, Path specDir, Map<String, String> environment, PrintStream out)
       throws IOException {
     if ("true".equals(environment.get("GITHUB_ACTIONS"))) {
       SourceLines sources = new SourceLines(specDir);

@@ -18,7 +18,7 @@ final class Overview {
   private static final String NOTE = "--   ";
 
   private final Verdict verdict;
-  private final Table table = new Table().texts("", "");
+  private final TextTable table = new TextTable().texts("", "");
 
   private Overview(Verdict verdict) {
     this.verdict = verdict;

@@ -28,7 +28,7 @@ public final class Summary {
 
   /** Prints all tables and the conclusion. */
   public void print() {
-    for (Table table : tables()) {
+    for (TextTable table : tables()) {
       line("");
       table.lines().forEach(this::line);
     }
@@ -86,12 +86,12 @@ public final class Summary {
     line("### " + conclusion());
     line("");
     Stream.concat(Stream.of(verdict.answer().text()).filter(text -> !text.isEmpty()), verdict.problems().stream())
-        .forEach(problem -> line("<pre>" + Table.escapedHtml(problem.strip()) + "</pre>\n"));
+        .forEach(problem -> line("<pre>" + TextTable.escapedHtml(problem.strip()) + "</pre>\n"));
     if (verdict.models().isEmpty()) {
       return;
     }
     line("<details><summary>All results</summary>");
-    for (Table table : tables()) {
+    for (TextTable table : tables()) {
       line("");
       table.markdown().forEach(this::line);
     }
@@ -103,13 +103,13 @@ public final class Summary {
     out.println(text.stripTrailing());
   }
 
-  private List<Table> tables() {
+  private List<TextTable> tables() {
     return Stream.of(models(), properties(), proofs(), explorations(), replays(), coverage(), mutants())
         .filter(table -> !table.isEmpty()).toList();
   }
 
-  private Table proofs() {
-    Table table = new Table().texts("Proved for any size (Z3)").numbers("properties", "formulas", "time");
+  private TextTable proofs() {
+    TextTable table = new TextTable().texts("Proved for any size (Z3)").numbers("properties", "formulas", "time");
     for (Verdict.ProofRow row : verdict.proofs()) {
       table.row(marked(row.passed(), row.name()), row.proved().size(), row.formulas(), time(row.name(), row.seconds()));
       Map<String, List<String>> left = row.properties().stream().filter(Verdict.ProvedProperty::isLeft).collect(
@@ -131,8 +131,8 @@ public final class Summary {
     return verdict.kept().contains(name) ? "(" + seconds(seconds) + ")" : seconds(seconds);
   }
 
-  private Table models() {
-    Table table = new Table().texts("Model checking (TLC)").numbers("states", "transitions", "depth", "time").texts("");
+  private TextTable models() {
+    TextTable table = new TextTable().texts("Model checking (TLC)").numbers("states", "transitions", "depth", "time").texts("");
     for (Verdict.ModelRow row : verdict.models()) {
       table.row(marked(row.passed(), row.name()), row.distinct(), row.transitions(), row.depth(),
           time(row.name(), row.seconds()), row.about());
@@ -154,9 +154,9 @@ public final class Summary {
     return table;
   }
 
-  private Table properties() {
-    Table table =
-        new Table().texts("Properties").numbers("models", "states", "transitions").texts("kills mutants of");
+  private TextTable properties() {
+    TextTable table =
+        new TextTable().texts("Properties").numbers("models", "states", "transitions").texts("kills mutants of");
     Set<String> names = new LinkedHashSet<>();
     verdict.models().forEach(row -> names.addAll(row.properties()));
     for (String name : names) {
@@ -174,8 +174,8 @@ public final class Summary {
     return table;
   }
 
-  private Table explorations() {
-    Table table = new Table().texts("Conformance of the implementation")
+  private TextTable explorations() {
+    TextTable table = new TextTable().texts("Conformance of the implementation")
         .numbers("performed", "refused", "unknown outcomes", "store failures", "hidden states");
     for (Verdict.ExplorationRow row : verdict.explorations()) {
       table.row(marked(row.passed(), row.name()), row.performed(), row.refused(), row.unknown(), row.torn(),
@@ -188,8 +188,8 @@ public final class Summary {
     return table;
   }
 
-  private Table replays() {
-    Table table = new Table().texts("Trace replay").numbers("traces", "steps", "refusals", "time");
+  private TextTable replays() {
+    TextTable table = new TextTable().texts("Trace replay").numbers("traces", "steps", "refusals", "time");
     for (Verdict.SuiteRow row : verdict.suites()) {
       table.row(marked(row.passed(), row.name()), row.traces(), row.steps(), row.refused(), seconds(row.seconds()));
       if (!row.note().isEmpty()) {
@@ -200,8 +200,8 @@ public final class Summary {
     return table;
   }
 
-  private Table coverage() {
-    Table table = new Table().texts("Actions").numbers("spec", "implementation", "refusals", "refusal reasons");
+  private TextTable coverage() {
+    TextTable table = new TextTable().texts("Actions").numbers("spec", "implementation", "refusals", "refusal reasons");
     Set<String> actions = new TreeSet<>(verdict.specTaken().keySet());
     actions.addAll(verdict.productionTaken().keySet());
     for (String action : actions) {
@@ -217,8 +217,8 @@ public final class Summary {
     return table;
   }
 
-  private Table mutants() {
-    Table table = new Table().texts("", "");
+  private TextTable mutants() {
+    TextTable table = new TextTable().texts("", "");
     killed(table, "the spec", verdict.specMutants(), "each by the one property it must break");
     killed(table, "the implementation", verdict.productionMutants(), "each by exploration");
     Map<String, Long> byCheck = new TreeMap<>();
@@ -227,7 +227,7 @@ public final class Summary {
     return table;
   }
 
-  private static void killed(Table table, String world, List<Verdict.MutantRow> mutants, String how) {
+  private static void killed(TextTable table, String world, List<Verdict.MutantRow> mutants, String how) {
     if (mutants.isEmpty()) {
       return;
     }
@@ -255,6 +255,6 @@ public final class Summary {
   }
 
   private static String seconds(double seconds) {
-    return Table.decimal(seconds, 1) + "s";
+    return TextTable.decimal(seconds, 1) + "s";
   }
 }

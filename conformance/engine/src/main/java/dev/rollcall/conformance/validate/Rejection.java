@@ -2,7 +2,7 @@ package dev.rollcall.conformance.validate;
 
 import dev.rollcall.conformance.replay.Difference;
 import dev.rollcall.conformance.replay.Difference.VariableDifference;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.conformance.report.TextLayout;
 import dev.rollcall.conformance.tlc.Evaluator.FalseConjunct;
 import dev.rollcall.conformance.trace.TraceState;
@@ -56,7 +56,7 @@ public record Rejection(
       guard.values().forEach((text, value) -> out.hanging("    " + text + " = ", value.literal()));
     }
     if (!effects.isEmpty()) {
-      Table table = new Table().texts("After this step", "spec", "log");
+      TextTable table = new TextTable().texts("After this step", "spec", "log");
       effects.forEach(variable -> variable.parts()
           .forEach(part -> table.row("  " + part.path(), part.left(), part.right())));
       table.lines().forEach(out::line);

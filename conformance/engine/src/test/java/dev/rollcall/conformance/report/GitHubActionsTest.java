@@ -35,7 +35,7 @@ class GitHubActionsTest {
 
   private String report(String problem, Map<String, String> environment) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    GitHubActions.tell(Verdict.unreadable("quick", 1, problem), root.resolve("spec, old"), environment,
+    GitHubActions.report(Verdict.unreadable("quick", 1, problem), root.resolve("spec, old"), environment,
         new PrintStream(out, true, StandardCharsets.UTF_8));
     return out.toString(StandardCharsets.UTF_8).strip();
   }

@@ -30,7 +30,7 @@ class StepPropertyCopiesTest extends DoorVerification {
   }
 
   private ModelExploration besideTlc() {
-    return ModelExploration.besideTlc(door.directory(), door.small(), 1, STALE.factory(), ExploreOptions.ALL,
+    return ModelExploration.inLockstep(door.directory(), door.small(), 1, STALE.factory(), ExploreOptions.ALL,
         List.of(), shown -> {});
   }
 

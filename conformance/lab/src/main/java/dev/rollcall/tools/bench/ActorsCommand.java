@@ -1,10 +1,10 @@
 package dev.rollcall.tools.bench;
 
-import static dev.rollcall.conformance.report.Table.decimal;
+import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Options;
@@ -86,7 +86,7 @@ public final class ActorsCommand implements Callable<Integer> {
   private void print(Load.Place place, ActorLoad.Result result) {
     System.out.printf(Locale.ROOT, "%,d actors on %d members, on %s; %d processors, lease %d ms%n%n", result.actors(),
         result.members(), place.name(), Runtime.getRuntime().availableProcessors(), lease);
-    Table table = new Table().texts("").numbers("s", "trans", "moves an actor", "nowhere: p50 s", "p99 s", "most s");
+    TextTable table = new TextTable().texts("").numbers("s", "trans", "moves an actor", "nowhere: p50 s", "p99 s", "most s");
     result.phases().forEach(phase -> table.row(phase.name(), decimal(phase.seconds(), 2), phase.transactions(),
         decimal((double) phase.moves() / result.actors(), 2), decimal(phase.idleMedianSeconds(), 3),
         decimal(phase.idleP99Seconds(), 3), decimal(phase.idleMostSeconds(), 3)));

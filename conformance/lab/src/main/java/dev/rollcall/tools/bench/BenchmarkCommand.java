@@ -1,6 +1,6 @@
 package dev.rollcall.tools.bench;
 
-import static dev.rollcall.conformance.report.Table.decimal;
+import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.conformance.explore.Check;
 import dev.rollcall.conformance.explore.ClosedExplorer;
@@ -11,7 +11,7 @@ import dev.rollcall.conformance.model.ModelCheck;
 import dev.rollcall.conformance.model.ModelExploration;
 import dev.rollcall.conformance.model.ModelExploration.KnownSpec;
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.conformance.tlc.CheckResult;
 import dev.rollcall.conformance.tlc.Tlc;
 import dev.rollcall.tools.bench.Comparison.Contender;
@@ -108,7 +108,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   }
 
   private long explore(Manifest.Model model, ExploreOptions options) {
-    ModelExploration explored = ModelExploration.besideTlc(workspace.specDir(), model, workers,
+    ModelExploration explored = ModelExploration.inLockstep(workspace.specDir(), model, workers,
         Production.systems().of(model).factory(), options, List.of(), shown -> {});
     return require(model, explored.exploration().passed(), explored.exploration().performed());
   }
@@ -131,7 +131,7 @@ public final class BenchmarkCommand implements Callable<Integer> {
   }
 
   private static void print(Manifest.Model model, List<Comparison.Row> rows) {
-    Table table = new Table().texts("").numbers("min s", "median", "max", "ratio", "CPU ratio", "transitions/s",
+    TextTable table = new TextTable().texts("").numbers("min s", "median", "max", "ratio", "CPU ratio", "transitions/s",
         "peak MiB", "B/state");
     for (Comparison.Row row : rows) {
       table.row(row.name(), decimal(Collections.min(row.seconds()), 2), decimal(row.medianSeconds(), 2),

@@ -3,7 +3,7 @@ package dev.rollcall.tools.bench;
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.cli.BadInputException;
@@ -127,6 +127,6 @@ public final class FailoverCommand implements Callable<Integer> {
   }
 
   private static String millis(Duration time) {
-    return Table.decimal(MeasuredTimes.millis(time), 0);
+    return TextTable.decimal(MeasuredTimes.millis(time), 0);
   }
 }

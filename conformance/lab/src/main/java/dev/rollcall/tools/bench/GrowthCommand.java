@@ -1,10 +1,10 @@
 package dev.rollcall.tools.bench;
 
-import static dev.rollcall.conformance.report.Table.decimal;
+import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Options;
@@ -116,7 +116,7 @@ public final class GrowthCommand implements Callable<Integer> {
   }
 
   private static void print(Growth.Result result) {
-    Table table = new Table().texts(String.format(Locale.ROOT, "%,d actors", result.actors()))
+    TextTable table = new TextTable().texts(String.format(Locale.ROOT, "%,d actors", result.actors()))
         .numbers("s", "trans", "conflicts", "keys rd", "KiB rd", "keys w", "KiB w", "failed starts", "moves");
     result.rows().forEach(row -> table.row(row.name(), decimal(row.seconds(), 2), row.counts().transactions(),
         row.counts().conflicts(), row.counts().keysRead(), row.counts().bytesRead() / 1024, row.counts().keysWritten(),
@@ -126,7 +126,7 @@ public final class GrowthCommand implements Callable<Integer> {
   }
 
   private static void print(List<Growth.Ratio> ratios) {
-    Table table = new Table().texts("", "ratios").numbers("work", "s", "trans", "keys rd", "keys w");
+    TextTable table = new TextTable().texts("", "ratios").numbers("work", "s", "trans", "keys rd", "keys w");
     ratios.forEach(ratio -> table.row(ratio.isFine() ? "ok" : "FAIL", ratio.name(), decimal(ratio.work(), 1),
         decimal(ratio.seconds(), 1), decimal(ratio.transactions(), 1), decimal(ratio.keysRead(), 1),
         decimal(ratio.keysWritten(), 1)));

@@ -1,10 +1,10 @@
 package dev.rollcall.tools.bench;
 
-import static dev.rollcall.conformance.report.Table.decimal;
+import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.fdb.ClientMissingException;
 import dev.rollcall.tools.cli.BadInputException;
@@ -127,7 +127,7 @@ public final class LoadCommand implements Callable<Integer> {
   }
 
   private static void print(Load.Result result) {
-    Table table = new Table().texts(String.format(Locale.ROOT, "%,d nodes", result.nodes())).numbers("steps/s",
+    TextTable table = new TextTable().texts(String.format(Locale.ROOT, "%,d nodes", result.nodes())).numbers("steps/s",
         "trans/s", "commits/s", "conflicts", "keys rd/s", "KiB rd/s", "keys w/s", "KiB w/s", "p50 ms", "p99 ms");
     result.rows().forEach(row -> add(table, row));
     System.out.println();
@@ -151,7 +151,7 @@ public final class LoadCommand implements Callable<Integer> {
     }
   }
 
-  private static void add(Table table, Load.Row row) {
+  private static void add(TextTable table, Load.Row row) {
     StoreTraffic.Counts counts = row.counts();
     table.row(row.name(), decimal(row.perSecond(row.steps()), 1), decimal(row.perSecond(counts.transactions()), 1),
         decimal(row.perSecond(counts.commits()), 1), counts.conflicts(), decimal(row.perSecond(counts.keysRead()), 0),

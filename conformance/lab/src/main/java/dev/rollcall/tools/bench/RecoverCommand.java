@@ -1,7 +1,7 @@
 package dev.rollcall.tools.bench;
 
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.ClusterSizes;
 import dev.rollcall.tools.cli.Options;
@@ -166,7 +166,7 @@ public final class RecoverCommand implements Callable<Integer> {
   private int report(RecoveryOptions options, List<RecoveryRow.Result> results) throws IOException {
     List<RecoveryRow> rows = RecoveryRow.of(results);
     System.out.println("From the end of all faults until the cluster has recovered, in ms:");
-    Table table = new Table().numbers("nodes", "probes", "votes", "histories", "p50", "p99", "max",
+    TextTable table = new TextTable().numbers("nodes", "probes", "votes", "histories", "p50", "p99", "max",
         limit == null ? "bound" : "limit", "above", "never", "unsafe");
     rows.forEach(row -> add(table, row));
     table.lines().forEach(System.out::println);
@@ -194,7 +194,7 @@ public final class RecoverCommand implements Callable<Integer> {
     return Rollcall.exitCode(failed.isEmpty());
   }
 
-  private static void add(Table table, RecoveryRow row) {
+  private static void add(TextTable table, RecoveryRow row) {
     String size =
         row.leastNodes() == row.mostNodes() ? "" + row.leastNodes() : row.leastNodes() + ".." + row.mostNodes();
     table.row(size, row.probing() ? "on" : "off", row.votes(), row.histories(), millis(row.p50Millis()),
@@ -215,7 +215,7 @@ public final class RecoverCommand implements Callable<Integer> {
   }
 
   private static String millis(Double time) {
-    return time == null ? "-" : Table.decimal(time, 0);
+    return time == null ? "-" : TextTable.decimal(time, 0);
   }
 
   private static String join(List<?> numbers) {

@@ -1,9 +1,9 @@
 package dev.rollcall.tools.bench;
 
-import static dev.rollcall.conformance.report.Table.decimal;
+import static dev.rollcall.conformance.report.TextTable.decimal;
 
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.tools.bench.Scale.Flatness;
 import dev.rollcall.tools.bench.StoreTraffic.Counts;
 import dev.rollcall.tools.cli.BadInputException;
@@ -121,7 +121,7 @@ public final class ScaleCommand implements Callable<Integer> {
         progress.done(job);
       }
     }
-    Table table = new Table().texts("elections").numbers("trans/s", "without", "keys rd/s", "without", "most s");
+    TextTable table = new TextTable().texts("elections").numbers("trans/s", "without", "keys rd/s", "without", "most s");
     results.forEach(r -> table.row(decimal(r.elections(), 0), decimal(r.transactions(), 2),
         decimal(r.transactionsWithout(), 2), decimal(r.keysRead(), 1), decimal(r.keysReadWithout(), 1),
         decimal(r.longestSeconds(), 2)));
@@ -150,7 +150,7 @@ public final class ScaleCommand implements Callable<Integer> {
     Flatness flatness = Flatness.of(results);
     System.out.printf(Locale.ROOT, "%n%s a member of %,d costs at most %.1f times what one of %,d does:%n",
         flatness.isFlat() ? "ok  " : "FAIL", flatness.large().members(), Flatness.LIMIT, flatness.small().members());
-    Table ratios = new Table().texts("").numbers("");
+    TextTable ratios = new TextTable().texts("").numbers("");
     flatness.ratios().forEach((cost, ratio) -> ratios.row("     " + cost, decimal(ratio, 2)));
     ratios.lines().forEach(System.out::println);
     out.write("scale.json", new Report(
@@ -160,7 +160,7 @@ public final class ScaleCommand implements Callable<Integer> {
   }
 
   private static void printCalm(List<Scale.Result> results) {
-    Table table = new Table().texts("calm: each member").numbers("trans/s", "commits/s", "keys rd/s", "B read/s",
+    TextTable table = new TextTable().texts("calm: each member").numbers("trans/s", "commits/s", "keys rd/s", "B read/s",
         "B wrtn/s", "heap, KiB").texts("all:").numbers("shared KiB", "start CPU s");
     results.forEach(r -> table.row(members(r), decimal(r.perMember(Counts::transactions), 2),
         decimal(r.perMember(Counts::commits), 2),
@@ -172,7 +172,7 @@ public final class ScaleCommand implements Callable<Integer> {
   }
 
   private static void printCrash(List<Scale.Result> results) {
-    Table table = new Table().texts("crash:")
+    TextTable table = new TextTable().texts("crash:")
         .numbers("detected, s", "all know, s", "trans", "keys read", "KiB read", "CPU s", "all KiB read");
     results.forEach(r -> table.row(members(r), decimal(r.crash().detectionSeconds(), 2),
         decimal(r.crash().detectionSeconds() + r.crash().spreadingSeconds(), 2), r.crash().spreading().transactions(),
@@ -182,7 +182,7 @@ public final class ScaleCommand implements Callable<Integer> {
   }
 
   private static void printJoining(List<Scale.Result> results) {
-    Table table = new Table().texts(Scale.JOINING + " join together:").numbers("trans", "keys read", "KiB read");
+    TextTable table = new TextTable().texts(Scale.JOINING + " join together:").numbers("trans", "keys read", "KiB read");
     results.forEach(r -> table.row(members(r), r.joining().transactions(), r.joining().keysRead(),
         decimal(r.joining().bytesRead() / 1024.0, 0)));
     print(table);
@@ -192,7 +192,7 @@ public final class ScaleCommand implements Callable<Integer> {
     return decimal(result.members(), 0) + " members";
   }
 
-  private static void print(Table table) {
+  private static void print(TextTable table) {
     System.out.println();
     table.lines().forEach(System.out::println);
   }

@@ -2,7 +2,7 @@ package dev.rollcall.tools.demo;
 
 import dev.rollcall.MemberSettings;
 import dev.rollcall.MembershipConfig;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.store.memory.MemoryStore;
 import dev.rollcall.tools.demo.Theme.Style;
 import dev.rollcall.tools.simulate.Fleet;
@@ -88,7 +88,7 @@ public final class Demo {
     out.println();
     out.println(theme.paint(Style.HEAD, String.format(Locale.ROOT,
         "Checked in %,d states, each time a member ran", invariants.checked())));
-    Table table = new Table().texts("").numbers("").texts("");
+    TextTable table = new TextTable().texts("").numbers("").texts("");
     for (FleetInvariants.Property property : FleetInvariants.Property.values()) {
       long broken = invariants.broken(property);
       table.row(property, String.format(Locale.ROOT, broken == 0 ? "%2$,d times" : "%,d of %,d times", broken,

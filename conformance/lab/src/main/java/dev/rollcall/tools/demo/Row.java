@@ -1,7 +1,7 @@
 package dev.rollcall.tools.demo;
 
 import dev.rollcall.NodeState;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.tools.demo.Theme.Style;
 import dev.rollcall.tools.simulate.VirtualTime;
 import java.util.List;
@@ -33,7 +33,7 @@ final class Row {
   }
 
   List<String> legend() {
-    Table table = new Table().texts("", "");
+    TextTable table = new TextTable().texts("", "");
     for (int i = 0; i < LEGEND.size(); i += 2) {
       if (narrow) {
         table.row(LEGEND.get(i));

@@ -1,7 +1,7 @@
 package dev.rollcall.tools.simulate;
 
 import dev.rollcall.conformance.report.Progress;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.conformance.trace.TextFile;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Options;
@@ -207,7 +207,7 @@ public final class SimulateCommand implements Callable<Integer> {
       });
     }
     double seconds = (System.nanoTime() - began) / 1e9;
-    Table table = new Table().texts("fault or request").numbers("happened");
+    TextTable table = new TextTable().texts("fault or request").numbers("happened");
     new TreeMap<>(runs.happened()).forEach(table::row);
     table.lines().forEach(System.out::println);
     FailedSchedules failed = new FailedSchedules(actions, guard.repeated(), out.directory());

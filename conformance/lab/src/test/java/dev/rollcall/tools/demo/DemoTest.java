@@ -29,7 +29,7 @@ class DemoTest {
   private static final Path GOLDEN = Path.of("src", "test", "resources", "demo", "story.txt");
   private static final Protocol WITHOUT_ALIVE = Protocol.standard().with(GuardedAction.without(new SendHeartbeat() {
     @Override
-    protected boolean isInOffice(Attempt attempt) {
+    protected boolean isStillPrimary(Attempt attempt) {
       return true;
     }
   }, "alive"));

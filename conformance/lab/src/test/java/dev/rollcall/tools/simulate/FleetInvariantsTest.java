@@ -81,7 +81,7 @@ class FleetInvariantsTest {
   void a_lease_for_who_was_failed_breaks_all_that_rests_on_leases() {
     Fleet fleet = fleet(Protocol.standard().with(GuardedAction.without(new SendHeartbeat() {
       @Override
-      protected boolean isInOffice(Attempt attempt) {
+      protected boolean isStillPrimary(Attempt attempt) {
         return true;
       }
     }, "alive")));

@@ -62,7 +62,7 @@ public final class ProductionMutants {
     }));
     mutants.put("PrimaryStepDown.lease", standard.with(new PrimaryStepDown() {
       @Override
-      protected boolean stopsAlone(ProcessState process, ClockReading now) {
+      protected boolean stepsDownLocally(ProcessState process, ClockReading now) {
         return true;
       }
     }));

@@ -73,7 +73,7 @@ final class StoreRules {
     return switch (entry.kind()) {
       case NODE, SUSPICION, PLACEMENT, PLACED -> true; // The specification's variables say when.
       case HEARTBEAT -> !registry.state(key.node()).isAlive();
-      case CHANGE -> key.viewNumber() <= registry.viewNumber() - ChangeLog.KEPT;
+      case CHANGE -> key.viewNumber() <= registry.viewNumber() - ChangeLog.MAX_ENTRIES;
       case ARRIVAL -> action.equals("ActivateActor") || !placements(key).placement(key.actor()).isAt(key.host());
       default -> false;
     };

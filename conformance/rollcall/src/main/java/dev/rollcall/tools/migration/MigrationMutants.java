@@ -52,8 +52,8 @@ public final class MigrationMutants {
     mutants.add(new Implementation.Mutant("ElectionsFollow.returns", new MigrationFactory(
         Protocol.standard().with(new SendHeartbeat() {
           @Override
-          protected ProcessState answered(ProcessState before, ProcessState after, ClockReading now) {
-            ProcessState state = super.answered(before, after, now);
+          protected ProcessState confirmed(ProcessState before, ProcessState after, ClockReading now) {
+            ProcessState state = super.confirmed(before, after, now);
             return new ProcessState(state.incarnation(), state.view(), state.believesPrimary(), state.primaryTerm(),
                 state.lease(), state.heartbeat(), state.history(), before.lapses());
           }

@@ -28,7 +28,7 @@ import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Entry.Txn;
-import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.ownership.OwnershipAction;
 import dev.rollcall.store.Bytes;
 import dev.rollcall.store.memory.MemorySnapshot;
 import dev.rollcall.tools.membership.MembershipSystem;
@@ -183,14 +183,14 @@ final class MigrationSystem extends MembershipSystem {
       ActorOutcome retried = step.with(context, state, epoch);
       // The first try was applied, and another process has placed the actor since.
       if (retried.equals(new ActorOutcome.Refused(Refusal.NOT_PLACED_HERE))) {
-        stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, Transition.DENIED));
+        stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, OwnershipAction.DENIED));
       }
       return retried;
     };
     ActorOutcome outcome = take(action, process, stopped.get(first).held(), step, again,
         unknown -> txn == Txn.MOVE && isApplied(unknown));
     if (outcome instanceof ActorOutcome.Performed) {
-      stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, Transition.RELEASED));
+      stopped.forEach((actor, entry) -> hosts.settled(process, actor, entry, OwnershipAction.RELEASED));
     }
     return result(action, process, outcome);
   }

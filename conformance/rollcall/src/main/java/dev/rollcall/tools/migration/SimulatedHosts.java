@@ -6,8 +6,8 @@ import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Entry.Txn;
 import dev.rollcall.runtime.ownership.Machine;
-import dev.rollcall.runtime.ownership.Situation;
-import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.ownership.MemberStatus;
+import dev.rollcall.runtime.ownership.OwnershipAction;
 import dev.rollcall.tools.membership.SimulatedCluster;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  */
 final class SimulatedHosts {
   private final SimulatedCluster cluster;
-  private final Situation member;
+  private final MemberStatus member;
 
   /** Replaced when it changes, never changed itself, so that snapshots need no copies. */
   private List<Claims> claims;
@@ -45,7 +45,7 @@ final class SimulatedHosts {
   SimulatedHosts(SimulatedCluster cluster, boolean ofElections) {
     this.cluster = cluster;
     this.member =
-        new Situation(ofElections ? Situation.Kind.ELECTION : Situation.Kind.ACTOR, Situation.Phase.ACTIVE, true);
+        new MemberStatus(ofElections ? MemberStatus.Kind.ELECTION : MemberStatus.Kind.ACTOR, MemberStatus.Phase.ACTIVE, true);
     this.claims = cluster.processNames().stream().map(process -> Claims.NONE).toList();
   }
 
@@ -76,8 +76,8 @@ final class SimulatedHosts {
   /** The store has confirmed that the actor is placed at the process in this epoch. */
   void acquired(int process, ActorId actor, long epoch) {
     Entry asked = after(Entry.NONE,
-        member.kind() == Situation.Kind.ELECTION ? Transition.CAMPAIGN : Transition.ACTIVATE, Transition.ARRIVE);
-    Entry held = Machine.step(member, asked, Transition.ACQUIRED, epoch).orElseThrow().entry();
+        member.kind() == MemberStatus.Kind.ELECTION ? OwnershipAction.CAMPAIGN : OwnershipAction.ACTIVATE, OwnershipAction.ARRIVE);
+    Entry held = Machine.step(member, asked, OwnershipAction.ACQUIRED, epoch).orElseThrow().entry();
     put(process, actor, held);
   }
 
@@ -93,10 +93,10 @@ final class SimulatedHosts {
     if (held.held() == 0) {
       return held;
     }
-    Transition request = txn == Txn.MOVE ? Transition.MOVE
-        : member.kind() == Situation.Kind.ELECTION ? Transition.RESIGN : Transition.DEACTIVATE;
-    Entry stopped = txn == Txn.ABANDON ? after(held, Transition.BEGIN, Transition.THROW)
-        : after(held, Transition.BEGIN, Transition.RETURN, request, Transition.RETURN);
+    OwnershipAction request = txn == Txn.MOVE ? OwnershipAction.MOVE
+        : member.kind() == MemberStatus.Kind.ELECTION ? OwnershipAction.RESIGN : OwnershipAction.DEACTIVATE;
+    Entry stopped = txn == Txn.ABANDON ? after(held, OwnershipAction.BEGIN, OwnershipAction.THROW)
+        : after(held, OwnershipAction.BEGIN, OwnershipAction.RETURN, request, OwnershipAction.RETURN);
     if (stopped.txn() != txn || stopped.mayWork() || stopped.work() != Entry.Work.IDLE) {
       throw new IllegalStateException(actor + " has not stopped for the transaction that gives it up: " + stopped);
     }
@@ -104,14 +104,14 @@ final class SimulatedHosts {
   }
 
   /** The transaction that gives up the claim has this result. */
-  void settled(int process, ActorId actor, Entry stopped, Transition result) {
+  void settled(int process, ActorId actor, Entry stopped, OwnershipAction result) {
     put(process, actor, after(stopped, result));
   }
 
   /** The process has taken NodeLeave, or its incarnation is over. */
   void end(int process) {
     Claims before = claims.get(process);
-    replace(process, before.incarnation(), before.lapses(), (actor, entry) -> after(entry, Transition.END));
+    replace(process, before.incarnation(), before.lapses(), (actor, entry) -> after(entry, OwnershipAction.END));
   }
 
   /**
@@ -129,18 +129,18 @@ final class SimulatedHosts {
         end(i);
       } else if (process.lapses() != before.lapses()) {
         replace(i, before.incarnation(), process.lapses(), (actor, entry) -> {
-          Entry renewed = after(entry, Transition.LAPSE, Transition.RENEW);
-          return stored.get().placement(actor).epoch() == renewed.held() ? renewed : after(renewed, Transition.DENIED);
+          Entry renewed = after(entry, OwnershipAction.LAPSE, OwnershipAction.RENEW);
+          return stored.get().placement(actor).epoch() == renewed.held() ? renewed : after(renewed, OwnershipAction.DENIED);
         });
       }
     }
   }
 
   /** Returns the entry after those of these events that can happen to it. */
-  private Entry after(Entry entry, Transition... events) {
+  private Entry after(Entry entry, OwnershipAction... events) {
     Machine.Step now = new Machine.Step(member, entry, List.of());
-    for (Transition event : events) {
-      now = Machine.step(now.situation(), now.entry(), event, 0).orElse(now);
+    for (OwnershipAction event : events) {
+      now = Machine.step(now.status(), now.entry(), event, 0).orElse(now);
     }
     return now.entry();
   }

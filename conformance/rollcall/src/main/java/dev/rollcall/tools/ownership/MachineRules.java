@@ -1,7 +1,7 @@
 package dev.rollcall.tools.ownership;
 
 import dev.rollcall.runtime.ownership.Machine;
-import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.ownership.OwnershipAction;
 import java.util.Optional;
 
 /**
@@ -13,10 +13,10 @@ import java.util.Optional;
 record MachineRules(Call take, Call step) {
   /** As shipped. */
   static final MachineRules STANDARD = new MachineRules(MachineState::take,
-      (state, event, epoch) -> Machine.step(state.situation(), state.entry(), event, epoch));
+      (state, event, epoch) -> Machine.step(state.status(), state.entry(), event, epoch));
 
   interface Call {
     /** Returns empty if the machine refuses. */
-    Optional<Machine.Step> on(MachineState state, Transition transition, long epoch);
+    Optional<Machine.Step> on(MachineState state, OwnershipAction transition, long epoch);
   }
 }

@@ -4,8 +4,8 @@ import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.runtime.ownership.Condition;
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Machine;
-import dev.rollcall.runtime.ownership.Situation;
-import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.ownership.MemberStatus;
+import dev.rollcall.runtime.ownership.OwnershipAction;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -14,20 +14,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** All that the machine knows of one name. Immutable. */
-record MachineState(Situation situation, Entry entry) {
+record MachineState(MemberStatus status, Entry entry) {
   /** The variables of Ownership. */
   enum Variable {
-    PHASE(state -> state.situation.phase()),
-    LEASE(state -> state.situation.lease()),
+    PHASE(state -> state.status.phase()),
+    LEASE(state -> state.status.lease()),
     CLAIM(state -> state.entry.claim()),
     TXN(state -> state.entry.txn()),
     DOUBT(state -> state.entry.doubt()),
     HELD(state -> state.entry.held()),
     ENDING(state -> state.entry.ending()),
-    WISH(state -> state.entry.wish()),
+    WISH(state -> state.entry.intent()),
     REQUEST(state -> state.entry.request()),
     WORK(state -> state.entry.work()),
-    TOLD(state -> state.entry.told());
+    TOLD(state -> state.entry.startedEpoch());
 
     static final List<Variable> ALL = List.of(values());
     private static final Map<Object, Value> VALUES = new ConcurrentHashMap<>();
@@ -53,33 +53,33 @@ record MachineState(Situation situation, Entry entry) {
     }
   }
 
-  static MachineState initial(Situation.Kind kind) {
-    return new MachineState(Situation.initial(kind), Entry.NONE);
+  static MachineState initial(MemberStatus.Kind kind) {
+    return new MachineState(MemberStatus.initial(kind), Entry.NONE);
   }
 
   static MachineState after(Machine.Step step) {
-    return new MachineState(step.situation(), step.entry());
+    return new MachineState(step.status(), step.entry());
   }
 
   /** Takes one transition as it is shipped. */
-  Optional<Machine.Step> take(Transition transition, long epoch) {
+  Optional<Machine.Step> take(OwnershipAction transition, long epoch) {
     return take(transition, transition.guards(), epoch);
   }
 
-  Optional<Machine.Step> take(Transition transition, List<Condition> guards, long epoch) {
-    return Machine.take(situation, entry, transition, guards, epoch);
+  Optional<Machine.Step> take(OwnershipAction transition, List<Condition> guards, long epoch) {
+    return Machine.take(status, entry, transition, guards, epoch);
   }
 
   /** Returns this state with one variable as it is in another. */
   MachineState with(Variable variable, MachineState other) {
     Function<Variable, MachineState> from = wanted -> wanted == variable ? other : this;
     return new MachineState(
-        new Situation(situation.kind(), from.apply(Variable.PHASE).situation.phase(),
-            from.apply(Variable.LEASE).situation.lease()),
+        new MemberStatus(status.kind(), from.apply(Variable.PHASE).status.phase(),
+            from.apply(Variable.LEASE).status.lease()),
         new Entry(from.apply(Variable.CLAIM).entry.claim(), from.apply(Variable.TXN).entry.txn(),
             from.apply(Variable.DOUBT).entry.doubt(), from.apply(Variable.HELD).entry.held(),
-            from.apply(Variable.ENDING).entry.ending(), from.apply(Variable.WISH).entry.wish(),
+            from.apply(Variable.ENDING).entry.ending(), from.apply(Variable.WISH).entry.intent(),
             from.apply(Variable.REQUEST).entry.request(), from.apply(Variable.WORK).entry.work(),
-            from.apply(Variable.TOLD).entry.told()));
+            from.apply(Variable.TOLD).entry.startedEpoch()));
   }
 }

@@ -9,8 +9,8 @@ import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.trace.VariableMap;
 import dev.rollcall.runtime.ownership.Condition;
 import dev.rollcall.runtime.ownership.Machine;
-import dev.rollcall.runtime.ownership.Situation;
-import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.ownership.MemberStatus;
+import dev.rollcall.runtime.ownership.OwnershipAction;
 import dev.rollcall.tools.ownership.MachineState.Variable;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,8 +41,8 @@ final class OwnershipAdapter implements ClosedSystem {
   static final VariableMap.Names NAMES = new VariableMap.Names(
       Stream.concat(Variable.ALL.stream().map(Variable::inSpec), OTHER_VARIABLES.stream()).toList());
 
-  private static final List<Transition> ALL = List.of(Transition.values());
-  private static final Map<String, Transition> TRANSITIONS =
+  private static final List<OwnershipAction> ALL = List.of(OwnershipAction.values());
+  private static final Map<String, OwnershipAction> TRANSITIONS =
       ALL.stream().collect(Collectors.toMap(OwnershipAdapter::action, transition -> transition));
   private static final String EPOCH = "e";
   /** For steps that are checked but not taken. The machine only stores an epoch, so one stands for all. */
@@ -58,11 +58,11 @@ final class OwnershipAdapter implements ClosedSystem {
    * @param epochs the highest one that the member alone is given; 0 in OwnershipSystem
    * @param first the initial state, for {@link #OTHER_VARIABLES}
    */
-  OwnershipAdapter(MachineRules rules, Situation.Kind kind, int epochs, Map<String, Value> first) {
+  OwnershipAdapter(MachineRules rules, MemberStatus.Kind kind, int epochs, Map<String, Value> first) {
     this.rules = rules;
     this.now = new Snapshot(MachineState.initial(kind), others(first));
-    for (Transition transition : ALL) {
-      if (transition == Transition.ACQUIRED) {
+    for (OwnershipAction transition : ALL) {
+      if (transition == OwnershipAction.ACQUIRED) {
         IntStream.rangeClosed(1, epochs)
             .forEach(epoch -> instances.add(new ActionInstance(action(transition), Map.of(EPOCH, Value.of(epoch)))));
       } else if (epochs > 0) {
@@ -83,11 +83,11 @@ final class OwnershipAdapter implements ClosedSystem {
 
   @Override
   public StepResult perform(String action, Map<String, Value> params) {
-    Transition transition = TRANSITIONS.get(action);
+    OwnershipAction transition = TRANSITIONS.get(action);
     if (transition == null) {
       throw new UnknownActionException(action, TRANSITIONS.keySet());
     }
-    long epoch = transition == Transition.ACQUIRED ? epoch(action, params) : 0;
+    long epoch = transition == OwnershipAction.ACQUIRED ? epoch(action, params) : 0;
     Optional<Machine.Step> step = rules.take().on(now.state, transition, epoch);
     if (step.isEmpty()) {
       return StepResult.refused(reason(transition));
@@ -114,7 +114,7 @@ final class OwnershipAdapter implements ClosedSystem {
   }
 
   /** Returns the first guard that does not hold. */
-  private String reason(Transition refused) {
+  private String reason(OwnershipAction refused) {
     for (Condition guard : refused.guards()) {
       if (now.state.take(refused, List.of(guard), 0).isEmpty()) {
         return guard.name();

@@ -6,8 +6,8 @@ import dev.rollcall.conformance.verify.Implementation;
 import dev.rollcall.runtime.ownership.Condition;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Machine.Effect;
-import dev.rollcall.runtime.ownership.Situation;
-import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.ownership.MemberStatus;
+import dev.rollcall.runtime.ownership.OwnershipAction;
 import dev.rollcall.tools.ownership.MachineState.Variable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 public final class OwnershipMutants {
   private static final MachineRules.Call TAKE = MachineRules.STANDARD.take();
   private static final MachineRules.Call STEP = MachineRules.STANDARD.step();
-  private static final Map<Transition, Set<Variable>> WRITES = writes();
+  private static final Map<OwnershipAction, Set<Variable>> WRITES = writes();
 
   private OwnershipMutants() {}
 
@@ -47,10 +47,10 @@ public final class OwnershipMutants {
   }
 
   /** Returns the variables that each transition changes in any state that the machine can reach. */
-  private static Map<Transition, Set<Variable>> writes() {
-    Map<Transition, Set<Variable>> writes = new EnumMap<>(Transition.class);
-    Stream.of(Transition.values()).forEach(transition -> writes.put(transition, EnumSet.noneOf(Variable.class)));
-    Deque<MachineState> open = new ArrayDeque<>(Stream.of(Situation.Kind.values()).map(MachineState::initial).toList());
+  private static Map<OwnershipAction, Set<Variable>> writes() {
+    Map<OwnershipAction, Set<Variable>> writes = new EnumMap<>(OwnershipAction.class);
+    Stream.of(OwnershipAction.values()).forEach(transition -> writes.put(transition, EnumSet.noneOf(Variable.class)));
+    Deque<MachineState> open = new ArrayDeque<>(Stream.of(MemberStatus.Kind.values()).map(MachineState::initial).toList());
     Set<MachineState> seen = new HashSet<>(open);
     while (!open.isEmpty()) {
       MachineState state = open.remove();
@@ -68,38 +68,38 @@ public final class OwnershipMutants {
     return writes;
   }
 
-  private static Implementation.Mutant without(Transition transition, Condition guard) {
+  private static Implementation.Mutant without(OwnershipAction transition, Condition guard) {
     List<Condition> others = transition.guards().stream().filter(other -> other != guard).toList();
     return ofTransition(transition, guard.name().toLowerCase(Locale.ROOT).replace('_', '-'), Check.REFUSAL,
         (state, same, epoch) -> state.take(transition, others, epoch));
   }
 
-  private static Implementation.Mutant keeping(Transition transition, Variable variable) {
+  private static Implementation.Mutant keeping(OwnershipAction transition, Variable variable) {
     return ofTransition(transition, "keeps-" + variable.inSpec(), Check.TRANSITION,
         (state, same, epoch) -> state.take(transition, epoch).map(step -> {
           MachineState after = MachineState.after(step).with(variable, state);
-          return new Machine.Step(after.situation(), after.entry(), step.effects());
+          return new Machine.Step(after.status(), after.entry(), step.effects());
         }));
   }
 
   private static Implementation.Mutant ofTransition(
-      Transition transition, String mistake, Check check, MachineRules.Call wrong) {
+      OwnershipAction transition, String mistake, Check check, MachineRules.Call wrong) {
     String action = OwnershipAdapter.action(transition);
     MachineRules.Call take = (state, asked, epoch) -> (asked == transition ? wrong : TAKE).on(state, asked, epoch);
     return mutant(action + "." + mistake, new MachineRules(take, STEP), Set.of(action), check);
   }
 
-  private static Implementation.Mutant skipping(Transition skipped) {
-    List<Transition> others = StepContract.AUTOMATIC.stream().filter(other -> other != skipped).toList();
+  private static Implementation.Mutant skipping(OwnershipAction skipped) {
+    List<OwnershipAction> others = StepContract.AUTOMATIC.stream().filter(other -> other != skipped).toList();
     return ofStep("skips-" + OwnershipAdapter.action(skipped),
         (state, event, epoch) -> state.take(event, epoch).map(step -> followedBy(others, step)));
   }
 
-  private static Machine.Step followedBy(List<Transition> automatic, Machine.Step step) {
-    for (Transition transition : automatic) {
+  private static Machine.Step followedBy(List<OwnershipAction> automatic, Machine.Step step) {
+    for (OwnershipAction transition : automatic) {
       Optional<Machine.Step> next = MachineState.after(step).take(transition, 0);
       if (next.isPresent()) {
-        return followedBy(automatic, new Machine.Step(next.get().situation(), next.get().entry(),
+        return followedBy(automatic, new Machine.Step(next.get().status(), next.get().entry(),
             Stream.concat(step.effects().stream(), next.get().effects().stream()).toList()));
       }
     }
@@ -109,7 +109,7 @@ public final class OwnershipMutants {
   private static Implementation.Mutant dropping(Effect dropped) {
     return ofStep("drops-" + OwnershipAdapter.action(dropped),
         (state, event, epoch) -> STEP.on(state, event, epoch).map(step -> new Machine.Step(
-            step.situation(), step.entry(), step.effects().stream().filter(effect -> effect != dropped).toList())));
+            step.status(), step.entry(), step.effects().stream().filter(effect -> effect != dropped).toList())));
   }
 
   /** The steps of a state are checked when a transition reaches it, and Renew or Lapse reaches nearly all. */

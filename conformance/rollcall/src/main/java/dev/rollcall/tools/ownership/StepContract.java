@@ -1,27 +1,27 @@
 package dev.rollcall.tools.ownership;
 
-import static dev.rollcall.runtime.ownership.Transition.ACQUIRE;
-import static dev.rollcall.runtime.ownership.Transition.ANSWER;
-import static dev.rollcall.runtime.ownership.Transition.ARRIVE;
-import static dev.rollcall.runtime.ownership.Transition.CANCEL;
-import static dev.rollcall.runtime.ownership.Transition.DENIED;
-import static dev.rollcall.runtime.ownership.Transition.DRAIN_TIMEOUT;
-import static dev.rollcall.runtime.ownership.Transition.FAILED;
-import static dev.rollcall.runtime.ownership.Transition.GRANT;
-import static dev.rollcall.runtime.ownership.Transition.MARK;
-import static dev.rollcall.runtime.ownership.Transition.REFUSE;
-import static dev.rollcall.runtime.ownership.Transition.RELEASE;
-import static dev.rollcall.runtime.ownership.Transition.RETRY;
-import static dev.rollcall.runtime.ownership.Transition.SCHEDULE;
-import static dev.rollcall.runtime.ownership.Transition.STOP;
-import static dev.rollcall.runtime.ownership.Transition.UNKNOWN;
+import static dev.rollcall.runtime.ownership.OwnershipAction.ACQUIRE;
+import static dev.rollcall.runtime.ownership.OwnershipAction.ANSWER;
+import static dev.rollcall.runtime.ownership.OwnershipAction.ARRIVE;
+import static dev.rollcall.runtime.ownership.OwnershipAction.CANCEL;
+import static dev.rollcall.runtime.ownership.OwnershipAction.DENIED;
+import static dev.rollcall.runtime.ownership.OwnershipAction.DRAIN_TIMEOUT;
+import static dev.rollcall.runtime.ownership.OwnershipAction.FAILED;
+import static dev.rollcall.runtime.ownership.OwnershipAction.GRANT;
+import static dev.rollcall.runtime.ownership.OwnershipAction.MARK;
+import static dev.rollcall.runtime.ownership.OwnershipAction.REFUSE;
+import static dev.rollcall.runtime.ownership.OwnershipAction.RELEASE;
+import static dev.rollcall.runtime.ownership.OwnershipAction.RETRY;
+import static dev.rollcall.runtime.ownership.OwnershipAction.SCHEDULE;
+import static dev.rollcall.runtime.ownership.OwnershipAction.STOP;
+import static dev.rollcall.runtime.ownership.OwnershipAction.UNKNOWN;
 
 import dev.rollcall.runtime.ownership.Entry;
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Machine.Effect;
-import dev.rollcall.runtime.ownership.Situation;
-import dev.rollcall.runtime.ownership.Situation.Phase;
-import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.ownership.MemberStatus;
+import dev.rollcall.runtime.ownership.MemberStatus.Phase;
+import dev.rollcall.runtime.ownership.OwnershipAction;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -36,11 +36,11 @@ final class StepContract {
   static final String NAME = "StepIsEventThenAutomatic";
 
   /** TLA+: {@code Automatic}. */
-  static final List<Transition> AUTOMATIC =
+  static final List<OwnershipAction> AUTOMATIC =
       List.of(ANSWER, GRANT, REFUSE, CANCEL, SCHEDULE, MARK, STOP, RELEASE, ACQUIRE);
 
-  private static final Set<Transition> BEGIN_A_TRY = EnumSet.of(ARRIVE, ACQUIRE, RELEASE, DRAIN_TIMEOUT, RETRY);
-  private static final Set<Transition> END_A_TRY = EnumSet.of(DENIED, FAILED, UNKNOWN);
+  private static final Set<OwnershipAction> BEGIN_A_TRY = EnumSet.of(ARRIVE, ACQUIRE, RELEASE, DRAIN_TIMEOUT, RETRY);
+  private static final Set<OwnershipAction> END_A_TRY = EnumSet.of(DENIED, FAILED, UNKNOWN);
 
   /** Far more automatic actions than follow any event; it keeps the search finite if they form a cycle. */
   private static final int MOST_AUTOMATIC = 16;
@@ -49,7 +49,7 @@ final class StepContract {
 
   /** Returns whether no automatic action is enabled. A member's machine gets events in no other state. */
   static boolean isAtRest(MachineState state) {
-    for (Transition automatic : AUTOMATIC) {
+    for (OwnershipAction automatic : AUTOMATIC) {
       if (state.take(automatic, 0).isPresent()) {
         return false;
       }
@@ -58,7 +58,7 @@ final class StepContract {
   }
 
   /** Returns how the step of an event breaks the contract; empty if it keeps it. */
-  static Optional<String> breach(MachineRules.Call step, MachineState state, Transition event, long epoch) {
+  static Optional<String> breach(MachineRules.Call step, MachineState state, OwnershipAction event, long epoch) {
     Optional<Machine.Step> found = step.on(state, event, epoch);
     boolean isKept = found.isPresent() ? leadsTo(found.get(), state, event, epoch, List.of(), MOST_AUTOMATIC)
         : state.take(event, epoch).isEmpty();
@@ -69,7 +69,7 @@ final class StepContract {
 
   /** Returns whether a transition, and automatic ones after it, have this result. */
   private static boolean leadsTo(
-      Machine.Step result, MachineState state, Transition transition, long epoch, List<Effect> earlier, int left) {
+      Machine.Step result, MachineState state, OwnershipAction transition, long epoch, List<Effect> earlier, int left) {
     Optional<Machine.Step> taken = state.take(transition, epoch);
     if (taken.isEmpty() || left == 0) {
       return false;
@@ -77,7 +77,7 @@ final class StepContract {
     MachineState after = MachineState.after(taken.get());
     List<Effect> effects = new ArrayList<>(earlier);
     effects.addAll(effects(transition, state.entry(), after));
-    for (Transition automatic : AUTOMATIC) {
+    for (OwnershipAction automatic : AUTOMATIC) {
       if (leadsTo(result, after, automatic, 0, effects, left - 1)) {
         return true;
       }
@@ -86,7 +86,7 @@ final class StepContract {
   }
 
   /** By the name of the transition where that decides, because the machine derives them from the states alone. */
-  private static List<Effect> effects(Transition transition, Entry before, MachineState state) {
+  private static List<Effect> effects(OwnershipAction transition, Entry before, MachineState state) {
     Entry after = state.entry();
     List<Effect> effects = new ArrayList<>();
     boolean works = after.work() != Entry.Work.IDLE && after.work() != Entry.Work.SCHEDULED;
@@ -102,13 +102,13 @@ final class StepContract {
     if (before.mayWork() && state.take(DRAIN_TIMEOUT, 0).isPresent()) {
       effects.add(Effect.DRAIN);
     }
-    boolean stopsWithLease = state.situation().kind() == Situation.Kind.FACTORY_ACTOR && !state.situation().lease()
-        && ((transition == Transition.LAPSE && before.work() == Entry.Work.RUNNING)
-            || (transition == Transition.RETURN && before.work() == Entry.Work.STARTING));
+    boolean stopsWithLease = state.status().kind() == MemberStatus.Kind.FACTORY_ACTOR && !state.status().lease()
+        && ((transition == OwnershipAction.LAPSE && before.work() == Entry.Work.RUNNING)
+            || (transition == OwnershipAction.RETURN && before.work() == Entry.Work.STARTING));
     if (transition == SCHEDULE || transition == STOP || stopsWithLease) {
       effects.add(transition == SCHEDULE ? Effect.START : Effect.STOP);
     }
-    if (state.situation().phase() == Phase.LEAVING && before.ending() == Entry.Ending.LEAVE
+    if (state.status().phase() == Phase.LEAVING && before.ending() == Entry.Ending.LEAVE
         && after.claim() == Entry.Claim.FREE) {
       effects.add(Effect.HAND_OVER);
     }

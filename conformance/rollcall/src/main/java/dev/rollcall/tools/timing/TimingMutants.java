@@ -42,36 +42,36 @@ public final class TimingMutants {
         waiting("Timeout.target", (lease, config) -> config.silenceAfter(config.leaseDuration())),
         mutant("ReceiveReply.began", standard.with(new SendHeartbeat() {
           @Override
-          protected ProcessState answered(ProcessState before, ProcessState after, ClockReading now) {
-            ProcessState state = super.answered(before, after, now);
+          protected ProcessState confirmed(ProcessState before, ProcessState after, ClockReading now) {
+            ProcessState state = super.confirmed(before, after, now);
             return new ProcessState(state.incarnation(), state.view(), state.believesPrimary(), state.primaryTerm(),
                 Lease.from(now, state.lease().duration()), state.heartbeat(), state.history(), state.lapses());
           }
         }), "ReceiveReply"),
         mutant("ReceiveReply.watch", standard.with(new SendHeartbeat() {
           @Override
-          protected ProcessState answered(ProcessState before, ProcessState after, ClockReading now) {
+          protected ProcessState confirmed(ProcessState before, ProcessState after, ClockReading now) {
             return after;
           }
         }), "ReceiveReply"),
         polling("EndPoll.first", targets -> new Observer(targets) {
           @Override
-          protected HeartbeatHistory continueWatch(
+          protected HeartbeatHistory recordPoll(
               HeartbeatHistory history, long began, long ended, Duration gap, Map<NodeId, HeartbeatSample> seen) {
-            return super.continueWatch(history, began, began, gap, seen);
+            return super.recordPoll(history, began, began, gap, seen);
           }
         }),
         polling("EndPoll.again", targets -> new Observer(targets) {
           @Override
-          protected HeartbeatHistory continueWatch(
+          protected HeartbeatHistory recordPoll(
               HeartbeatHistory history, long began, long ended, Duration gap, Map<NodeId, HeartbeatSample> seen) {
-            return super.continueWatch(history, ended, ended, gap, seen);
+            return super.recordPoll(history, ended, ended, gap, seen);
           }
         }),
         mutant("CheckLease.lease", standard.with(GuardedAction.without(new DetectFailure(), "lease")), "CheckLease"),
         mutant(HARMLESS, standard.with(targets -> new Observer(targets) {
           @Override
-          protected boolean mayWatch(ProcessState process, ClockReading now) {
+          protected boolean mayMonitor(ProcessState process, ClockReading now) {
             return true;
           }
         }), "BeginPoll"),

@@ -12,7 +12,7 @@ import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.tlc.Outcome;
 import dev.rollcall.conformance.trace.TraceSource;
 import dev.rollcall.conformance.verify.Implementation;
-import dev.rollcall.conformance.verify.MutantStage;
+import dev.rollcall.conformance.verify.CodeMutants;
 import dev.rollcall.conformance.verify.Systems;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
@@ -161,7 +161,7 @@ final class MutantsCommand implements Callable<Integer> {
     }
     List<Verdict.MutantRow> rows;
     try (Progress progress = Workspace.progress("mutants", 1)) {
-      rows = MutantStage.run(workspace.specDir(), system, implementation, traces, workspace.threads(), progress);
+      rows = CodeMutants.run(workspace.specDir(), system, implementation, traces, workspace.threads(), progress);
     }
     rows.forEach(r -> System.out.printf("%s production: %s %s%n", r.killed() ? "ok  " : "FAIL", r.name(), r.by()));
     return rows.stream().allMatch(Verdict.MutantRow::killed);

@@ -155,7 +155,7 @@ final class VerifyCommand implements Callable<Integer> {
     } catch (BadSpecException e) {
       Verdict unreadable = Verdict.unreadable(models.toString(), random.seed, e.getMessage());
       unreadable.write(file);
-      GitHubActions.tell(unreadable, workspace.specDir(), System.getenv(), System.out);
+      GitHubActions.report(unreadable, workspace.specDir(), System.getenv(), System.out);
       throw e;
     } finally {
       stores.ifPresent(FdbStores::close);
@@ -167,7 +167,7 @@ final class VerifyCommand implements Callable<Integer> {
       summary.printBrief(HEADLINE);
     }
     verdict.write(file);
-    GitHubActions.tell(verdict, workspace.specDir(), System.getenv(), System.out);
+    GitHubActions.report(verdict, workspace.specDir(), System.getenv(), System.out);
     System.out.println("Details: " + file);
     ReportCommand.write(workspace, details);
     return verdict.verified() ? Rollcall.VERIFIED : verdict.badInput() ? Rollcall.BAD_INPUT : Rollcall.VIOLATION;

@@ -1,7 +1,7 @@
 package dev.rollcall.tools.workspace;
 
 import dev.rollcall.conformance.model.Manifest;
-import dev.rollcall.conformance.report.Table;
+import dev.rollcall.conformance.report.TextTable;
 import dev.rollcall.tools.cli.BadInputException;
 import dev.rollcall.tools.cli.Rollcall;
 import dev.rollcall.tools.cli.Shell;
@@ -26,7 +26,7 @@ public final class ListOption {
   }
 
   public static int print(Manifest manifest) {
-    Table table = new Table().texts("", "");
+    TextTable table = new TextTable().texts("", "");
     manifest.models().forEach(model -> table.row(model.name(), model.about()));
     table.lines().forEach(System.out::println);
     return Rollcall.VERIFIED;

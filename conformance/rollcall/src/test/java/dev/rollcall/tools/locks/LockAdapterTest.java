@@ -9,7 +9,7 @@ import dev.rollcall.conformance.replay.UnreplayableTraceException.UnknownActionE
 import dev.rollcall.conformance.report.Progress;
 import dev.rollcall.conformance.report.Verdict;
 import dev.rollcall.conformance.trace.Value;
-import dev.rollcall.conformance.verify.MutantStage;
+import dev.rollcall.conformance.verify.CodeMutants;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +22,7 @@ class LockAdapterTest {
 
   @Test
   void the_machine_conforms_and_each_of_its_mutants_is_killed() throws IOException, InterruptedException {
-    assertThat(MutantStage.run(SPECS, "locks", LockImplementation.withMutants(), List.of(), 1, Progress.NONE))
+    assertThat(CodeMutants.run(SPECS, "locks", LockImplementation.withMutants(), List.of(), 1, Progress.NONE))
         .isNotEmpty().allMatch(Verdict.MutantRow::killed);
   }
 

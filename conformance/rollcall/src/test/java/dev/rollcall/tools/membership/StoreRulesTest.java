@@ -43,7 +43,7 @@ class StoreRulesTest {
   void a_heartbeat_must_not_write_a_receipt() throws IOException {
     SystemUnderTest.Factory factory = new MembershipFactory(Protocol.standard().with(new SendHeartbeat() {
       @Override
-      protected Receipt leaveReceipt(Attempt attempt) {
+      protected Receipt writeReceipt(Attempt attempt) {
         Receipt receipt = new Receipt(attempt.context().tokens().get());
         attempt.registry().putReceipt(attempt.self(), receipt);
         return receipt;

@@ -18,7 +18,7 @@ import dev.rollcall.conformance.trace.TraceHeader;
 import dev.rollcall.conformance.trace.TraceStream;
 import dev.rollcall.conformance.trace.Value;
 import dev.rollcall.conformance.verify.Implementation;
-import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.ownership.OwnershipAction;
 import dev.rollcall.tools.CommittedTraces;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class OwnershipAdapterTest {
   private static final Path SPECS = Path.of("..", "..", "tla");
   private static final Manifest MANIFEST = Manifest.read(SPECS);
-  private static final List<String> TRANSITIONS = Stream.of(Transition.values()).map(OwnershipAdapter::action).toList();
+  private static final List<String> TRANSITIONS = Stream.of(OwnershipAction.values()).map(OwnershipAdapter::action).toList();
 
   private static SpecInfo read(String module, String config) {
     return Tlc.evaluate(TlcRun.of(SPECS, module, SPECS.resolve(config)), Evaluator::spec);

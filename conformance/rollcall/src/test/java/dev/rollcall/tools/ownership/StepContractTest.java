@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.rollcall.runtime.ownership.Machine;
 import dev.rollcall.runtime.ownership.Machine.Effect;
-import dev.rollcall.runtime.ownership.Situation;
-import dev.rollcall.runtime.ownership.Transition;
+import dev.rollcall.runtime.ownership.MemberStatus;
+import dev.rollcall.runtime.ownership.OwnershipAction;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,11 +15,11 @@ class StepContractTest {
   private static final MachineRules.Call STEP = MachineRules.STANDARD.step();
 
   /** An activation is in flight under a valid lease. Its result grants the request and schedules the start. */
-  private final MachineState acquiring = after(Transition.JOIN, Transition.RENEW, Transition.ACTIVATE);
+  private final MachineState acquiring = after(OwnershipAction.JOIN, OwnershipAction.RENEW, OwnershipAction.ACTIVATE);
 
-  private static MachineState after(Transition... events) {
-    MachineState state = MachineState.initial(Situation.Kind.ACTOR);
-    for (Transition event : events) {
+  private static MachineState after(OwnershipAction... events) {
+    MachineState state = MachineState.initial(MemberStatus.Kind.ACTOR);
+    for (OwnershipAction event : events) {
       state = MachineState.after(STEP.on(state, event, 1).orElseThrow());
     }
     return state;
@@ -27,8 +27,8 @@ class StepContractTest {
 
   private Optional<String> breachWith(Effect... effects) {
     return StepContract.breach((state, event, epoch) -> STEP.on(state, event, epoch)
-        .map(step -> new Machine.Step(step.situation(), step.entry(), List.of(effects))),
-        acquiring, Transition.ACQUIRED, 1);
+        .map(step -> new Machine.Step(step.status(), step.entry(), List.of(effects))),
+        acquiring, OwnershipAction.ACQUIRED, 1);
   }
 
   @Test
@@ -44,20 +44,20 @@ class StepContractTest {
 
   @Test
   void when_a_step_refuses_an_enabled_event_then_the_contract_is_broken() {
-    assertThat(StepContract.breach((state, event, epoch) -> Optional.empty(), acquiring, Transition.ACQUIRED, 1))
+    assertThat(StepContract.breach((state, event, epoch) -> Optional.empty(), acquiring, OwnershipAction.ACQUIRED, 1))
         .hasValueSatisfying(breach -> assertThat(breach).contains("ACQUIRED", "refused"));
   }
 
   @Test
   void when_a_step_takes_a_disabled_event_then_the_contract_is_broken() {
     assertThat(StepContract.breach((state, event, epoch) -> state.take(event, List.of(), epoch), acquiring,
-        Transition.RETURN, 0)).isPresent();
+        OwnershipAction.RETURN, 0)).isPresent();
   }
 
   @Test
   void when_a_step_loses_the_epoch_then_the_contract_is_broken() {
     assertThat(
-        StepContract.breach((state, event, epoch) -> STEP.on(state, event, 1), acquiring, Transition.ACQUIRED, 2))
+        StepContract.breach((state, event, epoch) -> STEP.on(state, event, 1), acquiring, OwnershipAction.ACQUIRED, 2))
         .isPresent();
   }
 }

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** One member's way to a store, which a test can cut, or stop the member on. Thread-safe. */
-public final class WayToStore implements Store {
+public final class HookedLink implements Store {
   /** The name of the call that begins a transaction; others bear the names of their methods. */
   public static final String BEGIN = "begin";
 
@@ -40,7 +40,7 @@ public final class WayToStore implements Store {
     }
   }
 
-  public WayToStore(Store store) {
+  public HookedLink(Store store) {
     this.store = store;
   }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Writes down what listeners are told, as {@code event about}, and whether they were ever told two things at once. */
-public final class Heard implements MembershipListener, ActorListener {
+public final class RecordingListener implements MembershipListener, ActorListener {
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final List<MembershipChange> changes = new CopyOnWriteArrayList<>();
   private final List<String> threads = new CopyOnWriteArrayList<>();

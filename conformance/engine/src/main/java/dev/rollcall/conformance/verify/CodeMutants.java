@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Runs only the mutation tests of an implementation, with the models and checks of a quick verification. */
-public final class MutantStage {
-  private MutantStage() {}
+public final class CodeMutants {
+  private CodeMutants() {}
 
   /**
    * Explores the system's quick models that enable mutants, smallest first, until all mutants are killed.

@@ -9,23 +9,23 @@ import java.util.stream.Collectors;
  * Formats rows as aligned text or Markdown. Each column is as wide as its widest cell, but a text cell may overflow
  * into trailing empty cells. Not thread-safe.
  */
-public final class Table {
+public final class TextTable {
   private static final String GAP = "  ";
 
   private final List<Boolean> numeric = new ArrayList<>();
   private final List<List<String>> rows = new ArrayList<>(List.of(new ArrayList<>()));
 
   /** Adds left-aligned text columns. */
-  public Table texts(String... headings) {
+  public TextTable texts(String... headings) {
     return columns(false, headings);
   }
 
   /** Adds right-aligned numeric columns. */
-  public Table numbers(String... headings) {
+  public TextTable numbers(String... headings) {
     return columns(true, headings);
   }
 
-  private Table columns(boolean numbers, String... headings) {
+  private TextTable columns(boolean numbers, String... headings) {
     for (String heading : headings) {
       numeric.add(numbers);
       rows.get(0).add(heading);
@@ -68,7 +68,7 @@ public final class Table {
     List<List<String>> all = new ArrayList<>(rows);
     all.add(1, numeric.stream().map(isNumeric -> isNumeric ? "---:" : "---").toList());
     return all.stream()
-        .map(row -> row.stream().map(Table::escapedMarkdown).collect(Collectors.joining(" | ", "| ", " |")))
+        .map(row -> row.stream().map(TextTable::escapedMarkdown).collect(Collectors.joining(" | ", "| ", " |")))
         .toList();
   }
 

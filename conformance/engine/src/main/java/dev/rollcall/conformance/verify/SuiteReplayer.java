@@ -23,7 +23,7 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 
 /** Replays suites of traces on an implementation, and reports the shortest divergence in full. Not thread-safe. */
-public final class ReplayStage {
+public final class SuiteReplayer {
   private static final int SHRINKING_REPLAYS = 200;
 
   private final SystemUnderTest.Factory factory;
@@ -38,12 +38,12 @@ public final class ReplayStage {
    * @param failuresDir the directory for the failing prefixes of traces
    * @param command the command that replays a single trace, without the trace argument
    */
-  public ReplayStage(SystemUnderTest.Factory factory, int threads, Path failuresDir, String command) {
+  public SuiteReplayer(SystemUnderTest.Factory factory, int threads, Path failuresDir, String command) {
     this(factory, threads, failuresDir, trace -> command + " " + trace);
   }
 
   /** @param command maps the name of a trace to the command that replays it */
-  public ReplayStage(SystemUnderTest.Factory factory, int threads, Path failuresDir, UnaryOperator<String> command) {
+  public SuiteReplayer(SystemUnderTest.Factory factory, int threads, Path failuresDir, UnaryOperator<String> command) {
     this.factory = factory;
     this.threads = threads;
     this.failuresDir = failuresDir;

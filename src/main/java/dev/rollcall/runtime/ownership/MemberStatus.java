@@ -6,7 +6,7 @@ package dev.rollcall.runtime.ownership;
  *
  * @param lease whether the member's lease is valid
  */
-public record Situation(Kind kind, Phase phase, boolean lease) {
+public record MemberStatus(Kind kind, Phase phase, boolean lease) {
   /** What a name loses when the lease expires. */
   public enum Kind {
     /** Nothing. */
@@ -27,7 +27,7 @@ public record Situation(Kind kind, Phase phase, boolean lease) {
   }
 
   /** Returns the situation of a member that has not joined. */
-  public static Situation initial(Kind kind) {
-    return new Situation(kind, Phase.OUT, false);
+  public static MemberStatus initial(Kind kind) {
+    return new MemberStatus(kind, Phase.OUT, false);
   }
 }

@@ -14,14 +14,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MutantStageTest {
+class CodeMutantsTest {
   @TempDir
   private Path temp;
 
   private static List<MutantRow> run(DoorSpec door, Door.Flaw... unmutated) throws IOException, InterruptedException {
     Implementation implementation = new Implementation(Door.factory(unmutated),
         List.of(DoorVerification.NO_FREE, DoorVerification.mutant("Acquire.same", unmutated)));
-    return MutantStage.run(door.directory(), "door", implementation, List.of(), 1, Progress.NONE);
+    return CodeMutants.run(door.directory(), "door", implementation, List.of(), 1, Progress.NONE);
   }
 
   @Test

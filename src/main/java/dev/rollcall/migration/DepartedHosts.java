@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  *
  * <p>TLA+: none; the counters are not modelled.
  */
-public final class GoneHosts {
-  private GoneHosts() {}
+public final class DepartedHosts {
+  private DepartedHosts() {}
 
   /**
    * Removes one batch of counters of departed processes without actors.

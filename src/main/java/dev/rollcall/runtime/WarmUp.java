@@ -29,7 +29,7 @@ import org.slf4j.helpers.NOPLogger;
  * process. Java runs code slowly at first. Without this, a member would take its first steps as a successor with such
  * code, while others wait for them; and heartbeats would cost several times as much for the first minutes.
  */
-final class Rehearsal {
+final class WarmUp {
   private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
   /** So many that Java compiles what each heartbeat runs. */
@@ -45,12 +45,12 @@ final class Rehearsal {
   private final Keys keys = new Keys("rehearsal");
   private long nanos;
 
-  private Rehearsal() {}
+  private WarmUp() {}
 
   /** Begins on a thread of its own, unless it was done already. */
   static void begin() {
     if (BEGUN.compareAndSet(false, true)) {
-      Thread thread = new Thread(() -> new Rehearsal().run(), "rollcall-rehearsal");
+      Thread thread = new Thread(() -> new WarmUp().run(), "rollcall-rehearsal");
       thread.setDaemon(true);
       thread.start();
     }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe, except for {@link #shown} and {@link #complaint}.
  */
-public final class Steps {
+public final class StepRunner {
   private static final long IDLE = Long.MIN_VALUE;
 
   private final NodeContext context;
@@ -50,7 +50,7 @@ public final class Steps {
   private record Pending(
       ProtocolAction action, @Nullable NodeId target, StepOutcome.OutcomeUnknown unknown, Consumer<StepOutcome> then) {}
 
-  Steps(NodeContext context, Protocol protocol, MemberMetrics metrics, Backoff backoff) {
+  StepRunner(NodeContext context, Protocol protocol, MemberMetrics metrics, Backoff backoff) {
     this.context = context;
     this.protocol = protocol;
     this.metrics = metrics;
@@ -128,7 +128,7 @@ public final class Steps {
     if (unsettled != null) {
       throw new IllegalStateException(action.name() + " must wait until " + unsettled.action.name() + " is settled");
     }
-    shown = action.underWay(process);
+    shown = action.inFlight(process);
     long began = context.clock().getAsLong();
     conclude(action, target, then, attempt(action, () -> action.perform(context, process, target, open)), began);
   }
