@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8" standalone="no"?>
-<!-- What Eclipse's formatter does differently here: two spaces, 120 columns, and line breaks stay where they help. -->
+<!-- Overrides of Eclipse's formatter defaults: two-space indents, 120 columns, and manual line breaks are kept. -->
 <profiles version="21">
   <profile kind="CodeFormatterProfile" name="rollcall" version="21">
     <setting id="org.eclipse.jdt.core.formatter.lineSplit" value="120"/>

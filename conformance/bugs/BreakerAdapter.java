@@ -4,7 +4,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreaker;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import java.time.Duration;
 
-/** A resilience4j circuit breaker under the names of Breaker.tla. */
+/** Maps a resilience4j circuit breaker to the actions and variables of Breaker.tla. */
 public class BreakerAdapter {
   private final CircuitBreaker breaker = CircuitBreaker.of("breaker", CircuitBreakerConfig.custom()
       .ringBufferSizeInClosedState(1).ringBufferSizeInHalfOpenState(1).waitDurationInOpenState(Duration.ofDays(1))

@@ -6,7 +6,7 @@ import io.github.bucket4j.Bucket;
 import io.github.bucket4j.TimeMeter;
 import java.time.Duration;
 
-/** A Bucket4j bucket on a virtual clock, under the names of Bucket.tla. */
+/** Maps a Bucket4j bucket on a virtual clock to the actions and variables of Bucket.tla. */
 public class BucketAdapter implements TimeMeter {
   private long nanos;
   private final Bucket bucket = Bucket.builder().withCustomTimePrecision(this)

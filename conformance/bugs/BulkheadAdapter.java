@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 
-/** A Failsafe bulkhead under the names of Bulkhead.tla. */
+/** Maps a Failsafe bulkhead to the actions and variables of Bulkhead.tla. */
 public class BulkheadAdapter {
-  /** Runs what is due on the caller's thread. No time passes, so the rest never runs. */
+  /** Runs immediate tasks on the caller's thread. Delayed tasks never run, because no time passes. */
   private static final Scheduler INLINE = (task, delay, unit) -> {
     if (delay == 0) {
       new FutureTask<>(task).run();

@@ -6,7 +6,7 @@ import dev.rollcall.conformance.adopt.SpecVariable;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
 
-/** A Guava cache under the names of Cache.tla. */
+/** Maps a Guava cache to the actions and variables of Cache.tla. */
 public class CacheAdapter {
   private final Cache<String, String> cache = CacheBuilder.newBuilder().build();
   @SpecVariable String given = "none";

@@ -9,7 +9,7 @@ import org.apache.commons.pool2.impl.DefaultPooledObject;
 import org.apache.commons.pool2.impl.GenericObjectPool;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 
-/** Commons Pool's GenericObjectPool under the names of Pool.tla. */
+/** Maps Commons Pool's GenericObjectPool to the actions and variables of Pool.tla. */
 public class PoolAdapter {
   private final Deque<Object> borrowed = new ArrayDeque<>();
   private final GenericObjectPool<Object> pool;

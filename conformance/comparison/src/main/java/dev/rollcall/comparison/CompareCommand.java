@@ -101,7 +101,6 @@ public final class CompareCommand implements Callable<Integer> {
     this.errors = errors;
   }
 
-  /** Runs the command, and exits with its code. */
   public static void main(String[] args) {
     System.exit(execute(new PrintWriter(System.out, true, StandardCharsets.UTF_8),
         new PrintWriter(System.err, true, StandardCharsets.UTF_8), args));

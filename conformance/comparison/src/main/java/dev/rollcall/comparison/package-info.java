@@ -1,4 +1,4 @@
-/** The command line of the comparison with Curator, etcd and a hand-written lease. */
+/** Compares Rollcall with Curator, etcd and a hand-written lease. Start with {@code CompareCommand}. */
 @NullMarked
 package dev.rollcall.comparison;
 

@@ -37,13 +37,13 @@ class CompareCommandTest {
   }
 
   @Test
-  void when_asked_for_help_then_it_names_the_peers_and_exit_codes() {
+  void the_help_lists_the_products_and_exit_codes() {
     assertThat(compare("--help")).isZero();
     assertThat(output.toString()).contains("rollcall,election,curator,etcd,lease", "Exit codes:");
   }
 
   @Test
-  void when_options_are_invalid_then_each_is_named() {
+  void every_invalid_option_is_reported() {
     assertThat(compare("--rounds", "0", "--lease", "1", "--idle-window", "7", "--time-limit", "0")).isEqualTo(2);
     assertThat(compare("--peers", "consul")).isEqualTo(2);
     assertThat(errors.toString()).contains("--rounds must", "--lease must", "--idle-window must", "--time-limit must",
@@ -52,19 +52,19 @@ class CompareCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"30", "0ms", "-2ms", "0.5ms", "751ms", "2ms,soon", ",", "99999999999999999999ms"})
-  void when_a_round_trip_is_invalid_then_the_error_shows_a_valid_one(String times) {
+  void the_error_for_an_invalid_round_trip_time_shows_an_example(String times) {
     assertThat(compare("--round-trip=" + times, "--peers", "etcd", "--etcd", "/missing")).isEqualTo(2);
     assertThat(errors.toString()).contains("--round-trip must", "2ms,30ms");
   }
 
   @Test
-  void when_round_trips_are_at_their_limits_then_they_are_accepted() {
+  void the_minimum_and_maximum_round_trip_times_are_accepted() {
     assertThat(compare("--round-trip", "1ms,750ms", "--peers", "etcd", "--etcd", "/missing")).isEqualTo(2);
     assertThat(errors.toString()).startsWith("Cannot find the program /missing");
   }
 
   @Test
-  void when_a_program_is_missing_then_it_says_what_to_install_and_starts_nothing(@TempDir Path directory) {
+  void a_missing_program_is_reported_with_install_advice_before_anything_starts(@TempDir Path directory) {
     assertThat(compare("--peers", "etcd", "--etcd", directory.resolve("etcd").toString(), "--fdbserver", "not-needed",
         "--out", directory.toString())).isEqualTo(2);
     assertThat(errors.toString()).contains("etcd-server", "--etcd").doesNotContain("fdbserver");
@@ -72,7 +72,7 @@ class CompareCommandTest {
   }
 
   @Test
-  void when_a_server_exits_at_once_then_the_error_names_its_log(@TempDir Path directory) {
+  void the_error_for_a_server_that_fails_to_start_names_its_log(@TempDir Path directory) {
     assertThat(compare("--peers", "etcd", "--etcd", "false", "--seed", "7", "--out", directory.toString()))
         .isEqualTo(2);
     assertThat(errors.toString()).contains("Seed 7.", "exited with 1", "etcd-server.log");
@@ -80,7 +80,7 @@ class CompareCommandTest {
   }
 
   @Test
-  void when_two_leaders_overlap_then_that_is_a_violation_only_for_rollcall() {
+  void two_simultaneous_leaders_are_a_violation_only_for_rollcall() {
     Consumer<PeerResult> overlap = result -> result.addPause(new PauseOutcome(true, 0, 1));
     assertThat(verdict(Peer.CURATOR, overlap)).isZero();
     assertThat(verdict(Peer.ROLLCALL, overlap)).isEqualTo(1);
@@ -88,17 +88,17 @@ class CompareCommandTest {
   }
 
   @Test
-  void when_a_stale_fenced_write_is_accepted_then_that_is_a_violation_for_any_peer() {
+  void an_accepted_stale_fenced_write_is_a_violation_for_any_product() {
     assertThat(verdict(Peer.LEASE, result -> result.addPause(new PauseOutcome(false, 1, 0)))).isEqualTo(1);
   }
 
   @Test
-  void when_a_trial_failed_then_the_run_is_incomplete() {
+  void a_failed_trial_makes_the_run_exit_with_code_2() {
     assertThat(verdict(Peer.ETCD, result -> result.addFailure("timed out"))).isEqualTo(2);
   }
 
   @Test
-  void two_holders_of_a_lock_are_a_violation_for_any_peer() {
+  void two_holders_of_a_lock_are_a_violation_for_any_product() {
     List<Long> counts = List.of(5L, 5L);
     assertThat(verdict(Peer.ETCD, result -> result.setLocks(new LockOutcome(6, List.of(), counts, counts, 0))))
         .isZero();
@@ -107,7 +107,7 @@ class CompareCommandTest {
   }
 
   @Test
-  void locks_are_refused_if_no_peer_has_them() {
+  void the_lock_scenario_requires_a_product_with_locks() {
     assertThat(compare("--scenarios", "locks", "--peers", "rollcall,lease", "--fdbserver", "/missing")).isEqualTo(2);
     assertThat(errors.toString()).startsWith("--scenarios locks needs one of the peers election");
   }

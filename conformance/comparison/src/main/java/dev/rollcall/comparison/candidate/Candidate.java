@@ -32,7 +32,7 @@ public final class Candidate {
     this.recipe = recipe;
   }
 
-  /** Takes the peer, the candidate's id, the store's address and the lease in seconds. */
+  /** Runs a candidate. The arguments are the peer, the candidate's id, the store's address and the lease in seconds. */
   public static void main(String[] args) throws Exception {
     haltOnFailure();
     String id = args[1];
@@ -92,12 +92,12 @@ public final class Candidate {
     workers.clear();
   }
 
-  /** Reports each change of leadership, and the first answer after a pause. */
+  /** Reports each change of leadership, and the result of the first leadership check after a pause. */
   private void reportLeadership() {
     boolean wasLeader = false;
     long previous = System.nanoTime();
     while (working) {
-      // The clock is read first, so that an answer from before a pause never has a time after it.
+      // Read the clock first, so that a check made before a pause is never timestamped after it.
       long now = System.nanoTime();
       boolean leader = recipe.isLeader();
       if (leader != wasLeader || now - previous > PAUSE) {

@@ -30,7 +30,7 @@ final class CuratorRecipe implements Recipe {
     try {
       client.create().forPath(path(fenced), bytes(0));
     } catch (KeeperException.NodeExistsException e) {
-      // An earlier candidate has created it.
+      // An earlier candidate has already created the counter.
     }
   }
 

@@ -64,7 +64,7 @@ final class EtcdRecipe implements Recipe {
     long revision = stored.isEmpty() ? 0 : stored.get(0).getModRevision();
     List<Cmp> conditions = new ArrayList<>();
     conditions.add(new Cmp(counter, Cmp.Op.EQUAL, CmpTarget.modRevision(revision)));
-    if (fenced) { // As LeaderKey.getRevision() documents it.
+    if (fenced) { // Fence the write as the Javadoc of LeaderKey.getRevision() recommends.
       conditions.add(new Cmp(key.getKey(), Cmp.Op.EQUAL, CmpTarget.createRevision(key.getRevision())));
     }
     boolean accepted = client.getKVClient().txn().If(conditions.toArray(new Cmp[0]))

@@ -7,13 +7,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a candidate reports to the harness, as one line of its standard output.
+ * An event that a candidate reports to the harness, as one line of its standard output.
  *
  * @param value the new value of the counter for a write, otherwise 0
  * @param nanos {@link System#nanoTime()}, which on Linux is the same clock in all processes
  */
 public record Event(String candidate, Kind kind, long value, long nanos) {
-  /** What happened. */
   public enum Kind {
     /** The process has become a candidate. */
     READY,
@@ -32,7 +31,7 @@ public record Event(String candidate, Kind kind, long value, long nanos) {
   private static final Pattern LINE = Pattern.compile("(\\w+) ("
       + Stream.of(Kind.values()).map(Kind::name).collect(Collectors.joining("|")) + ") (\\d+) (-?\\d+);");
 
-  /** Returns the event in a line, or nothing for other output and for a line that a kill has truncated. */
+  /** Parses an event; returns empty for other output, and for a line truncated because the process was killed. */
   public static Optional<Event> parse(String line) {
     Matcher parts = LINE.matcher(line);
     if (!parts.matches()) {

@@ -1,6 +1,6 @@
 package dev.rollcall.comparison.candidate;
 
-/** What the harness asks of a candidate, as one line of its standard input. */
+/** A command from the harness to a candidate, sent as one line of its standard input. */
 public enum Instruction {
   /** Remain a candidate, but neither write nor check for leadership. */
   IDLE,

@@ -2,7 +2,7 @@ package dev.rollcall.comparison.candidate;
 
 import java.util.Locale;
 
-/** A way to elect a leader: one column of the table. */
+/** A leader election product under comparison. Each is one column of the result table. */
 public enum Peer {
   ROLLCALL("Rollcall primary"), ELECTION("Rollcall election"), CURATOR("Curator"), ETCD("etcd"),
   LEASE("hand-written lease");
@@ -23,7 +23,7 @@ public enum Peer {
     return this == ROLLCALL || this == ELECTION;
   }
 
-  /** Returns whether the peer has locks. Those of Rollcall are named elections. */
+  /** Returns whether the product offers locks. Rollcall implements them with named elections. */
   public boolean hasLocks() {
     return this != ROLLCALL && this != LEASE;
   }

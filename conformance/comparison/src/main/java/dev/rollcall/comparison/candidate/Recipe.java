@@ -2,7 +2,7 @@ package dev.rollcall.comparison.candidate;
 
 /** Leader election with one product, used as its documentation recommends. A new instance is already a candidate. */
 interface Recipe {
-  /** What {@link #increment} returns for a write that was rejected. */
+  /** The result of {@link #increment} for a rejected write. */
   long REJECTED = 0;
 
   /** Returns whether this process considers itself the leader now. */

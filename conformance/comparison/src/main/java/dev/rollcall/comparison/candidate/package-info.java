@@ -1,4 +1,4 @@
-/** The process that campaigns and writes with one product, and the messages that it exchanges with the harness. */
+/** The child process that campaigns and writes with one product. Start with {@code Candidate}. */
 @NullMarked
 package dev.rollcall.comparison.candidate;
 

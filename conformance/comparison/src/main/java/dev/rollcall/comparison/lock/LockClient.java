@@ -20,7 +20,7 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.ExponentialBackoffRetry;
 
-/** The locks of one member, session or lease, which lasts until the process ends. Thread-safe. */
+/** Acquires locks through one member, session or lease, which lasts until the process exits. Thread-safe. */
 interface LockClient {
   /** Waits for a lock. The same thread releases it by closing the result. */
   AutoCloseable acquire(String name) throws Exception;
@@ -29,7 +29,7 @@ interface LockClient {
     return switch (peer) {
       case ELECTION -> {
         Store store = FdbStore.open(FDB.selectAPIVersion(Candidate.FDB_API_VERSION).open(address), FdbOptions.DEFAULT);
-        // A cluster of its own, so that it does not have to remove the members of an earlier process.
+        // Use a fresh cluster, so that there are no dead members of an earlier trial to remove.
         yield rollcall(ClusterMember.builder("locks-" + ProcessHandle.current().pid(), NodeId.of(id), store)
             .config(MembershipConfig.builder().leaseDuration(lease).build()).start());
       }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
-/** The main class of the process that runs the lock workloads. It has all clients, so it can count the holders. */
+/** Runs the lock workloads. All clients share this process, so it can detect two holders of one lock. */
 @SuppressWarnings("try")
 public final class LockTrial {
   private static final int CLIENTS = 4;
@@ -34,7 +34,7 @@ public final class LockTrial {
     this.clients = List.copyOf(clients);
   }
 
-  /** Takes the peer, the store's address and the lease in seconds. Prints a {@link LockOutcome} as JSON. */
+  /** Prints a {@link LockOutcome} as JSON, given the peer, the store's address and the lease in seconds. */
   public static void main(String[] args) throws Exception {
     Candidate.haltOnFailure();
     Duration lease = Duration.ofSeconds(Long.parseLong(args[2]));
@@ -48,7 +48,7 @@ public final class LockTrial {
     Runtime.getRuntime().halt(0);
   }
 
-  /** Runs each workload for the window. */
+  /** Runs each of the three lock workloads for the given duration. */
   LockOutcome measure(Duration window) throws ExecutionException, InterruptedException {
     List<Double> freeMillis = new ArrayList<>();
     repeat(1, window, thread -> freeMillis.add(acquireFreeLock()));
@@ -72,7 +72,7 @@ public final class LockTrial {
       if (holders.incrementAndGet() > 1) {
         overlaps.incrementAndGet();
       }
-      Thread.sleep(1); // Turns that take no time would hardly overlap even without a lock.
+      Thread.sleep(1); // Hold the lock long enough for a second holder to be detected.
       holders.decrementAndGet();
     }
   }

@@ -1,4 +1,4 @@
-/** The process that measures the locks of one product. */
+/** The child process that measures the locks of one product. Start with {@code LockTrial}. */
 @NullMarked
 package dev.rollcall.comparison.lock;
 

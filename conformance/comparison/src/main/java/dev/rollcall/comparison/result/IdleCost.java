@@ -1,7 +1,7 @@
 package dev.rollcall.comparison.result;
 
 /**
- * What the candidates of one peer cost while they do not write.
+ * The store load and CPU usage of one product's idle candidates.
  *
  * @param requestsPerSecond the store's request rate with the candidates
  * @param baselineRequestsPerSecond its rate without any client: FoundationDB runs transactions of its own

@@ -10,7 +10,7 @@ public final class JsonReport {
 
   private JsonReport() {}
 
-  /** Returns the document. What was not measured is {@code null} or an empty array. */
+  /** Formats the results as JSON. A missing measurement is {@code null} or an empty array. */
   public static String of(Results results) {
     ObjectNode root = JSON.valueToTree(results.conditions());
     ObjectNode peers = root.putObject("peers");

@@ -4,7 +4,7 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What the three lock workloads measured, each in one window.
+ * The results of the three lock workloads, each of which runs for one window.
  *
  * @param freeMillis the time of each acquisition of a free lock
  * @param turns how often each client acquired and released the shared lock

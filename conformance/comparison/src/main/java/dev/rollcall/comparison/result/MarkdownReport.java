@@ -12,7 +12,7 @@ public final class MarkdownReport {
   private record Cell(double value, String text) {}
 
   private record Row(String title, Function<PeerResult, Optional<Cell>> cell) {
-    /** A lower value is better, but only if the table shows the difference. */
+    /** Returns whether the first result is lower than the second, and still differs after rounding. */
     boolean prefers(PeerResult first, PeerResult second) {
       return cell.apply(first).flatMap(a -> cell.apply(second).filter(b -> a.value < b.value && !a.text.equals(b.text)))
           .isPresent();
@@ -39,7 +39,7 @@ public final class MarkdownReport {
 
   private MarkdownReport() {}
 
-  /** Returns the text. It has no row for a scenario that was not run. */
+  /** Formats the results as Markdown, omitting the rows of scenarios that did not run. */
   public static String of(Results results) {
     List<PeerResult> peers = results.peers();
     long roundTrip = results.conditions().roundTripMillis();
@@ -61,7 +61,7 @@ public final class MarkdownReport {
     return text.append('\n').append(conditions(results)).toString();
   }
 
-  /** Returns a line for each cell of Rollcall for which another product shows a better figure. */
+  /** Returns a line for each measurement in which another product beats Rollcall. */
   static List<String> losses(Results results) {
     return ROWS.stream().flatMap(row -> results.peers().stream().filter(own -> own.peer.isRollcall()).flatMap(own -> {
       String winners = results.peers().stream().filter(other -> !other.peer.isRollcall() && row.prefers(other, own))

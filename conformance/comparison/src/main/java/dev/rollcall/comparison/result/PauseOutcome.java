@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * What a leader did after it was resumed from a pause in which another candidate took over.
+ * The behaviour of a leader that resumes from a pause during which another candidate took over.
  *
  * @param overlapped whether it claimed leadership while another candidate did
  * @param staleFenced how many of its fenced writes the store accepted after a successor's first
@@ -48,7 +48,7 @@ public record PauseOutcome(boolean overlapped, long staleFenced, long staleUnfen
     return false;
   }
 
-  /** The counter gives the order in the store. Times do not: a write may be reported only after the pause. */
+  /** Counts stale writes by counter value, not by time: a write made before the pause may be reported after it. */
   private static long stale(List<Event> events, String paused, Kind kind) {
     List<Event> writes = events.stream().filter(event -> event.kind() == kind).toList();
     long successorsFirst = writes.stream().filter(write -> !write.isFrom(paused)).mapToLong(Event::value).min()

@@ -61,7 +61,7 @@ public final class PeerResult {
     return pauses.stream().mapToLong(PauseOutcome::staleUnfenced).sum();
   }
 
-  /** An unfenced write may be stale with any product, so it violates nothing. */
+  /** Returns whether a safety guarantee was violated. No product rules out stale unfenced writes. */
   boolean violatesGuarantee() {
     return staleFenced() > 0 || (peer.isRollcall() && overlaps() > 0) || (locks != null && locks.overlaps() > 0);
   }

@@ -3,10 +3,10 @@ package dev.rollcall.comparison.result;
 import dev.rollcall.comparison.candidate.Peer;
 import java.util.List;
 
-/** The outcome of a run. */
+/** The measurements of all products at one round-trip time. */
 public record Results(Conditions conditions, List<PeerResult> peers) {
   /**
-   * What a reader needs to judge or repeat a run.
+   * The settings and machine details needed to interpret or reproduce a run.
    *
    * @param rounds how many rounds were run, which a time limit may have made fewer than were requested
    * @param roundTripMillis the delay between the candidates and the stores, or 0 for direct connections
@@ -19,7 +19,7 @@ public record Results(Conditions conditions, List<PeerResult> peers) {
     peers = List.copyOf(peers);
   }
 
-  /** Returns the peers with a stale fenced write, two holders of a lock, or two leaders although they rule it out. */
+  /** Returns the products with a stale fenced write, two holders of a lock, or (Rollcall only) two leaders. */
   public List<Peer> violators() {
     return peers.stream().filter(PeerResult::violatesGuarantee).map(result -> result.peer).toList();
   }

@@ -1,4 +1,4 @@
-/** Turns observations into figures, a Markdown table and JSON. It starts no process and reads no clock. */
+/** Turns observations into Markdown and JSON, without processes or clocks. Start with {@code Results}. */
 @NullMarked
 package dev.rollcall.comparison.result;
 

@@ -23,11 +23,11 @@ import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
 
 /**
- * One run. In each round, every peer gets each fault once for each round trip. Candidates are replaced only between
- * faults, so that no JVM starts during a measurement.
+ * Runs the comparison. Each round injects each fault into each product once per round-trip time. Candidates are
+ * replaced only between faults, so that no JVM starts during a measurement.
  */
 public final class Comparison {
-  /** FoundationDB's counters lag by up to 5 s, and must not include a start. */
+  /** Keeps startup requests out of the idle measurement: FoundationDB's counters lag by up to 5 s. */
   private static final Duration BEFORE_IDLE_WINDOW = Duration.ofSeconds(6);
   private static final Duration QUIET_SAMPLE = Duration.ofMillis(500);
   private static final int MAX_QUIET_SAMPLES = 60;
@@ -48,7 +48,7 @@ public final class Comparison {
     this.progress = progress;
   }
 
-  /** Returns the results of each round trip. They record failed trials; a process that cannot start throws. */
+  /** Returns the results for each round-trip time, including failed trials. Throws if a process cannot start. */
   public List<Results> run() throws IOException, InterruptedException {
     double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
     if (load > Runtime.getRuntime().availableProcessors()) {
@@ -98,7 +98,7 @@ public final class Comparison {
       team.archiveClasses();
       return team;
     });
-    // One team at a time: so many starting JVMs could starve the running ones until their leases expire.
+    // Start one team at a time: starting all JVMs at once could starve running ones until their leases expire.
     for (Team team : teams) {
       team.replenish();
     }

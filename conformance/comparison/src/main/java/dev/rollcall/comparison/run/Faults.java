@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The faults that are injected into a leader. Each one costs the team that candidate. */
+/** Injects faults into the current leader. Each fault ends with that process being removed. */
 final class Faults {
   private Faults() {}
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a run measures, and with which settings.
+ * The products, scenarios and settings of a run.
  *
  * @param timeLimit no further round starts if it would probably end later than this after the start of the run
  * @param roundTrips the delays between the candidates and the stores. A single zero means direct connections
@@ -22,7 +22,7 @@ public record Plan(List<Peer> peers, List<Scenario> scenarios, int rounds, Optio
     roundTrips = List.copyOf(roundTrips);
   }
 
-  /** Returns the scenarios that make up a round. */
+  /** Returns the selected scenarios that inject a fault. Each round runs all of them. */
   List<Scenario> faults() {
     return scenarios.stream().filter(scenario -> scenario != Scenario.IDLE && scenario != Scenario.LOCKS).toList();
   }

@@ -2,7 +2,6 @@ package dev.rollcall.comparison.run;
 
 import java.util.Locale;
 
-/** What a run can measure. */
 public enum Scenario {
   IDLE, FAILOVER, HANDOVER, PAUSE, LOCKS;
 

@@ -105,7 +105,7 @@ final class Team {
         "-Djava.io.tmpdir=" + workspace.data(peer), "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn");
   }
 
-  /** Runs a {@link LockTrial} to its end. */
+  /** Runs a {@link LockTrial} in a child process and returns its result. */
   LockOutcome measureLocks(Duration roundTrip) throws IOException, InterruptedException {
     Path log = workspace.log(peer, "locks-" + roundTrip.toMillis() + "ms");
     Process process = workspace.processes.startPiped(Processes.java(jvmOptions("-Xshare:auto", "-Xmx256m"),

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** What a team consumed in a window of time. */
+/** The store request rate and CPU usage of one product during a measurement window. */
 record Usage(double requestsPerSecond, double cpuPercent) {
-  /** Blocks for the window. */
+  /** Measures the usage, blocking for the duration of the window. */
   static Usage measure(Team team, Duration window) throws IOException, InterruptedException {
     // FoundationDB publishes its counters periodically, so the two reads start exactly one window apart.
     long start = System.nanoTime();

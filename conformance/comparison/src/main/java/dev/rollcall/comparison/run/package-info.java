@@ -1,4 +1,4 @@
-/** Runs the candidates of all peers side by side, and injects the faults. */
+/** Runs the candidates of all products side by side, and injects the faults. Start with {@code Comparison}. */
 @NullMarked
 package dev.rollcall.comparison.run;
 

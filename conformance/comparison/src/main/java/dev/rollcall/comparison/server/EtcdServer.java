@@ -30,7 +30,7 @@ public record EtcdServer(int port, String address, String version) implements Se
     return "http://" + Loopback.HOST + ":" + port;
   }
 
-  /** With HTTP/1.0, the answer is not chunked. */
+  /** Sends a GET request with HTTP/1.0, so that the response is not chunked. */
   private static String get(int port, String path) throws IOException {
     return Loopback.exchange(port, "GET " + path + " HTTP/1.0\r\nHost: " + Loopback.HOST + "\r\n\r\n");
   }

@@ -17,7 +17,7 @@ final class Loopback {
   static final String HOST = "127.0.0.1";
   private static final int READ_TIMEOUT_MILLIS = 30_000;
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
-  /** A server binds its port some time after it was chosen, and the system may offer it again until then. */
+  /** The ports already handed out. The OS may offer a port again until its server has bound it. */
   private static final Set<Integer> CHOSEN = ConcurrentHashMap.newKeySet();
 
   private Loopback() {}

@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /** The store of one peer: a single process on a free port of 127.0.0.1. {@link Processes} stops it. */
 public interface Server {
-  /** Returns what a client connects to: an address, a URL or a cluster file. */
+  /** Returns the client's connection string: an address, a URL or the path of a cluster file. */
   String address();
 
   /** Returns the product's name and version. */

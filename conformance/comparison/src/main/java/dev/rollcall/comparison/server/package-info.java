@@ -1,4 +1,4 @@
-/** Starts and stops child processes, among them the single-server stores on 127.0.0.1. */
+/** Starts and stops child processes, including the stores on 127.0.0.1. Start with {@code Server}. */
 @NullMarked
 package dev.rollcall.comparison.server;
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class EventTest {
   @Test
-  void when_an_event_is_printed_then_it_is_parsed_unchanged() {
+  void an_event_survives_printing_and_parsing() {
     for (Kind kind : Kind.values()) {
       Event event = new Event("n12", kind, 34, -56);
       assertThat(Event.parse(event.line())).contains(event);
@@ -15,7 +15,7 @@ class EventTest {
   }
 
   @Test
-  void when_a_line_is_truncated_then_it_is_no_event() {
+  void a_truncated_line_is_not_parsed_as_an_event() {
     String line = new Event("n1", Kind.FENCED_WRITE, 7, 123456).line();
     for (int length = 0; length < line.length(); length++) {
       assertThat(Event.parse(line.substring(0, length))).isEmpty();

@@ -13,7 +13,7 @@ class LeaseRecipeTest {
   private static final Duration LEASE = Duration.ofMillis(30);
 
   @Test
-  void when_a_renewal_hangs_for_a_lease_then_the_holder_no_longer_claims_leadership() throws InterruptedException {
+  void a_leader_whose_renewal_hangs_stops_claiming_leadership_when_its_lease_expires() throws InterruptedException {
     CountDownLatch attempts = new CountDownLatch(2);
     CountDownLatch finished = new CountDownLatch(1);
     // Every transaction acquires the lease, but only the first one returns at once.

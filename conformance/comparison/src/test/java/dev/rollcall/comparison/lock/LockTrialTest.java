@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class LockTrialTest {
   private static final Duration WINDOW = Duration.ofMillis(100);
 
-  /** A busy machine may get nothing done in one window. */
+  /** Retries with longer windows, because an overloaded machine may complete no cycle in a short one. */
   private static LockOutcome measureUntil(List<LockClient> clients, Predicate<LockOutcome> done) throws Exception {
     LockTrial trial = new LockTrial(clients);
     LockOutcome outcome = trial.measure(WINDOW);
@@ -32,7 +32,7 @@ class LockTrialTest {
   }
 
   @Test
-  void members_of_rollcall_take_turns_without_overlap() throws Exception {
+  void rollcall_members_never_hold_the_shared_lock_at_once() throws Exception {
     MemoryStore store = new MemoryStore();
     List<ClusterMember> members =
         Stream.of("a", "b", "c", "d").map(id -> ClusterMember.builder("locks", NodeId.of(id), store).start()).toList();
@@ -47,13 +47,13 @@ class LockTrialTest {
   }
 
   @Test
-  void a_lock_that_excludes_nobody_has_overlaps() throws Exception {
+  void a_lock_without_mutual_exclusion_is_detected() throws Exception {
     LockClient broken = name -> () -> Thread.sleep(10);
     measureUntil(Collections.nCopies(4, broken), outcome -> outcome.overlaps() > 0);
   }
 
   @Test
-  void all_clients_share_one_lock_and_only_the_first_uses_the_others() throws Exception {
+  void all_clients_contend_for_the_shared_lock_and_only_the_first_uses_uncontended_locks() throws Exception {
     Queue<String> first = new ConcurrentLinkedQueue<>();
     Queue<String> second = new ConcurrentLinkedQueue<>();
     new LockTrial(List.of(name -> () -> first.add(name), name -> () -> second.add(name))).measure(Duration.ZERO);

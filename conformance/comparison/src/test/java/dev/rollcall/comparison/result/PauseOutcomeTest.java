@@ -28,41 +28,41 @@ class PauseOutcomeTest {
   }
 
   @Test
-  void when_the_first_answer_after_the_pause_is_no_then_nothing_overlaps() {
+  void a_leader_that_resumes_as_a_follower_does_not_overlap_with_its_successor() {
     assertThat(outcome(answer("old", Kind.FOLLOWER, 101))).isEqualTo(new PauseOutcome(false, 0, 0));
   }
 
   @Test
-  void when_the_resumed_leader_claims_leadership_once_then_it_overlaps() {
+  void one_leadership_claim_by_the_resumed_leader_counts_as_an_overlap() {
     assertThat(outcome(answer("old", Kind.LEADER, 101), answer("old", Kind.FOLLOWER, 102)).overlapped()).isTrue();
   }
 
   @Test
-  void when_it_leads_again_after_the_successor_then_nothing_overlaps_in_whatever_order_lines_arrive() {
+  void re_election_of_the_old_leader_is_no_overlap_even_if_events_arrive_out_of_order() {
     assertThat(outcome(answer("old", Kind.FOLLOWER, 101), answer("old", Kind.LEADER, 120),
         answer("new", Kind.FOLLOWER, 110)).overlapped()).isFalse();
   }
 
   @Test
-  void when_a_write_from_before_the_pause_is_reported_after_it_then_it_is_not_stale() {
+  void a_write_made_before_the_pause_but_reported_after_it_is_not_stale() {
     assertThat(outcome(answer("old", Kind.FOLLOWER, 101), new Event("old", Kind.FENCED_WRITE, 2, 102)).staleFenced())
         .isZero();
   }
 
   @Test
-  void when_writes_follow_the_successors_first_then_they_are_counted_by_kind() {
+  void stale_fenced_and_unfenced_writes_are_counted_separately() {
     assertThat(outcome(answer("old", Kind.FOLLOWER, 101), new Event("old", Kind.UNFENCED_WRITE, 4, 102),
         new Event("old", Kind.UNFENCED_WRITE, 5, 103), new Event("old", Kind.FENCED_WRITE, 4, 104),
         new Event("new", Kind.UNFENCED_WRITE, 6, 105))).isEqualTo(new PauseOutcome(false, 1, 2));
   }
 
   @Test
-  void when_the_leader_reports_nothing_after_the_pause_then_the_trial_is_rejected() {
+  void a_trial_is_rejected_if_the_leader_reports_nothing_after_the_pause() {
     assertThatIllegalArgumentException().isThrownBy(this::outcome).withMessageContaining("did not check");
   }
 
   @Test
-  void when_no_successor_has_written_then_the_trial_is_rejected() {
+  void a_trial_is_rejected_if_no_successor_has_written() {
     events.removeIf(event -> event.isFrom("new"));
     assertThatIllegalArgumentException().isThrownBy(() -> outcome(answer("old", Kind.FOLLOWER, 101)))
         .withMessageContaining("no successor");

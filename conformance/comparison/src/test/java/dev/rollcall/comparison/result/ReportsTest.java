@@ -31,7 +31,7 @@ class ReportsTest {
   }
 
   @Test
-  void when_everything_is_measured_then_the_table_has_every_cell() {
+  void a_complete_run_fills_every_cell_of_the_table() {
     measureEverything();
     assertThat(MarkdownReport.of(results)).isEqualTo("""
         | | Rollcall primary | etcd |
@@ -53,7 +53,7 @@ class ReportsTest {
   }
 
   @Test
-  void when_a_trial_failed_then_the_table_shows_that_and_no_zero_in_its_place() {
+  void a_failed_trial_is_shown_as_not_measured_instead_of_zero() {
     rollcall.addFailure("pause: timed out");
     etcd.addPause(new PauseOutcome(true, 0, 0));
     assertThat(MarkdownReport.of(results)).doesNotContain("Failover", "Idle:")
@@ -62,7 +62,7 @@ class ReportsTest {
   }
 
   @Test
-  void when_another_product_shows_a_better_figure_then_both_reports_name_that_loss() throws IOException {
+  void both_reports_list_where_another_product_beats_rollcall() throws IOException {
     PeerResult election = new PeerResult(Peer.ELECTION, "FoundationDB 7");
     PeerResult curator = new PeerResult(Peer.CURATOR, "ZooKeeper 3");
     Results delayed =
@@ -89,13 +89,13 @@ class ReportsTest {
   }
 
   @Test
-  void when_a_duration_rounds_to_a_second_then_it_is_shown_in_seconds() {
+  void a_duration_that_rounds_to_a_second_is_shown_in_seconds() {
     assertThat(MarkdownReport.duration(999.4)).isEqualTo("999 ms");
     assertThat(MarkdownReport.duration(999.6)).isEqualTo("1.0 s");
   }
 
   @Test
-  void when_results_are_written_as_json_then_it_has_the_seed_and_every_trial() throws IOException {
+  void the_json_report_includes_the_seed_and_every_trial() throws IOException {
     measureEverything();
     JsonNode json = new ObjectMapper().readTree(JsonReport.of(results));
     assertThat(json.get("seed").asLong()).isEqualTo(42);
@@ -106,14 +106,14 @@ class ReportsTest {
   }
 
   @Test
-  void when_nothing_is_measured_then_the_json_has_null() throws IOException {
+  void a_missing_measurement_is_null_in_the_json_report() throws IOException {
     JsonNode peer = new ObjectMapper().readTree(JsonReport.of(results)).at("/peers/etcd");
     assertThat(peer.get("idle").isNull()).isTrue();
     assertThat(peer.at("/handoverMillis/summary").isNull()).isTrue();
   }
 
   @Test
-  void when_the_page_shows_a_table_then_it_has_every_row_and_product() throws IOException {
+  void the_table_in_the_manual_has_every_row_and_product() throws IOException {
     measureEverything();
     String page = Files.readString(Path.of("../../docs/reference/comparison.md"));
     Stream<Peer> columns = Stream.of(Peer.values()).filter(peer -> peer != Peer.ROLLCALL);
@@ -124,7 +124,7 @@ class ReportsTest {
   }
 
   @Test
-  void a_lock_loses_with_a_longer_time_a_lower_rate_or_a_lower_share() {
+  void higher_lock_latency_lower_throughput_and_lower_fairness_are_listed_as_losses() {
     PeerResult election = new PeerResult(Peer.ELECTION, "FoundationDB 7");
     election.setLocks(new LockOutcome(2, List.of(90.0, 20.0, 24.0), List.of(3L, 1L, 3L, 3L), List.of(3000L, 2000L), 0));
     etcd.setLocks(new LockOutcome(2, List.of(11.0), List.of(20L, 20L, 20L, 20L), List.of(900L, 900L), 2));
@@ -145,12 +145,12 @@ class ReportsTest {
   }
 
   @Test
-  void the_least_share_of_no_turns_is_zero() {
+  void the_smallest_client_share_is_zero_if_the_lock_was_never_acquired() {
     assertThat(new LockOutcome(6, List.of(), List.of(0L, 0L), List.of(), 0).leastSharePercent()).isZero();
   }
 
   @Test
-  void the_json_has_every_time_and_count_of_the_locks() throws IOException {
+  void the_json_report_includes_every_lock_measurement() throws IOException {
     etcd.setLocks(new LockOutcome(6, List.of(11.5), List.of(3L, 4L), List.of(9L), 1));
     JsonNode peers = new ObjectMapper().readTree(JsonReport.of(results)).get("peers");
     assertThat(peers.at("/etcd/locks"))

@@ -17,14 +17,14 @@ class PlanTest {
   }
 
   @Test
-  void when_there_is_no_time_limit_then_exactly_the_requested_rounds_run() {
+  void without_a_time_limit_exactly_the_requested_rounds_run() {
     Plan plan = plan(Scenario.PAUSE, Optional.empty());
     assertThat(plan.allowsRound(2, Duration.ofDays(1), Duration.ofDays(1))).isTrue();
     assertThat(plan.allowsRound(3, Duration.ZERO, Duration.ZERO)).isFalse();
   }
 
   @Test
-  void when_a_round_would_exceed_the_time_limit_then_only_the_first_runs() {
+  void only_the_first_round_may_exceed_the_time_limit() {
     Plan plan = plan(Scenario.PAUSE, Optional.of(Duration.ofSeconds(100)));
     assertThat(plan.allowsRound(1, Duration.ofSeconds(70), Duration.ofSeconds(30))).isTrue();
     assertThat(plan.allowsRound(1, Duration.ofSeconds(71), Duration.ofSeconds(30))).isFalse();
@@ -32,12 +32,12 @@ class PlanTest {
   }
 
   @Test
-  void when_no_fault_is_requested_then_no_round_runs() {
+  void no_round_runs_without_a_fault_scenario() {
     assertThat(plan(Scenario.IDLE, Optional.empty()).allowsRound(0, Duration.ZERO, Duration.ZERO)).isFalse();
   }
 
   @Test
-  void locks_are_not_part_of_a_round() {
+  void the_lock_scenario_is_not_a_fault_scenario() {
     assertThat(plan(Scenario.LOCKS, Optional.empty()).faults()).isEmpty();
   }
 }

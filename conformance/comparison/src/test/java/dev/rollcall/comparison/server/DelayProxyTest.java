@@ -44,12 +44,12 @@ class DelayProxyTest {
   }
 
   @Test
-  void when_no_delay_is_set_then_clients_connect_directly() throws IOException {
+  void without_a_delay_clients_bypass_the_proxy() throws IOException {
     assertThat(proxy.route(listener.getLocalPort())).isEqualTo(listener.getLocalPort());
   }
 
   @Test
-  void when_the_round_trip_changes_then_each_direction_takes_at_least_half_of_the_new_one() throws IOException {
+  void each_direction_is_delayed_by_half_of_the_current_round_trip_time() throws IOException {
     proxy.setRoundTrip(Duration.ofMillis(2));
     try (Socket client = connect(proxy.route(listener.getLocalPort())); Socket server = configured(listener.accept())) {
       assertThat(send(client, server)).isGreaterThanOrEqualTo(Duration.ofMillis(1));
@@ -60,7 +60,7 @@ class DelayProxyTest {
   }
 
   @Test
-  void when_the_delay_shrinks_and_the_client_closes_then_all_bytes_arrive_in_order() throws Exception {
+  void all_bytes_arrive_in_order_although_the_delay_shrinks_and_the_client_closes() throws Exception {
     proxy.setRoundTrip(Duration.ofMillis(200));
     byte[] sent = new byte[100];
     try (Socket client = connect(proxy.route(listener.getLocalPort()))) {
@@ -77,7 +77,7 @@ class DelayProxyTest {
   }
 
   @Test
-  void when_the_server_is_not_listening_then_each_client_is_disconnected() throws IOException {
+  void clients_are_disconnected_if_the_server_is_not_listening() throws IOException {
     proxy.setRoundTrip(Duration.ofMillis(2));
     int port = proxy.route(Loopback.freePort());
     for (int attempt = 0; attempt < 2; attempt++) {

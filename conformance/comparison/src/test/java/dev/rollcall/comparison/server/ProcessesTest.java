@@ -12,7 +12,7 @@ class ProcessesTest {
   private final Processes processes = new Processes();
 
   @Test
-  void when_closed_then_a_paused_child_is_gone_and_no_other_starts(@TempDir Path directory) throws Exception {
+  void closing_kills_a_paused_child_process_and_prevents_new_ones(@TempDir Path directory) throws Exception {
     Process child;
     try (processes) {
       child = processes.startLogged(List.of("sleep", "600"), directory.resolve("log"));
@@ -24,7 +24,7 @@ class ProcessesTest {
   }
 
   @Test
-  void when_a_command_fails_then_the_exception_has_its_code_and_output() {
+  void the_exception_for_a_failed_command_has_its_exit_code_and_output() {
     assertThatIOException().isThrownBy(() -> processes.run("sh", "-c", "echo broken >&2; exit 3"))
         .withMessageEndingWith("exited with 3: broken");
   }

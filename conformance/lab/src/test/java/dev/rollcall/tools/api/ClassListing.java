@@ -21,15 +21,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What a public class offers to programs, and what it requires of classes that extend or implement it. Members count
- * wherever they are inherited from, so they may move to a supertype.
+ * Lists the API of a public class, and the requirements on its subclasses. Inherited members are included, so moving a
+ * member to a supertype is a compatible change.
  */
 final class ClassListing {
-  /** A program is given these, and implements none of them, so they may get more methods. */
+  /** Interfaces that users call but never implement, so adding methods to them is compatible. */
   private static final Set<Class<?>> NEVER_IMPLEMENTED =
       Set.of(Actors.class, ClusterMember.class, ClusterMember.Builder.class, Fence.class, StateHandle.class);
 
-  /** What makes no difference to a caller, or has a line of its own. */
+  /** Modifiers omitted from signatures, because they do not affect callers or are listed separately. */
   private static final String MODIFIERS =
       "\\b(public|abstract|default|final|synchronized|strictfp|volatile|transient|sealed|non-sealed) ";
 
@@ -96,7 +96,7 @@ final class ClassListing {
     addValue(listing, type.getName(), name, value);
   }
 
-  /** Adds a value that programs rely on; of a record, each component, so that it may get more of them. */
+  /** Lists a constant or default value. A record is listed by component, so that components can be added. */
   static void addValue(Listing listing, String subject, String name, Object value) {
     if (value instanceof Optional<?> optional && optional.isPresent()) {
       addValue(listing, subject, name, optional.get());
@@ -121,7 +121,7 @@ final class ClassListing {
     listing.offers(type.getName(), feature);
   }
 
-  /** A member as it is declared, without the class that declares it. */
+  /** Returns a member's signature without its declaring class. */
   private static String written(Member member) {
     String declared = member instanceof Executable code ? code.toGenericString() : ((Field) member).toGenericString();
     return declared.replaceAll(MODIFIERS, "")
@@ -146,16 +146,16 @@ final class ClassListing {
         && Arrays.equals(own.getParameterTypes(), method.getParameterTypes()));
   }
 
-  /** Returns whether the type itself, or one between, has the method that a supertype leaves abstract. */
+  /** Returns whether the type has or inherits an implementation of a supertype's abstract method. */
   private boolean isImplemented(Method method) {
     try {
       return !Modifier.isAbstract(type.getMethod(method.getName(), method.getParameterTypes()).getModifiers());
     } catch (NoSuchMethodException e) {
-      return false; // It is protected.
+      return false; // getMethod does not find protected methods.
     }
   }
 
-  /** The type and its supertypes, as far as they are ours; what the JDK offers is not for us to promise. */
+  /** Returns the type and its Rollcall supertypes. Members inherited from the JDK are not part of our API. */
   private static Stream<Class<?>> ancestry(Class<?> type) {
     return Stream.concat(Stream.of(type), supertypes(type).map(ClassListing::erased).filter(ClassListing::isOurs));
   }

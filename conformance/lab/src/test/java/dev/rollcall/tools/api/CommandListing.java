@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** What a command and its subcommands offer to scripts, under each of their names. */
+/** Lists the options, arguments and exit codes of a command and its subcommands, including aliases. */
 final class CommandListing {
   private static final Pattern EXIT_CODE = Pattern.compile("(?<=[:,;] )\\d(?= )");
 
@@ -53,7 +53,7 @@ final class CommandListing {
     if (argument.defaultValue() != null) {
       listing.offers(command, written + " = " + argument.defaultValue() + " by default");
     }
-    if (argument.required() && argument.group() == null) { // In a group, picocli requires one of them at most.
+    if (argument.required() && argument.group() == null) { // Options in a group are not required individually.
       listing.requires(command, written);
     }
   }

@@ -34,13 +34,13 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 
 /**
- * A program that was written for an earlier release keeps working: all that the files in {@code src/test/resources/api}
- * list is still offered. With {@code -Drollcall.api.write}, these tests add what is new.
+ * Checks backward compatibility: everything listed in {@code src/test/resources/api} must still exist. With
+ * {@code -Drollcall.api.write}, the tests add new API to those listings.
  */
 class CompatibilityTest {
   private static final Path LISTINGS = Path.of("src", "test", "resources", "api");
   private static final Path DOCS = Path.of("..", "..", "docs");
-  /** The pages for users of the engine. */
+  /** The manual pages that define the engine's public API. */
   private static final List<String> PAGES = List.of("guides/own-specification.md", "guides/own-proofs.md",
       "guides/own-logs.md", "guides/other-languages.md", "guides/running-checks.md", "reference/engine.md");
   private static final Pattern CODE = Pattern.compile("(?<!`)`[^`\n]+`(?!`)|import dev\\.rollcall\\.[\\w.]+;");
@@ -51,7 +51,7 @@ class CompatibilityTest {
   private static final Pattern ENGINE_CLASS = Pattern.compile("dev\\.rollcall\\.conformance\\.[\\w.$]+");
 
   @Test
-  void when_a_program_uses_the_production_jar_then_it_finds_what_earlier_releases_offered() throws Exception {
+  void the_library_api_is_backward_compatible() throws Exception {
     Path jar = jar(ClusterMember.class);
     Set<String> exported = ModuleFinder.of(jar).find("dev.rollcall").orElseThrow().descriptor()
         .exports().stream().map(ModuleDescriptor.Exports::source).collect(Collectors.toSet());
@@ -65,7 +65,7 @@ class CompatibilityTest {
   }
 
   @Test
-  void when_a_program_uses_the_engine_then_it_finds_what_earlier_releases_documented() throws Exception {
+  void the_documented_engine_api_is_backward_compatible() throws Exception {
     Listing offered = new Listing();
     List<Class<?>> classes = publicClasses(jar(Conformance.class));
     classes.forEach(type -> ClassListing.add(type, offered));
@@ -73,7 +73,7 @@ class CompatibilityTest {
   }
 
   @Test
-  void when_a_type_of_the_engine_is_promised_or_documented_then_it_is_listed_as_supported_and_no_other()
+  void the_engine_javadoc_lists_exactly_the_released_and_documented_types()
       throws Exception {
     Listing promised = documented(publicClasses(jar(Conformance.class)));
     promised.lines().addAll(Files.readAllLines(LISTINGS.resolve("rollcall-conformance.txt")));
@@ -91,7 +91,7 @@ class CompatibilityTest {
   }
 
   @Test
-  void when_a_script_runs_a_command_then_it_finds_what_earlier_releases_offered() throws IOException {
+  void commands_and_their_machine_readable_output_are_backward_compatible() throws IOException {
     Listing offered = new Listing();
     CommandListing.add("rollcall", Rollcall.commandLine(), offered);
     FieldListing.add("status --json", DOCS.resolve("operating/inspecting.md"), "Cluster status", offered);
@@ -142,7 +142,7 @@ class CompatibilityTest {
         && (type.getEnclosingClass() == null || isPublic(type.getEnclosingClass()));
   }
 
-  /** Lists the classes of the engine that a page names, and those that the signatures of these name. */
+  /** Lists the engine classes that the manual names and, transitively, the classes in their signatures. */
   private static Listing documented(List<Class<?>> classes) throws IOException {
     Set<String> words = new HashSet<>();
     for (String page : PAGES) {

@@ -8,13 +8,13 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.StreamSupport;
 
-/** The fields of what programs read: by a JSON schema, or by the table of a page that tests compare with the output. */
+/** Lists the fields of machine-readable output, from a JSON schema or from a tested table in the manual. */
 final class FieldListing {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
   private FieldListing() {}
 
-  /** Adds what the first column of the tables under a heading names. */
+  /** Adds the field names in the first column of the tables under a heading. */
   static void add(String output, Path page, String heading, Listing listing) throws IOException {
     String text = Files.readString(page);
     int begin = text.indexOf("\n## " + heading + "\n");
@@ -28,7 +28,7 @@ final class FieldListing {
         .forEach(field -> listing.offers(output, field.replace("`", "")));
   }
 
-  /** Adds the fields of an object, those of the objects in it too. */
+  /** Adds the fields of a JSON schema, including those of nested objects. */
   static void add(String output, JsonNode schema, Listing listing) {
     add(output, "", schema, schema, listing);
   }

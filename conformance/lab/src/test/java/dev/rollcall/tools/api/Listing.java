@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What classes, commands and files offer to programs, and what they require of them: a line of text for each thing. */
+/** A description of an API, with one line for each feature that it offers and each requirement on its users. */
 final class Listing {
   private static final String OFFERS = ": ";
   private static final String REQUIRES = " requires ";
@@ -34,8 +34,8 @@ final class Listing {
   }
 
   /**
-   * Returns what breaks a program that was written for this listing: what the new one offers no more, and what it
-   * requires in addition of a subject that was there before. More offers break nothing.
+   * Returns the breaking changes in a newer listing: removed features, and new requirements on existing classes or
+   * commands.
    */
   List<String> brokenBy(Listing now) {
     Set<String> subjects = lines.stream().map(Listing::subject).collect(Collectors.toSet());
@@ -48,7 +48,8 @@ final class Listing {
   }
 
   private boolean isOffered(String line) {
-    return lines.contains(line) || lines.contains(line.replace(OFFERS + "protected ", OFFERS)); // Or public by now.
+    // Making a protected member public is compatible.
+    return lines.contains(line) || lines.contains(line.replace(OFFERS + "protected ", OFFERS));
   }
 
   private static boolean isRequirement(String line) {

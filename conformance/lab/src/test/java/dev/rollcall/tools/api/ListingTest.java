@@ -12,9 +12,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** What takes something away from programs is named, and what only adds is not. */
+/** Tests that API listings detect breaking changes and allow additions. */
 class ListingTest {
-  /** A class as programs know it. */
+  /** The released version of a sample class. */
   public static class Door {
     public static final int HANDLES = 2;
 
@@ -31,7 +31,7 @@ class ListingTest {
     protected void creak() {}
   }
 
-  /** The same with everything changed that may not change. */
+  /** A version of {@link Door} in which every member has changed incompatibly. */
   public static class BrokenDoor {
     public static final int HANDLES = 1;
 
@@ -48,7 +48,7 @@ class ListingTest {
     }
   }
 
-  /** The same with more in it. */
+  /** A version of {@link Door} with only compatible changes. */
   public static class BetterDoor extends Hinged {
     public static final int HANDLES = 2;
 
@@ -64,7 +64,7 @@ class ListingTest {
     public void creak() {}
   }
 
-  /** Has what was in the class before. */
+  /** A new superclass, to which members of {@link Door} have moved. */
   public static class Hinged {
     public int height() {
       return 0;
@@ -73,14 +73,14 @@ class ListingTest {
     protected void creak() {}
   }
 
-  /** An interface that programs implement. */
+  /** The released version of a sample interface that users implement. */
   public interface Guest {
     void enters();
 
     default void leaves() {}
   }
 
-  /** Requires what programs do not have. */
+  /** A version of {@link Guest} with more abstract methods. */
   public interface DemandingGuest {
     void enters();
 
@@ -89,7 +89,7 @@ class ListingTest {
     void pays();
   }
 
-  /** Requires less. */
+  /** A version of {@link Guest} with only default methods. */
   public interface ModestGuest {
     default void enters() {}
 
@@ -98,17 +98,17 @@ class ListingTest {
     default void pays() {}
   }
 
-  /** Settings, with their defaults. */
+  /** The released version of a sample settings record. */
   public record Size(int width) {
     public static final Size DEFAULT = new Size(7);
   }
 
-  /** Has another component, another default, and no constructor as before. */
+  /** A version of {@link Size} that changes the default and drops the old constructor. */
   public record BrokenSize(int width, int height) {
     public static final BrokenSize DEFAULT = new BrokenSize(8, 9);
   }
 
-  /** Has another component, and the constructor of before. */
+  /** A version of {@link Size} that adds a component and keeps the old constructor. */
   public record BetterSize(int width, int height) {
     public static final BetterSize DEFAULT = new BetterSize(7);
 
@@ -147,7 +147,7 @@ class ListingTest {
     String who;
   }
 
-  /** What breaks when the first becomes the second, without the name of the first. */
+  /** Returns the breaking changes between two versions. */
   private static <T> List<String> broken(T before, T after, BiConsumer<T, Listing> lister) {
     Listing promised = new Listing();
     lister.accept(before, promised);
@@ -179,7 +179,7 @@ class ListingTest {
   }
 
   @Test
-  void when_a_class_changes_what_callers_use_then_each_change_is_named() {
+  void each_breaking_change_to_a_class_is_reported() {
     assertThat(broken(Door.class, BrokenDoor.class)).containsExactly(
         "no longer offered: T: HANDLES = 2",
         "no longer offered: T: int height()",
@@ -191,12 +191,12 @@ class ListingTest {
   }
 
   @Test
-  void when_a_class_gets_more_or_moves_members_to_a_supertype_then_nothing_breaks() {
+  void adding_members_or_moving_them_to_a_supertype_is_compatible() {
     assertThat(broken(Door.class, BetterDoor.class)).isEmpty();
   }
 
   @Test
-  void when_an_interface_requires_another_method_then_its_implementations_break() {
+  void a_new_abstract_method_in_an_interface_is_a_breaking_change() {
     assertThat(broken(Guest.class, DemandingGuest.class)).containsExactly(
         "newly required: T requires an implementation of void leaves()",
         "newly required: T requires an implementation of void pays()");
@@ -204,14 +204,14 @@ class ListingTest {
   }
 
   @Test
-  void when_a_record_gets_a_component_then_its_earlier_constructor_and_defaults_must_stay() {
+  void a_record_with_a_new_component_must_keep_its_old_constructor_and_defaults() {
     assertThat(broken(Size.class, BrokenSize.class)).containsExactly(
         "no longer offered: T: DEFAULT.width = 7", "no longer offered: T: new(int)");
     assertThat(broken(Size.class, BetterSize.class)).isEmpty();
   }
 
   @Test
-  void when_a_command_changes_what_scripts_use_then_each_change_is_named() {
+  void each_breaking_change_to_a_command_is_reported() {
     assertThat(broken(new Walk(), new BrokenWalk())).containsExactly(
         "no longer offered: walk: --fast without a value",
         "no longer offered: walk: --steps = 5 by default",
@@ -223,7 +223,7 @@ class ListingTest {
   }
 
   @Test
-  void when_an_output_lacks_a_field_or_changes_its_type_then_it_is_named() {
+  void removing_an_output_field_or_changing_its_type_is_a_breaking_change() {
     String field = "\"a\":{\"type\":\"string\"}";
     String list = "\"b\":{\"type\":\"array\",\"items\":{\"properties\":{\"c\":{\"type\":\"integer\"}}}}";
     assertThat(broken(field + "," + list, "\"a\":{\"type\":\"number\"}")).containsExactly(

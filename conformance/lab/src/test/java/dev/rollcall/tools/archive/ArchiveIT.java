@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The archive works where there is a Java runtime and a shell, but no Maven, no compiler, no git and no store. */
+/** Tests the release archive with only a Java runtime and a shell: no Maven, compiler, git or store. */
 class ArchiveIT {
   private static final long MEGABYTE = 1 << 20;
 
@@ -25,7 +25,7 @@ class ArchiveIT {
   private static Path temp;
   private static Path archive;
   private static Path home;
-  /** All that the PATH has. */
+  /** The only directory on the PATH of the tested scripts. */
   private static Path programs;
 
   private record Run(int exit, String out, String err) {}
@@ -41,7 +41,7 @@ class ArchiveIT {
     home = directory.resolve(archive.getFileName().toString().replace(".tar.gz", ""));
     programs = Files.createDirectories(temp.resolve("programs"));
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    program(programs, "java", "exec '" + java + "' -XX:TieredStopAtLevel=1 \"$@\""); // For short runs.
+    program(programs, "java", "exec '" + java + "' -XX:TieredStopAtLevel=1 \"$@\""); // Faster for short runs.
     for (String name : List.of("dirname", "readlink")) {
       program(programs, name, "PATH=/usr/bin:/bin; exec " + name + " \"$@\"");
     }
@@ -61,7 +61,7 @@ class ArchiveIT {
     builder.environment().clear();
     builder.environment().put("PATH", path);
     builder.environment().put("ROLLCALL_HEAP", heap);
-    builder.environment().put("CDPATH", "."); // Then cd prints where a relative path has led.
+    builder.environment().put("CDPATH", "."); // Makes cd print its target, which scripts must tolerate.
     builder.environment().put("FDB_CLUSTER_FILE", temp.resolve("none.cluster").toString());
     Process process = builder.start();
     try {
@@ -72,20 +72,20 @@ class ArchiveIT {
     return new Run(process.exitValue(), Files.readString(out), Files.readString(err));
   }
 
-  /** Runs a script of the archive in the directory of the archive, as the README shows it. */
+  /** Runs a script from the root of the unpacked archive, as the README does. */
   private static Run run(String script, String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(home.resolve(script).toString()));
     command.addAll(List.of(arguments));
     return run(home, programs.toString(), "1g", command.toArray(String[]::new));
   }
 
-  /** These need TLC, the classes of production, and the libraries of the prover. */
+  /** These commands need TLC, the implementation's classes and Z3's native libraries. */
   @ParameterizedTest
   @CsvSource(delimiter = ';', value = {
       "check QuickSettings; ok   QuickSettings: 180 distinct states",
       "explore QuickSettings; ok   QuickSettings: 180 states",
       "prove HeartbeatLease; ok   HeartbeatLease: 10 of 10 properties proved"})
-  void when_a_link_is_called_from_elsewhere_then_each_part_of_a_verification_passes(String arguments, String verdict)
+  void check_explore_and_prove_work_through_a_symlink_in_another_directory(String arguments, String verdict)
       throws IOException, InterruptedException {
     Path link = temp.resolve("rollcall");
     if (!Files.exists(link)) {
@@ -94,13 +94,13 @@ class ArchiveIT {
     String[] words = arguments.split(" ");
     Run run = run(temp, programs.toString(), "1g", link.toString(), words[0], words[1]);
     assertThat(run.out()).as(run.err()).startsWith(verdict);
-    assertThat(run.err()).doesNotContain("WARNING"); // Of native access, on Java 24 and later.
+    assertThat(run.err()).doesNotContain("WARNING"); // Java 24 and later can warn about native access.
     assertThat(run.exit()).isZero();
   }
 
   @ParameterizedTest
   @CsvSource({"bin, rollcall, rollcall [", "scripts, rollcall, rollcall [", "scripts, verify, rollcall verify "})
-  void when_a_script_is_called_by_a_relative_path_or_through_links_then_it_starts(String directory, String script,
+  void scripts_start_through_relative_paths_and_symlinks(String directory, String script,
       String usage) throws IOException, InterruptedException {
     Path links = Files.createTempDirectory(temp, "links");
     Files.createSymbolicLink(links.resolve("directory"), home.resolve(directory));
@@ -113,7 +113,7 @@ class ArchiveIT {
     }
   }
 
-  /** @param copied the files of the archive that are there */
+  /** @param copied a pattern for the files to keep in the incomplete copy of the archive */
   @ParameterizedTest
   @CsvSource(delimiter = ';', value = {
       "bin/rollcall; bin/.*; finds no directory lib",
@@ -121,7 +121,7 @@ class ArchiveIT {
       "bin/rollcall; bin/.*|lib/picocli.*; rollcall cannot start",
       "bin/rollcall; bin/.*|lib/rollcall.*; a library is missing",
       "bin/rollcall; bin/.*|lib/(?!jackson-databind).*jar; a library is missing"})
-  void when_a_part_of_the_archive_is_missing_then_one_line_says_so(String script, String copied, String message)
+  void an_incomplete_archive_is_reported_in_one_line(String script, String copied, String message)
       throws IOException, InterruptedException {
     Path part = Files.createTempDirectory(temp, "part");
     try (Stream<Path> files = Files.walk(home, 2)) {
@@ -137,7 +137,7 @@ class ArchiveIT {
   }
 
   @Test
-  void when_the_jvm_cannot_start_then_one_line_says_why() throws IOException, InterruptedException {
+  void a_jvm_startup_failure_is_reported_in_one_line() throws IOException, InterruptedException {
     Run run = run(home, programs.toString(), "1g", "/bin/sh", "-c",
         "JDK_JAVA_OPTIONS=-XX:+NoSuchOption bin/rollcall --version");
     assertThat(run.err().lines()).singleElement().asString().contains("rollcall cannot start", "NoSuchOption");
@@ -145,14 +145,14 @@ class ArchiveIT {
   }
 
   @Test
-  void when_the_committed_traces_are_replayed_then_production_follows_all() throws IOException, InterruptedException {
+  void the_bundled_traces_replay_successfully() throws IOException, InterruptedException {
     Run run = run("scripts/rollcall", "replay", "conformance/traces");
     assertThat(run.out()).as(run.err()).contains("(membership)", "(migration)", "(elections)").doesNotContain("FAIL");
     assertThat(run.exit()).isZero();
   }
 
   @Test
-  void when_a_command_writes_results_then_they_are_below_the_current_directory()
+  void results_are_written_under_the_working_directory()
       throws IOException, InterruptedException {
     Path here = Files.createDirectories(temp.resolve("here"));
     Run run = run(here, programs.toString(), "1g", home.resolve("bin/rollcall").toString(), "report",
@@ -162,7 +162,7 @@ class ArchiveIT {
   }
 
   @Test
-  void when_the_demo_runs_then_nothing_bad_happens() throws IOException, InterruptedException {
+  void the_demo_runs_from_the_archive() throws IOException, InterruptedException {
     Run run = run("scripts/rollcall", "demo", "--fast");
     assertThat(run.out()).as(run.err()).startsWith("Five members, virtual time").contains("n1 is elected primary");
     assertThat(run.exit()).isZero();
@@ -173,7 +173,7 @@ class ArchiveIT {
       "scripts/rollcall; status --cluster orders; none.cluster does not exist",
       "scripts/rollcall; diff HEAD; need git and a clone of the sources",
       "scripts/verify; --watch; needs the sources"})
-  void when_something_is_missing_then_one_line_says_what(String script, String arguments, String message)
+  void a_missing_prerequisite_is_reported_in_one_line(String script, String arguments, String message)
       throws IOException, InterruptedException {
     Run run = run(script, arguments.split(" "));
     assertThat(run.err().lines()).singleElement().asString().contains(message);
@@ -182,7 +182,7 @@ class ArchiveIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"1.8.0_292", "11.0.2", "16"})
-  void when_java_is_too_old_then_its_version_is_named(String version) throws IOException, InterruptedException {
+  void the_error_for_an_old_java_names_its_version(String version) throws IOException, InterruptedException {
     Path old = Files.createDirectories(temp.resolve("old " + version));
     program(old, "java",
         "echo 'Picked up JAVA_TOOL_OPTIONS: -Da=b' >&2; echo 'openjdk version \"" + version + "\"' >&2");
@@ -193,14 +193,14 @@ class ArchiveIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"4", "0g", "4 g", "4gg", "-1g", "1m", "99999999g"})
-  void when_the_heap_is_no_size_then_it_is_refused(String heap) throws IOException, InterruptedException {
+  void an_invalid_heap_size_is_rejected(String heap) throws IOException, InterruptedException {
     Run run = run(home, programs.toString(), heap, home.resolve("bin/rollcall").toString(), "--version");
     assertThat(run.err()).isEqualTo("ROLLCALL_HEAP is \"" + heap + "\"; give a size such as 4g or 900m\n");
     assertThat(run.exit()).isEqualTo(2);
   }
 
   @Test
-  void when_a_jar_comes_along_then_its_licence_is_named() throws IOException {
+  void the_licence_of_every_bundled_jar_is_listed() throws IOException {
     List<String> jars;
     try (Stream<Path> files = Files.list(home.resolve("lib"))) {
       jars = files.map(file -> file.getFileName().toString().replaceFirst("-\\d.*", ""))
@@ -212,7 +212,7 @@ class ArchiveIT {
   }
 
   @Test
-  void when_the_zip_has_a_dll_that_is_not_z3s_then_its_licence_is_named() throws IOException {
+  void the_licence_file_names_every_bundled_dll_other_than_z3() throws IOException {
     try (ZipFile zip = new ZipFile(archive.toString().replace(".tar.gz", ".zip"))) {
       List<String> dlls = zip.stream().map(entry -> entry.getName().replaceFirst(".*/", ""))
           .filter(name -> name.endsWith(".dll") && !name.startsWith("libz3")).toList();
@@ -221,7 +221,7 @@ class ArchiveIT {
   }
 
   @Test
-  void when_it_is_unpacked_then_it_has_what_it_needs_and_no_more() throws IOException {
+  void the_archive_has_the_runtime_files_but_no_sources_or_test_libraries() throws IOException {
     assertThat(Files.size(archive)).isBetween(20 * MEGABYTE, 70 * MEGABYTE);
     assertThat(home).isDirectoryContaining("glob:**/LICENSE").isDirectoryContaining("glob:**/README.md");
     try (Stream<Path> files = Files.walk(home)) {

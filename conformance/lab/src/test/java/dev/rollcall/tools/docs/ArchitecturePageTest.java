@@ -10,12 +10,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds docs/concepts/architecture.md to the packages that there are. */
 class ArchitecturePageTest {
   private static final Path ROOT = Path.of("..", "..");
 
   @Test
-  void when_a_package_has_classes_then_the_page_says_what_it_holds() throws IOException {
+  void the_architecture_page_lists_exactly_the_existing_packages() throws IOException {
     Set<String> packages = new TreeSet<>();
     for (String source : new String[] {"src/main/java/dev/rollcall",
         "conformance/engine/src/main/java/dev/rollcall/conformance",

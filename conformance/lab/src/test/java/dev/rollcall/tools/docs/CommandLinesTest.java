@@ -16,17 +16,16 @@ import picocli.CommandLine;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.ParameterException;
 
-/** Every command line that a page shows is one that the program understands. */
 class CommandLinesTest {
   private static final Path ROOT = Path.of("..", "..");
-  /** In the text, and in blocks behind a prompt or in a systemd unit. */
+  /** Matches a command line in inline code, after a shell prompt, or in a systemd unit. */
   private static final Pattern SHOWN = Pattern.compile("`(?:\\w+=\\S+ )?(?:scripts|bin)/(rollcall|verify)([^`]*)`"
       + "|^(?:\\$ |ExecStart=).*?(?:scripts|bin)/(rollcall|verify)([^>|\\n]*)", Pattern.MULTILINE);
 
   private final CommandLine program = Rollcall.commandLine();
 
   @Test
-  void every_command_line_parses() throws IOException {
+  void every_command_line_in_the_manual_parses() throws IOException {
     List<Path> pages;
     try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
       pages = Stream.concat(Stream.of(ROOT.resolve("README.md")), files.filter(file -> file.toString().endsWith(".md")))
@@ -45,7 +44,7 @@ class CommandLinesTest {
     try {
       program.parseArgs(Stream.of(arguments.split("\\s+")).filter(a -> !a.isEmpty()).toArray(String[]::new));
     } catch (MissingParameterException e) {
-      // The text may name a command without all that it needs; a line to copy may not.
+      // Inline code may omit required arguments, but a command in a code block must be complete.
       assertThat(inText).as("%s shows %s: %s", page, shown.group(), e.getMessage()).isTrue();
     } catch (ParameterException e) {
       fail("%s shows %s: %s", page, shown.group(), e.getMessage());

@@ -23,13 +23,13 @@ class OperatingPageTest {
   }
 
   @Test
-  void the_settings_of_the_cluster_are_those_of_the_code() {
+  void the_documented_cluster_settings_match_the_code() {
     assertThat(page.column("Cluster settings", 0))
         .containsExactlyElementsOf(components(MembershipConfig.class));
   }
 
   @Test
-  void the_settings_of_the_store_are_those_of_the_code() {
+  void the_documented_store_settings_match_the_code() {
     assertThat(page.column("Store settings", 0)).containsExactlyElementsOf(components(FdbOptions.class));
     assertThat(page.column("Client settings", 0)).containsExactlyElementsOf(components(FdbNetwork.class));
     assertThat(page.column("TLS settings", 0)).containsExactlyElementsOf(components(FdbNetwork.Tls.class));

@@ -10,23 +10,22 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The tables of a Markdown page, each found by the heading it stands under. */
+/** A Markdown page whose tables can be looked up by heading. */
 record Page(Path file, List<String> lines) {
   private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
-  /** The cells of one row. */
   record Row(List<String> cells) {
     String text(int column) {
       return cells.get(column);
     }
 
-    /** The code spans of a cell. */
+    /** Returns the contents of the code spans in a cell. */
     List<String> codes(int column) {
       return CODE.matcher(cells.get(column)).results().map(MatchResult::group)
           .map(c -> c.substring(1, c.length() - 1)).toList();
     }
 
-    /** The one code span of a cell. */
+    /** Returns the code span in a cell; throws unless there is exactly one. */
     String code(int column) {
       List<String> codes = codes(column);
       if (codes.size() != 1) {
@@ -40,7 +39,7 @@ record Page(Path file, List<String> lines) {
     return new Page(file, Files.readAllLines(file));
   }
 
-  /** The rows of the one table under a heading, without its head. */
+  /** Returns the rows of the table under a heading, without the header. */
   List<Row> table(String heading) {
     int start = lines.indexOf("## " + heading);
     if (start < 0) {
@@ -61,7 +60,7 @@ record Page(Path file, List<String> lines) {
     return rows.subList(2, rows.size());
   }
 
-  /** Every code span in one column of a table. */
+  /** Returns all code spans in one column of a table. */
   List<String> column(String heading, int column) {
     return table(heading).stream().map(r -> r.codes(column)).flatMap(List::stream).toList();
   }

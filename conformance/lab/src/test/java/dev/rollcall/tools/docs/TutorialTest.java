@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** In a fresh clone, the edits of docs/start/specification-tutorial.md apply, and its commands print what the page shows. */
+/** Follows docs/start/specification-tutorial.md in a fresh copy of the repository. */
 class TutorialTest {
   private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
   private static final Pattern BLOCK =
       Pattern.compile("^```(diff|console)\n(.*?)^```$", Pattern.DOTALL | Pattern.MULTILINE);
   private static final String PROMPT = "$ ";
   /**
-   * With the list of libraries, so that the scripts need no Maven, and with smaller bounds in Quick: a quarter of its
-   * states show the same.
+   * Copies the repository with its resolved class path, so that the scripts need no Maven. Shrinks the Quick model to a
+   * quarter of its states, which is enough for the tutorial.
    */
   private static final String CLONE = """
       set -e
@@ -41,7 +41,7 @@ class TutorialTest {
   private Path clone;
 
   @Test
-  void its_edits_apply_and_its_commands_print_what_it_shows() throws IOException, InterruptedException {
+  void the_tutorial_patches_apply_and_its_commands_print_the_documented_output() throws IOException, InterruptedException {
     run(CLONE, "");
     List<MatchResult> blocks =
         BLOCK.matcher(Files.readString(ROOT.resolve("docs/start/specification-tutorial.md"))).results().toList();
@@ -55,7 +55,7 @@ class TutorialTest {
     }
   }
 
-  /** Runs the commands of a block together, and finds in their output the lines that the page shows below them. */
+  /** Runs the commands of a console block in one shell, and checks that they print the output shown. */
   private void follow(String console) throws IOException, InterruptedException {
     String commands = console.lines().filter(line -> line.startsWith(PROMPT))
         .map(line -> line.substring(PROMPT.length())).collect(Collectors.joining("\n"));
@@ -64,16 +64,16 @@ class TutorialTest {
     assertThat(run(commands, "")).containsPattern(shown);
   }
 
-  /** Dots stand for lines, or for a part of one that may be empty. */
+  /** Converts an expected line to a regex. An ellipsis matches whole lines, or any part of one line. */
   private static String pattern(String line) {
     return line.equals("...") ? "(?:.*\n)+" : Pattern.quote(line).replaceAll(" ?[.]{3}", "\\\\E.*\\\\Q") + "\n";
   }
 
-  /** The last command succeeds: after one that does not, the page shows its exit code. */
+  /** Runs a script, which must succeed: the tutorial follows each failing command by printing its exit code. */
   private String run(String commands, String input) throws IOException, InterruptedException {
     ProcessBuilder builder =
         new ProcessBuilder("bash", "-c", commands).directory(clone.toFile()).redirectErrorStream(true);
-    // Each command is over before better code would pay.
+    // The commands are too short to benefit from the optimizing JIT compiler.
     builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1");
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     Process process = builder.start();

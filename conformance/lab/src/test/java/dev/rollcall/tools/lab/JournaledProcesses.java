@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Five processes that keep a journal while they are killed, paused and started again. */
+/** A scenario in which five node processes write a journal while they are killed, paused and restarted. */
 final class JournaledProcesses {
   private JournaledProcesses() {}
 
-  /** @param start starts a process of this node, with its journal on */
+  /** @param start starts a process for the given node id, with the journal enabled */
   static void live(Function<String, NodeProcess> start) throws Exception {
     List<NodeProcess> nodes = IntStream.rangeClosed(1, 5).mapToObj(i -> start.apply("n" + i)).toList();
     for (NodeProcess node : nodes) {
@@ -33,17 +33,13 @@ final class JournaledProcesses {
     assertThat(nodes.get(4).await()).isZero();
   }
 
-  /**
-   * Their journal is a behaviour of the specification, and with one event forged it is none.
-   *
-   * @param directory for files
-   */
+  /** Asserts that the exported journal conforms to the specification, and that it does not with a forged term. */
   static void assertIsBehaviour(CommandRun export, Path directory) throws IOException {
     String journal = export.out();
     assertThat(journal).contains("\"MarkNodeFailed\"", "\"NodeLeaveComplete\"");
     CommandRun valid = validate(journal, directory);
     assertThat(valid.out()).as(valid.err()).startsWith("VERIFIED  ");
-    // The first that became primary did so as it joined; whether there was an election depends on who that was.
+    // Forge the first term: there may be no later election, depending on which node became primary.
     String forgery = journal.replaceFirst("(\"term\":)", "$19");
     assertThat(forgery).isNotEqualTo(journal);
     CommandRun forged = validate(forgery, directory);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code scripts/rollcall} in a project whose only class prints a word. */
+/** Tests {@code scripts/rollcall} in a stub project whose only class prints a word. */
 class LauncherTest {
   private static final Path ROOT = Path.of("..", "..");
 
@@ -78,7 +78,7 @@ class LauncherTest {
   }
 
   @Test
-  void when_a_source_changes_then_its_new_text_runs_whatever_its_time_is() throws IOException, InterruptedException {
+  void a_changed_source_is_recompiled_regardless_of_its_timestamp() throws IOException, InterruptedException {
     assertThat(run(0)).isEqualTo("one");
     write("two");
     Files.setLastModifiedTime(source, FileTime.from(Instant.parse("2001-01-01T00:00:00Z")));
@@ -86,7 +86,7 @@ class LauncherTest {
   }
 
   @Test
-  void when_a_source_is_put_back_then_its_classes_are_still_there() throws IOException, InterruptedException {
+  void reverting_a_source_reuses_the_cached_classes() throws IOException, InterruptedException {
     assertThat(run(0)).isEqualTo("one");
     write("two");
     assertThat(run(0)).isEqualTo("two");
@@ -98,7 +98,7 @@ class LauncherTest {
   }
 
   @Test
-  void when_only_the_body_of_a_method_changes_then_only_its_file_is_compiled() throws Exception {
+  void changing_a_method_body_recompiles_only_its_file() throws Exception {
     Path word = Files.createDirectories(home.resolve("src/main/java/dev/rollcall")).resolve("Word.java");
     String text = "package dev.rollcall; public class Word { public static final int N = 1; "
         + "public static String get() { return \"one\"; } }";
@@ -129,7 +129,7 @@ class LauncherTest {
   }
 
   @Test
-  void when_a_nested_class_becomes_private_then_its_users_are_compiled_again() throws Exception {
+  void making_a_nested_class_private_recompiles_its_users() throws Exception {
     Path word = Files.createDirectories(home.resolve("src/main/java/dev/rollcall")).resolve("Word.java");
     String text = "package dev.rollcall; public class Word { static class Part { Part() {} } }";
     Files.writeString(word, text);
@@ -141,7 +141,7 @@ class LauncherTest {
   }
 
   @Test
-  void whatDoesNotCompileLeavesNoVerdictOfTheRunBefore() throws IOException, InterruptedException {
+  void verify_deletes_the_previous_verdict_even_if_compilation_fails() throws IOException, InterruptedException {
     Path verdict = Files.createDirectories(home.resolve("target/rollcall")).resolve("verdict.json");
     Path elsewhere = Files.createDirectories(temp.resolve("out")).resolve("verdict.json");
     Files.writeString(verdict, "{}");
@@ -157,7 +157,7 @@ class LauncherTest {
   }
 
   @Test
-  void aHeapThatIsNoSizeIsNoViolation() throws IOException, InterruptedException {
+  void an_invalid_heap_size_exits_with_code_2() throws IOException, InterruptedException {
     for (String wrong : List.of("much", "0g", "4 g", "4096")) {
       environment.put("ROLLCALL_HEAP", wrong);
       run(2);
@@ -165,13 +165,13 @@ class LauncherTest {
   }
 
   @Test
-  void aProjectThatCannotBeWrittenToIsNoViolation() throws IOException, InterruptedException {
+  void an_unwritable_target_directory_exits_with_code_2() throws IOException, InterruptedException {
     Files.writeString(home.resolve("target"), "in the way");
     run(2, "verify");
   }
 
   @Test
-  void when_it_is_called_through_a_linked_directory_with_cdpath_then_it_runs() throws Exception {
+  void the_launcher_runs_through_a_symlinked_directory_with_cdpath_set() throws Exception {
     Files.createSymbolicLink(temp.resolve("linked"), home.resolve("scripts"));
     script = Path.of("linked/rollcall");
     environment.put("CDPATH", temp.toString());
@@ -179,7 +179,7 @@ class LauncherTest {
   }
 
   @Test
-  void when_another_jdk_is_named_then_that_one_compiles_and_runs() throws IOException, InterruptedException {
+  void changing_java_home_recompiles_and_runs_with_that_jdk() throws IOException, InterruptedException {
     assertThat(run(0)).isEqualTo("one");
     String real = environment.put("JAVA_HOME", temp.resolve("jdk").toString());
     program("jdk/bin/java", "echo \"$*\"");
@@ -190,7 +190,7 @@ class LauncherTest {
   }
 
   @Test
-  void when_there_is_no_jdk_or_an_old_one_then_one_line_says_so() throws IOException, InterruptedException {
+  void a_missing_or_old_jdk_is_reported_in_one_line() throws IOException, InterruptedException {
     environment.put("JAVA_HOME", temp.resolve("jdk").toString());
     run(2);
     assertThat(errors.lines()).singleElement().asString().contains("cannot run", "jdk/bin/javac");
@@ -200,7 +200,7 @@ class LauncherTest {
   }
 
   @Test
-  void when_the_jvm_cannot_start_then_one_line_says_why() throws IOException, InterruptedException {
+  void a_jvm_startup_failure_is_reported_in_one_line() throws IOException, InterruptedException {
     run(0);
     environment.put("JDK_JAVA_OPTIONS", "-XX:+NoSuchOption");
     run(2);
@@ -208,7 +208,7 @@ class LauncherTest {
   }
 
   @Test
-  void when_the_libraries_are_unknown_then_maven_lists_them_once_and_builds_nothing() throws Exception {
+  void maven_runs_only_once_to_resolve_a_missing_class_path() throws Exception {
     Path libraries = home.resolve("conformance/lab/target/classpath");
     Files.delete(libraries);
     Path maven = program("maven/mvn", "echo \"mvn $*\"; : >'" + libraries + "'");
@@ -220,7 +220,7 @@ class LauncherTest {
   }
 
   @Test
-  void when_maven_lists_the_libraries_then_they_are_those_of_the_modules() throws IOException {
+  void the_launcher_pom_lists_exactly_the_runtime_dependencies_of_the_modules() throws IOException {
     Set<String> needed = new HashSet<>();
     for (String module : List.of("src", "conformance/engine", "conformance/operator",
         "conformance/rollcall", "conformance/lab")) {
@@ -230,7 +230,7 @@ class LauncherTest {
     assertThat(libraries("scripts", "")).isNotEmpty().isEqualTo(needed);
   }
 
-  /** Returns the dependencies in the pom of a directory whose line fits the look-ahead. */
+  /** Returns the artifact ids of the pom's dependencies that match the regex lookahead. */
   private static Set<String> libraries(String directory, String lookAhead) throws IOException {
     return Pattern.compile("<dependency>" + lookAhead + "\\s*<groupId>.*\\s*<artifactId>(.*?)<")
         .matcher(Files.readString(ROOT.resolve(directory).resolve("pom.xml"))).results().map(found -> found.group(1))

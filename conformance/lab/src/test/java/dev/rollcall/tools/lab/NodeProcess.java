@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A real process of {@code rollcall node}, whose lines are read as they come. Thread-safe. */
+/** A child process that runs {@code rollcall node}, and its output so far. Thread-safe. */
 final class NodeProcess implements AutoCloseable {
   private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
 
@@ -25,7 +25,7 @@ final class NodeProcess implements AutoCloseable {
     this(node, List.of(Rollcall.class.getName()), options);
   }
 
-  /** @param main the class that executes the command, and arguments for itself */
+  /** @param main the main class, followed by any arguments that precede the command */
   NodeProcess(String node, List<String> main, List<String> options) {
     this.node = node;
     List<String> command = new ArrayList<>(List.of(
@@ -49,7 +49,7 @@ final class NodeProcess implements AutoCloseable {
         tell(line);
       }
     } catch (IOException e) {
-      // The process was killed, and with it what it had not yet written.
+      // Killing the process closes the stream; unread output is lost.
       Thread.currentThread().interrupt();
     }
   }
@@ -59,7 +59,7 @@ final class NodeProcess implements AutoCloseable {
     notifyAll();
   }
 
-  /** Waits until it has printed a line with this in it. */
+  /** Waits until the process has printed a line that contains the text. */
   synchronized void awaitLine(String part) throws InterruptedException {
     long end = System.nanoTime() + PATIENCE_NANOS;
     while (lines.stream().noneMatch(line -> line.contains(part))) {
@@ -69,12 +69,12 @@ final class NodeProcess implements AutoCloseable {
     }
   }
 
-  /** As {@code kill -9}. */
+  /** Sends SIGKILL and waits for the process to exit. */
   void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
   }
 
-  /** As {@code kill -STOP}: it stands still until it is {@link #resume}d. */
+  /** Suspends the process with SIGSTOP until {@link #resume} is called. */
   void pause() throws IOException, InterruptedException {
     signal("-STOP");
   }
@@ -87,12 +87,12 @@ final class NodeProcess implements AutoCloseable {
     assertThat(new ProcessBuilder("sh", "-c", "kill " + name + " " + process.pid()).start().waitFor()).isZero();
   }
 
-  /** As {@code kill}: SIGTERM. The process's own method would also close what it prints to. */
+  /** Sends SIGTERM. Unlike {@link Process#destroy}, this leaves the output stream open. */
   void terminate() {
     process.toHandle().destroy();
   }
 
-  /** The exit code, once it has ended. */
+  /** Waits for the process to exit, and returns its exit code. */
   int await() throws InterruptedException {
     assertThat(process.waitFor(PATIENCE_NANOS, TimeUnit.NANOSECONDS)).as("%s ends", node).isTrue();
     reader.join();

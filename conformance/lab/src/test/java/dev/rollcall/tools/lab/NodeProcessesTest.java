@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Nodes in processes of their own, some of which are killed. They share an embedded store, or FoundationDB. */
+/** Runs nodes as separate processes on a shared embedded store or on FoundationDB, and kills some of them. */
 @FdbCluster.OrEmbedded
 class NodeProcessesTest {
   private final StoreServer shared = new StoreServer();
@@ -76,7 +76,7 @@ class NodeProcessesTest {
   }
 
   @Test
-  void when_a_primary_is_killed_then_it_is_succeeded_its_actor_moves_and_all_leave_when_asked_to() throws Exception {
+  void a_killed_primary_fails_over_its_actor_moves_and_all_nodes_leave_on_sigterm() throws Exception {
     NodeProcess first = start("n1", "--actors", "cart");
     first.awaitLine("event=activated node=n1 actor=cart epoch=1");
     NodeProcess second = start("n2");
@@ -115,7 +115,7 @@ class NodeProcessesTest {
   }
 
   @Test
-  void when_processes_are_killed_and_paused_then_their_journal_is_a_behaviour_of_the_spec(@TempDir Path temp)
+  void the_journal_of_killed_and_paused_processes_conforms_to_the_specification(@TempDir Path temp)
       throws Exception {
     JournaledProcesses.live(node -> start(node, "--journal"));
     JournaledProcesses.assertIsBehaviour(run("journal"), temp);

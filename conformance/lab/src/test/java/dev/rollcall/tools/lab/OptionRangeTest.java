@@ -23,11 +23,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Every number on the command line has a range that its help states, and nothing begins with another number. */
+/** Tests that every numeric option has a range, which the help shows and the parser enforces. */
 class OptionRangeTest {
   private static final int ACCEPTED = 42;
 
-  /** What else a command has to be given. */
+  /** The other arguments that each command requires. */
   private static final Map<String, String> REQUIRED = Map.ofEntries(
       entry("check", "Full --distributed"), entry("demo", "--storm"), entry("worker", "host:1"),
       entry("export", "--witnesses"), entry("replay", "traces"), entry("preflight", "Spec.tla Model.cfg"),
@@ -42,7 +42,6 @@ class OptionRangeTest {
 
   private record Run(int exit, String out, String err) {}
 
-  /** An option of a command. */
   record Case(String command, OptionSpec option) {
     String name() {
       return option.longestName();
@@ -52,7 +51,7 @@ class OptionRangeTest {
       return OptionRange.of(option).orElseThrow(() -> new AssertionError(this + " has no range"));
     }
 
-    /** What the command line makes of the value; the command itself does not run. */
+    /** Parses the command line with this option value, without running the command. */
     Run with(String value) {
       List<String> arguments = new ArrayList<>(List.of(command));
       arguments.addAll(List.of(REQUIRED.getOrDefault(command, "").split(" ")));
@@ -91,7 +90,7 @@ class OptionRangeTest {
   }
 
   @Test
-  void the_options_of_all_commands_are_found() {
+  void the_test_cases_include_the_numeric_options_of_all_commands() {
     assertThat(numbers().map(Case::toString)).hasSizeGreaterThan(50).contains("explore --workers", "benchmark --rounds",
         "check --port", "check --worker-heap", "check --threads", "load --nodes", "scale --minutes", "failover --lease",
         "recover --nodes", "demo --speed", "node --lease", "node --probe-port", "status --interval",
@@ -101,7 +100,7 @@ class OptionRangeTest {
 
   @ParameterizedTest
   @MethodSource("numbers")
-  void a_number_is_accepted_or_refused_in_one_line(Case option) {
+  void an_extreme_or_malformed_number_is_accepted_or_rejected_in_one_line(Case option) {
     for (String value : List.of("-1", "0", "1", "2147483647", "2147483648", "9223372036854775807",
         "-9223372036854775808", "1e400", "1e2147483647", "many", "NaN", "Infinity", "0x10", "")) {
       if (option.with(value).exit() == ACCEPTED) {
@@ -113,7 +112,7 @@ class OptionRangeTest {
   }
 
   @Test
-  void a_time_has_a_unit_and_without_one_it_is_refused() {
+  void a_duration_requires_a_unit() {
     assertThat(List.of("500ms", "2s", "1.5m", "1h")).map(OptionRange::duration).containsExactly(
         Duration.ofMillis(500), Duration.ofSeconds(2), Duration.ofSeconds(90), Duration.ofHours(1));
     assertThat(CommandRun.of("failover", "--lease", "2").err())
@@ -121,13 +120,13 @@ class OptionRangeTest {
   }
 
   @Test
-  void a_time_that_nanoseconds_cannot_count_is_no_short_one() {
+  void a_huge_duration_does_not_overflow() {
     assertThat(OptionRange.duration("5124096h")).isGreaterThan(Duration.ofDays(365));
   }
 
   @ParameterizedTest
   @MethodSource("numbers")
-  void the_ends_of_the_range_are_accepted_and_nothing_beyond(Case option) {
+  void the_bounds_of_a_range_are_accepted_and_values_outside_are_rejected(Case option) {
     OptionRange range = option.range();
     option.accepts(range.least());
     option.accepts(range.most());
@@ -146,7 +145,7 @@ class OptionRangeTest {
 
   @ParameterizedTest
   @MethodSource("numbers")
-  void the_help_states_the_range(Case option) {
+  void the_help_shows_the_range_of_each_numeric_option(Case option) {
     String help = LINE.getSubcommands().get(option.command()).getUsageMessage().replaceAll("\\s+", " ");
     String rest = help.split(" " + option.name() + "=", 2)[1];
     int range = rest.indexOf(" Range: ");
@@ -157,7 +156,7 @@ class OptionRangeTest {
   @ParameterizedTest
   @ValueSource(strings = {"load --nodes 10,-1", "scale --members 10,100,99999", "recover --votes 1,0",
       "recover --nodes 3..1001", "recover --nodes 5..3", "recover --nodes 3..4..5", "recover --nodes 1,3"})
-  void each_of_several_numbers_is_checked(String line) {
+  void every_number_in_a_list_or_range_is_validated(String line) {
     CommandRun run = CommandRun.of(line.split(" "));
     assertThat(run.exit()).isEqualTo(Rollcall.BAD_INPUT);
     assertThat(run.err()).startsWith("error: " + line.split(" ")[1] + " ").contains(": give ").hasLineCount(1);

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Exit codes, and what the user is told with them. */
+/** Tests the exit codes and messages of the command line. */
 class RollcallTest {
   private static final Path WITNESS = Path.of("../traces/SecondNodeJoins.itf.json");
 
@@ -30,7 +30,7 @@ class RollcallTest {
   private String out = "";
   private String err = "";
 
-  /** Runs a command with its output in a directory of its own. */
+  /** Runs a command on one thread, with its results in a temporary directory. */
   private int run(String command, Object... arguments) {
     List<String> all = new ArrayList<>(List.of(command));
     for (Object argument : arguments) {
@@ -57,7 +57,7 @@ class RollcallTest {
     return run("check", arguments.toArray());
   }
 
-  /** A copy of a good witness with a text of it changed. */
+  /** Writes a copy of a valid trace in which the last occurrence of a string is replaced. */
   private Path altered(String old, String text) throws IOException {
     String witness = Files.readString(WITNESS);
     assertThat(witness).contains(old);
@@ -73,7 +73,7 @@ class RollcallTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "verify", "check", "explore", "benchmark", "load", "failover", "worker", "export",
       "replay", "mutants", "journal", "completion"})
-  void helpOfEveryCommandSaysWhatItsExitCodesMean(String command) {
+  void the_help_of_a_command_explains_its_exit_codes(String command) {
     assertThat(command.isEmpty() ? execute("--help") : execute(command, "--help")).isZero();
     assertThat(out).contains("Usage: rollcall", "Exit codes: 0 verified, 1 violation found, 2 bad usage or input.");
     assertThat(err).isEmpty();
@@ -83,14 +83,14 @@ class RollcallTest {
   @ValueSource(strings = {"verify --fast", "xyzzy", "replay", "export", "export --witnesses --covering Small",
       "export x.itf.json",
       "verify --quick --full", "verify --seed", "verify --store nowhere", "mutants --in nowhere", "journal"})
-  void badUsageIsToldWithTheUsage(String line) {
+  void a_usage_error_prints_the_synopsis(String line) {
     assertThat(execute(line.split(" "))).isEqualTo(2);
     assertThat(err).contains("Usage: rollcall");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"verify", "check", "mutants", "export --witnesses"})
-  void aMissingSpecDirectoryIsNamedWithTheOptionThatGivesIt(String line) {
+  void the_error_for_a_missing_spec_directory_names_the_spec_option(String line) {
     List<String> words = new ArrayList<>(List.of(line.split(" ")));
     words.addAll(List.of("--spec", temp.resolve("nowhere").toString()));
     assertThat(execute(words.toArray(String[]::new))).isEqualTo(2);
@@ -98,7 +98,7 @@ class RollcallTest {
   }
 
   @Test
-  void when_help_is_asked_for_then_it_fits_a_screen_and_names_every_command() {
+  void the_top_level_help_fits_one_screen_and_lists_every_command() {
     assertThat(execute("--help")).isZero();
     assertThat(out.lines()).hasSizeLessThanOrEqualTo(50).allMatch(line -> line.length() <= 80);
     Rollcall.commandLine().getSubcommands().keySet().forEach(name -> assertThat(out)
@@ -106,26 +106,26 @@ class RollcallTest {
   }
 
   @Test
-  void when_a_command_shows_its_help_then_it_has_an_example() {
+  void the_help_of_every_command_has_an_example() {
     Rollcall.commandLine().getSubcommands().forEach((name, command) -> assertThat(command.getUsageMessage()).as(name)
         .contains(name.equals("help") ? "COMMAND" : "Example"));
   }
 
   @Test
-  void watchingIsLeftToTheScript() {
+  void watch_mode_requires_the_verify_script() {
     assertThat(execute("verify", "--watch")).isEqualTo(2);
     assertThat(err).contains("scripts/verify --watch");
   }
 
   @Test
-  void aRunThatDidNotEndLeavesNoVerdictOfTheOneBefore() throws IOException {
+  void an_aborted_verification_invalidates_the_previous_verdict() throws IOException {
     Path verdict = Files.writeString(temp.resolve("verdict.json"), "{\"verified\" : true}");
     assertThat(execute("verify", "--spec", temp.resolve("nowhere").toString(), "--out", temp.toString())).isEqualTo(2);
     assertThat(verdict).content().contains("\"verified\" : false", "the verification has not ended");
   }
 
   @Test
-  void aVerificationWaitsForOneThatWritesIntoTheSameDirectory() throws IOException, InterruptedException {
+  void a_verification_waits_for_another_that_uses_the_same_output_directory() throws IOException, InterruptedException {
     Path verdict = Files.writeString(temp.resolve("verdict.json"), "");
     Process process;
     try (FileChannel other =
@@ -145,20 +145,20 @@ class RollcallTest {
   @ParameterizedTest
   @ValueSource(strings = {"explore Nowhere", "benchmark Nowhere", "explore --mutant Join.nothing",
       "benchmark LivenessQuick", "explore LivenessQuick"})
-  void whatCannotBeExploredIsTold(String line) {
+  void exploring_an_unknown_model_or_mutant_or_a_liveness_model_is_an_input_error(String line) {
     assertThat(execute((line + " --spec ../../tla").split(" "))).isEqualTo(2);
     assertThat(err).startsWith("error: ").doesNotContain("\tat ");
   }
 
   @Test
-  void aSpecOfASystemThatIsNotThereIsBadInput() {
+  void a_spec_for_an_unknown_implementation_is_an_input_error() {
     assertThat(run("explore", "Small", "--spec", door().directory())).isEqualTo(2);
     assertThat(err).startsWith("error: no implementation is named \"door\"")
         .contains("[membership, migration, elections, timing, ownership, locks]");
   }
 
   @Test
-  void aMutantIsExploredUntilItDivergesAndItsTraceIsKept() {
+  void exploring_a_mutant_saves_the_diverging_trace() {
     Path spec = Path.of("..", "..", "tla");
     assertThat(run("explore", "Quick", "--mutant", "ElectPrimary.vacant", "--spec", spec)).isEqualTo(1);
     assertThat(out).contains("FAIL Quick", "(disabled in the spec)",
@@ -167,13 +167,13 @@ class RollcallTest {
   }
 
   @Test
-  void aModelThatPassesIsVerifiedWithItsNumbers() {
+  void a_passing_model_is_reported_with_its_state_counts() {
     assertThat(check(door(), "Small")).isZero();
     assertThat(out).contains("ok   Small: 21 distinct states, 24 transitions, depth 9", "Acquire");
   }
 
   @Test
-  void aModelThatIsNotListedIsBadInputAndTheListedOnesAreShown() {
+  void the_error_for_an_unknown_model_shows_how_to_list_the_models() {
     assertThat(check(door(), "NoSuchModel")).isEqualTo(2);
     isToldInOneParagraph("no model is named NoSuchModel", "check --list prints all");
   }
@@ -181,7 +181,7 @@ class RollcallTest {
   @ParameterizedTest
   @CsvSource({"check Quik, Quick", "explore --mutant MarkNodeFailed.qorum, MarkNodeFailed.quorum",
       "mutants nodejoin.lft, NodeJoin.left", "demo --without SendHeartbeat.alve, SendHeartbeat.alive"})
-  void aMisspeltNameGetsASuggestion(String line, String meant) {
+  void a_misspelt_name_gets_a_suggestion(String line, String meant) {
     assertThat(execute((line + (line.startsWith("demo") ? "" : " --spec ../../tla")).split(" "))).isEqualTo(2);
     isToldInOneParagraph("did you mean " + meant + "?", "--list");
     assertThat(
@@ -192,20 +192,20 @@ class RollcallTest {
   @ParameterizedTest
   @CsvSource({"check Quick --out /dev/null/x, not a writable directory", "demo --minutes 5, --storm",
       "check --threads 0, --threads 0"})
-  void whatCannotWorkIsRefusedBeforeAnyWorkBegins(String line, String named) {
+  void invalid_options_are_rejected_before_any_work_begins(String line, String named) {
     assertThat(execute(line.split(" "))).isEqualTo(2);
     assertThat(err).startsWith("error: ").contains(named);
     assertThat(out).isEmpty();
   }
 
   @Test
-  void aShellCanCompleteCommandsAndOptions() {
+  void the_completion_script_covers_commands_and_options() {
     assertThat(execute("completion")).isZero();
     assertThat(out).contains("complete -F _complete_rollcall", "--distributed");
   }
 
   @Test
-  void aViolatedModelLeavesACounterexample() throws IOException {
+  void a_violated_invariant_writes_a_counterexample() throws IOException {
     DoorSpec spec =
         door().replacing("Door.tla", "  /\\ holder = {}\n  /\\ uses[c] < MaxUses", "  /\\ uses[c] < MaxUses");
     assertThat(check(spec)).isEqualTo(1);
@@ -216,13 +216,13 @@ class RollcallTest {
   }
 
   @Test
-  void aNumberThatIsNotThePinnedOneIsAViolation() {
+  void a_state_count_that_differs_from_the_manifest_is_a_violation() {
     assertThat(check(door().replacing("models.json", "\"distinct\": 21", "\"distinct\": 20"))).isEqualTo(1);
     assertThat(out).contains("distinct states: found 21, the manifest says 20");
   }
 
   @Test
-  void when_a_configuration_is_printed_then_it_is_plain_and_names_its_module() {
+  void a_printed_configuration_is_self_contained_and_names_its_module() {
     assertThat(run("check", "--print-cfg", "QuickCuts", "--spec", Path.of("..", "..", "tla"))).isZero();
     assertThat(out).startsWith("SPECIFICATION Spec").contains("\\* For the module MCClusterMembership.tla")
         .contains("  Faults = {\"cut\", \"partition\"}", "  NoSplitBrain").doesNotContain("EXTENDS");
@@ -230,8 +230,8 @@ class RollcallTest {
   }
 
   @Test
-  void aJarOfTlcThatIsNotThereIsBadInput() throws IOException, InterruptedException {
-    // In a process of its own: this one stays with the TLC that it began with.
+  void a_missing_tlc_jar_is_an_input_error() throws IOException, InterruptedException {
+    // Use a child process, because a JVM cannot switch to another TLC jar.
     Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
         "-XX:TieredStopAtLevel=1", "-Dtla2tools.jar=none.jar", "-cp", System.getProperty("java.class.path"),
         Rollcall.class.getName(),
@@ -242,13 +242,13 @@ class RollcallTest {
   }
 
   @Test
-  void aSpecThatDoesNotParseIsBadInputWithItsPlace() {
+  void a_parse_error_in_the_spec_is_reported_with_its_line() {
     assertThat(check(door().replacing("Door.tla", "/\\ UNCHANGED uses", "/\\ UNCHANGED usse"))).isEqualTo(2);
     assertThat(out + err).contains("Door.tla, line 25");
   }
 
   @Test
-  void outputThatCannotBeWrittenIsNoSuccess() {
+  void a_command_fails_if_its_output_cannot_be_written() {
     PrintStream before = System.out;
     System.setOut(new PrintStream(new OutputStream() {
       @Override
@@ -264,25 +264,25 @@ class RollcallTest {
   }
 
   @Test
-  void aGoodWitnessReplays() {
+  void a_valid_trace_replays_successfully() {
     assertThat(run("replay", WITNESS)).isZero();
     assertThat(out).startsWith("ok   1 traces, ");
   }
 
   @Test
-  void aTraceThatIsNotThereIsNamed() {
+  void the_error_for_a_missing_trace_names_the_file() {
     assertThat(run("replay", temp.resolve("nowhere.itf.json"))).isEqualTo(2);
     isToldInOneParagraph("no such file or directory", "nowhere.itf.json");
   }
 
   @Test
-  void aDeviceIsNoTraceButIsThere() {
+  void a_device_is_rejected_as_not_a_regular_file() {
     assertThat(run("replay", "/dev/null")).isEqualTo(2);
     isToldInOneParagraph("/dev/null is not a regular file");
   }
 
   @Test
-  void aTraceOfAnotherSpecsMakingReplaysWithItsActionVariable() throws IOException {
+  void a_trace_that_records_actions_in_a_variable_replays_with_the_action_from_option() throws IOException {
     String others = Files.readString(WITNESS)
         .replaceAll("\"#meta\": \\{\"index\": (\\d+), \"action\": (\"\\w+\"), \"params\": (\\{[^}]*})[^\n]*}",
             "\"clock\": $1, \"last\": {\"name\": $2, \"params\": $3}");
@@ -304,13 +304,13 @@ class RollcallTest {
   }
 
   @Test
-  void aDirectoryWithoutTracesIsBadInputRatherThanAPass() {
+  void a_directory_without_traces_is_an_input_error() {
     assertThat(run("replay", temp)).isEqualTo(2);
     isToldInOneParagraph("there are no traces to replay");
   }
 
   @Test
-  void aTruncatedTraceIsBadInputWithItsLine() throws IOException {
+  void a_truncated_trace_is_reported_with_its_line_number() throws IOException {
     String witness = Files.readString(WITNESS);
     String half = witness.substring(0, witness.length() / 2);
     Path file = Files.writeString(temp.resolve("half.itf.json"), half);
@@ -319,13 +319,13 @@ class RollcallTest {
   }
 
   @Test
-  void anActionThatProductionDoesNotHaveIsBadInputAndTheKnownOnesAreShown() throws IOException {
+  void the_error_for_an_unknown_action_lists_the_known_actions() throws IOException {
     assertThat(run("replay", altered("\"action\": \"NodeJoin", "\"action\": \"NodeJump"))).isEqualTo(2);
     isToldInOneParagraph("altered.itf.json", "unknown action \"NodeJump", "NodeJoin, ");
   }
 
   @Test
-  void aStateWithoutAVariableIsBadInput() throws IOException {
+  void a_trace_state_with_a_missing_variable_is_an_input_error() throws IOException {
     String witness = Files.readString(WITNESS);
     String line = witness.lines().filter(l -> l.contains("\"viewNum\": ")).reduce((a, b) -> b).orElseThrow();
     assertThat(run("replay", altered(line + "\n", ""))).isEqualTo(2);
@@ -333,13 +333,13 @@ class RollcallTest {
   }
 
   @Test
-  void aParameterThatNamesNobodyIsBadInput() throws IOException {
+  void a_trace_that_names_an_unknown_process_is_an_input_error() throws IOException {
     assertThat(run("replay", altered("\"params\": {\"p\": \"n", "\"params\": {\"p\": \"m"))).isEqualTo(2);
     isToldInOneParagraph("altered.itf.json", "one of the processes [n1, n2");
   }
 
   @Test
-  void aStateAlteredByHandIsADivergenceToldInFull() throws IOException {
+  void an_altered_trace_state_is_reported_as_a_divergence() throws IOException {
     assertThat(run("replay", altered("\"term\": {\"#bigint\": \"1\"}", "\"term\": {\"#bigint\": \"9\"}"))).isEqualTo(1);
     Path prefix = temp.resolve("out/failures/replay.itf.json");
     assertThat(out).contains("1 of 1 traces", "term", "9", prefix.toString(), "FAIL 1 traces");
@@ -348,7 +348,7 @@ class RollcallTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"verify --store fdb --cluster-file", "replay ../traces --store fdb --cluster-file"})
-  void aClusterFileThatIsNotThereIsNamedBeforeAnythingRuns(String line) {
+  void a_missing_cluster_file_is_reported_before_any_work_begins(String line) {
     assertThat(execute((line + " " + temp.resolve("nowhere.cluster")).split(" "))).isEqualTo(2);
     assertThat(err).startsWith("error: the cluster file ").contains("nowhere.cluster", "FDB_CLUSTER_FILE",
         "--cluster-file");
@@ -356,20 +356,20 @@ class RollcallTest {
   }
 
   @Test
-  void mutantsThatAreNotThereAreBadInput() {
+  void a_pattern_that_matches_no_mutant_is_an_input_error() {
     assertThat(run("mutants", "Nothing*", "--spec", door().directory())).isEqualTo(2);
     isToldInOneParagraph("no mutant is named Nothing*");
   }
 
   @Test
-  void mutantsOfTheSpecAreChosenByPattern() {
+  void spec_mutants_are_selected_by_pattern() {
     assertThat(run("mutants", "Acquire.f*", "--in", "spec", "--spec", door().directory())).isZero();
     assertThat(out).contains("ok   spec: Acquire.free", "TLC refuted MutualExclusion in 3 states")
         .doesNotContain("Acquire.limit", "production");
   }
 
   @Test
-  void aSurvivingMutantIsAViolation() {
+  void a_surviving_mutant_is_a_violation() {
     DoorSpec spec =
         door().replacing("models.json", "\"violates\": \"MutualExclusion\"", "\"violates\": \"UsesNeverFall\"");
     assertThat(run("mutants", "Acquire.free", "--in", "SPEC", "--spec", spec.directory())).isEqualTo(1);
@@ -377,7 +377,7 @@ class RollcallTest {
   }
 
   @Test
-  void mutantsOfProductionAreReplayed() {
+  void replaying_traces_kills_an_implementation_mutant() {
     assertThat(
         run("mutants", "ElectPrimary.vacant", "--in", "production", "--spec", "../../tla", "--replay", "../traces"))
         .isZero();
@@ -385,7 +385,7 @@ class RollcallTest {
   }
 
   @Test
-  void witnessesAreExportedAndReportedWhenTheyDiffer() {
+  void export_reports_a_witness_whose_depth_differs_from_the_manifest() {
     DoorSpec spec = door().replacing("models.json", "\"depth\": 4", "\"depth\": 5");
     assertThat(run("export", "--witnesses", "--spec", spec.directory(), "--traces", temp.resolve("traces")))
         .isEqualTo(1);
@@ -395,19 +395,19 @@ class RollcallTest {
   }
 
   @Test
-  void when_traces_are_replayed_on_a_store_of_transactions_alone_then_they_conform_there() {
+  void traces_replay_through_transactions_on_the_memory_store() {
     assertThat(run("replay", "--store", "memory", WITNESS)).isZero();
     assertThat(out).startsWith("ok   1 traces, ");
   }
 
   @Test
-  void aCoveringSuiteIsExported() {
+  void export_writes_a_covering_suite_of_traces() {
     assertThat(run("export", "--covering", "Small", "--spec", door().directory())).isZero();
     assertThat(temp.resolve("out/traces/covering-Small")).isNotEmptyDirectory();
   }
 
   @Test
-  void aCoveringSuiteUnderSymmetryIsBadInput() {
+  void a_covering_suite_cannot_be_exported_from_a_model_with_symmetry() {
     DoorSpec spec = door().replacing("Small.cfg", "INVARIANTS", "SYMMETRY Sym\nINVARIANTS")
         .replacing("Door.tla", "Naturals, FiniteSets", "Naturals, FiniteSets, TLC")
         .replacing("Door.tla", "Next ==", "Sym == Permutations(Clients)\nNext ==");
@@ -417,7 +417,7 @@ class RollcallTest {
 
   @ParameterizedTest
   @CsvSource({"plantuml, .puml, @startuml", "shiviz, .log, (?<host>"})
-  void aTraceIsWrittenAsADiagram(String format, String suffix, String start) {
+  void a_trace_is_exported_as_a_diagram(String format, String suffix, String start) {
     assertThat(run("export", "--format", format, WITNESS)).isZero();
     Path diagram = temp.resolve("out/traces/diagrams/SecondNodeJoins" + suffix);
     assertThat(out).isEqualTo(diagram + System.lineSeparator());

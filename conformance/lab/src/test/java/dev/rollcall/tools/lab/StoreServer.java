@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** An embedded store that other processes of this machine use, each transaction through a connection of its own. */
+/** Serves an embedded store to other local processes, with one TCP connection per transaction. */
 final class StoreServer implements AutoCloseable {
   private final MemoryStore store = new MemoryStore();
   private final ServerSocket server;
@@ -41,14 +41,13 @@ final class StoreServer implements AutoCloseable {
     new Thread(this::listen, "shared store").start();
   }
 
-  /** Executes a command whose store is that of another process; its port comes before the command. */
+  /** Runs a command against a store server. The first argument is the server's port. */
   public static void main(String[] args) {
     int port = Integer.parseInt(args[0]);
     System.exit(Rollcall.commandLine(CommandRun.environment(place -> client(port)))
         .execute(Arrays.copyOfRange(args, 1, args.length)));
   }
 
-  /** Where other processes find it. */
   int port() {
     return server.getLocalPort();
   }
@@ -60,7 +59,7 @@ final class StoreServer implements AutoCloseable {
         new Thread(() -> serve(client), "transaction").start();
       }
     } catch (IOException e) {
-      // It was closed.
+      // The server socket was closed.
     }
   }
 
@@ -72,7 +71,7 @@ final class StoreServer implements AutoCloseable {
         write(client, "", answer(transaction, method, read(in)));
       }
     } catch (IOException e) {
-      // The transaction is over, or the process is dead.
+      // The client has closed the transaction or died.
     }
   }
 
@@ -235,7 +234,7 @@ final class StoreServer implements AutoCloseable {
       addWriteConflict(KeyRange.single(key));
     }
 
-    /** Never told: members also poll. */
+    /** Returns a watch that never fires. Members still see changes, because they also poll. */
     @Override
     public CompletableFuture<Void> watch(Bytes key) {
       return new CompletableFuture<>();

@@ -3,7 +3,7 @@ package dev.rollcall.tools.cli;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Input that cannot be worked with; the message says what is wrong, where, and what to do. */
+/** Invalid user input. The message says what is wrong, where, and how to fix it. */
 public final class BadInputException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
@@ -12,16 +12,15 @@ public final class BadInputException extends RuntimeException {
   }
 
   /**
-   * Returns a value that is made of what the user gave.
+   * Parses user input, and reports an {@link IllegalArgumentException} as bad input.
    *
-   * @param where names it
-   * @throws BadInputException if the value is refused as an illegal argument
+   * @param where the name of the option or argument, which prefixes the message
    */
   public static <T> T parsed(String where, Supplier<T> value) {
     return parsed(reason -> where + ": " + reason, value);
   }
 
-  /** The same, with a message made of the reason. */
+  /** Parses user input. If it is invalid, {@code message} turns the reason into the error message. */
   public static <T> T parsed(UnaryOperator<String> message, Supplier<T> value) {
     try {
       return value.get();

@@ -3,12 +3,10 @@ package dev.rollcall.tools.cli;
 import java.util.stream.IntStream;
 import picocli.CommandLine.TypeConversionException;
 
-/** Sizes of clusters as a user gives them: one, or a range as in 3..40. */
+/** An option value that is one cluster size or an inclusive range of sizes, such as 3..40. */
 public record ClusterSizes(int first, int last) {
 
-  /**
-   * @throws TypeConversionException if the text is neither, or the range has nothing in it
-   */
+  /** @throws TypeConversionException if the text is not a number or a non-empty range */
   static ClusterSizes parse(String text) {
     String[] ends = text.split("\\.\\.", -1);
     try {
@@ -17,7 +15,7 @@ public record ClusterSizes(int first, int last) {
         return sizes;
       }
     } catch (NumberFormatException e) {
-      // Said below.
+      // Reported by the exception below.
     }
     throw new TypeConversionException("'" + text + "' is neither a number nor a range");
   }

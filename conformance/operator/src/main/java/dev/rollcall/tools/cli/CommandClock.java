@@ -5,7 +5,6 @@ import java.time.Instant;
 
 /** The clock that a command reads and waits on. */
 public interface CommandClock {
-  /** The system clock. */
   CommandClock REAL = new CommandClock() {
     @Override
     public long nanos() {

@@ -8,7 +8,6 @@ import java.util.Optional;
  * {@code META-INF/services}, so the root command depends on none of them.
  */
 public interface CommandSet {
-  /** Returns the classes of the commands. */
   List<Class<?>> commands();
 
   /** Returns the message for one of this module's exceptions that means bad input; empty for any other exception. */

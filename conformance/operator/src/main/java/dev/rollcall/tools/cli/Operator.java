@@ -5,9 +5,8 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The person at the terminal, if there is one. */
+/** The user at the terminal, for confirmations and interactive output. */
 public interface Operator {
-  /** The person who started this process. */
   Operator REAL = new Operator() {
     @Override
     public boolean isThere() {
@@ -20,8 +19,8 @@ public interface Operator {
     }
   };
 
-  /** The terminal, unless input or output is redirected: from Java 22 on there is a console then, too. */
-  @SuppressWarnings("SystemConsoleNull") // Asks isTerminal, where there is one.
+  /** Returns the console unless input or output is redirected. Since Java 22, a null check is not enough. */
+  @SuppressWarnings("SystemConsoleNull") // Also calls isTerminal on JDKs that have it.
   static Optional<Console> terminal() {
     Optional<Console> console = Optional.ofNullable(System.console());
     try {
@@ -34,28 +33,28 @@ public interface Operator {
     }
   }
 
-  /** Returns how many characters a line of the terminal has; 80 without one. */
+  /** Returns the terminal width in characters, or 80 if there is no terminal. */
   static int columns() {
     return CommandSpec.create().usageMessage().autoWidth(true).width();
   }
 
-  /** Returns whether a person reads the output on a terminal that can be drawn over. */
+  /** Returns whether standard output is an interactive terminal, on which lines can be redrawn. */
   boolean isThere();
 
-  /** Returns the same of the error output, which may be redirected alone: scripts/rollcall tells. */
+  /** Returns whether standard error is also a terminal. Only the launcher script can detect its redirection. */
   default boolean seesErrors() {
     return isThere() && !Boolean.getBoolean("rollcall.errors.redirected");
   }
 
-  /** Returns the person's answer; empty if no one is there. */
+  /** Prompts the user and returns the answer, or empty if there is no terminal. */
   Optional<String> answer(String question);
 
   /**
-   * Returns whether the person agrees to a removal; if not, says that nothing was changed.
+   * Asks the user to confirm a removal. If the user declines, prints that nothing was changed.
    *
-   * @param these what is to be removed
-   * @param general the same where no one is there to be asked
-   * @throws BadInputException if no one is there
+   * @param these names the items in the prompt
+   * @param general names the items in the error message
+   * @throws BadInputException if there is no terminal
    */
   default boolean agreesToRemove(String these, String general) {
     String answer = answer("Remove " + these + "? Answer 'yes' or anything else: ")

@@ -23,9 +23,9 @@ import picocli.CommandLine.TypeConversionException;
 /**
  * The values that an option's {@link Range} allows. Immutable.
  *
- * @param type of the option's value
- * @param least the smallest value, as a user gives it
- * @param most the largest value, as a user gives it
+ * @param type the type of the option's value
+ * @param least the inclusive minimum, in command-line syntax
+ * @param most the inclusive maximum, in command-line syntax
  */
 public record OptionRange(Class<?> type, String least, String most) {
   private static final String TO = "\\.\\.";
@@ -35,7 +35,7 @@ public record OptionRange(Class<?> type, String least, String most) {
       Map.of("ms", Duration.ofMillis(1), "s", Duration.ofSeconds(1), "m", Duration.ofMinutes(1), "h",
           Duration.ofHours(1));
 
-  /** What to ask for, by the type of the option; a whole number for others. */
+  /** Describes the expected value of each option type in error messages. Other types are integers. */
   private static final Map<Class<?>, String> KINDS = Map.of(
       Duration.class, "a time with its unit, such as 500ms, 2s or 1m,",
       double.class, "a number", Double.class, "a number",
@@ -49,7 +49,7 @@ public record OptionRange(Class<?> type, String least, String most) {
     });
   }
 
-  /** Returns the time that a text with a unit says, such as 500ms, 2s, 1.5m or 1h. */
+  /** Parses a duration with a unit, such as 500ms, 2s, 1.5m or 1h. */
   public static Duration duration(String text) {
     Matcher time = TIME.matcher(text);
     if (!time.matches()) {
@@ -89,7 +89,7 @@ public record OptionRange(Class<?> type, String least, String most) {
     }
   }
 
-  /** Reads a plain number, a time, or a size of memory as Java's {@code -Xmx} takes it. */
+  /** Parses a number, a duration, or a memory size in the syntax of {@code -Xmx}. */
   private BigDecimal number(String text) {
     if (type == Duration.class) {
       return BigDecimal.valueOf(duration(text).toNanos());
@@ -102,7 +102,7 @@ public record OptionRange(Class<?> type, String least, String most) {
     return new BigDecimal(size.group(1)).multiply(BigDecimal.valueOf(1024).pow(power));
   }
 
-  /** Returns what to say of a value that cannot be used; empty if that is not what is wrong. */
+  /** Returns the error message for an invalid value of an option with a range; empty for other usage errors. */
   static Optional<String> refusal(ParameterException misuse) {
     return misuse.getArgSpec() instanceof OptionSpec option && misuse.getValue() != null
         ? of(option).map(range -> range.refusal(option, misuse.getValue())) : Optional.empty();

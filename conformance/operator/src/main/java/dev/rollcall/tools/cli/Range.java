@@ -5,7 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The numbers or times that an option takes. {@link OptionRange} checks them, and shows them in the option's help. */
+/** The allowed range of a numeric or duration option. {@link OptionRange} enforces it and shows it in the help. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
 public @interface Range {
@@ -18,6 +18,6 @@ public @interface Range {
   String FAILURE_TIMEOUT = "10ms..168h";
   String SEED = Long.MIN_VALUE + ".." + Long.MAX_VALUE;
 
-  /** Returns the least and the greatest number, as in {@code 1..256}, as a user gives them. Both are allowed. */
+  /** Returns the inclusive bounds in command-line syntax, such as {@code 1..256}. */
   String value();
 }

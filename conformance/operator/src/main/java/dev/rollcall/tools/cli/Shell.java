@@ -6,25 +6,25 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Command lines as text: those that a user gives, and those that are printed to be pasted. Stateless. */
+/** Splits command lines that users give, and quotes those that are printed for users to paste. */
 public final class Shell {
   private static final boolean WINDOWS = File.separatorChar == '\\';
 
   private Shell() {}
 
-  /** Returns the path that starts this command line from the working directory, in a checkout or in the archive. */
+  /** Returns the quoted path of the launcher script, in a checkout or in the unpacked archive. */
   public static String rollcall() {
     Path home = Path.of(System.getProperty("rollcall.home", "."));
     Path ofArchive = home.resolve(WINDOWS ? "bin/rollcall.bat" : "bin/rollcall");
     return quote((Files.exists(ofArchive) ? ofArchive : home.resolve(Rollcall.COMMAND)).normalize());
   }
 
-  /** Returns an option with its value, after a space. */
+  /** Returns an option and its quoted value, with a leading space. */
   public static String option(String name, Object value) {
     return " " + name + " " + quote(value);
   }
 
-  /** Returns the value as one word for the user's shell. */
+  /** Quotes the value, if necessary, so that the user's shell reads it as one word. */
   public static String quote(Object value) {
     String word = value.toString();
     String plain = WINDOWS ? "_-./:\\" : "_-./:,=+";

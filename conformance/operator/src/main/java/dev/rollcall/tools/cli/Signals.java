@@ -4,24 +4,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The signals by which a process is asked to end: SIGTERM, and SIGINT, which is Ctrl-C. */
+/** Handles the termination signals SIGTERM and SIGINT (Ctrl-C). */
 @FunctionalInterface
 public interface Signals {
-  /** The signals to this process. A shutdown hook would not do: it hears nothing of a second signal. */
+  /** Installs real signal handlers. A shutdown hook would not see a second signal. */
   Signals REAL = heard -> {
     for (String name : List.of("TERM", "INT")) {
       if (org.jline.utils.Signals.register(name, heard) == null) {
-        throw new BadInputException("SIG" + name + " cannot be handled here, which may be what java -Xrs does");
+        throw new BadInputException("SIG" + name + " cannot be handled; check that java does not run with -Xrs");
       }
     }
   };
 
-  /** Calls {@code heard} at each of them from now on, on another thread, instead of ending the process. */
+  /** Runs the handler on another thread for each signal, instead of terminating the process. */
   void listen(Runnable heard);
 
   /**
-   * Interrupts this thread at the first of them: a command that would go on forever ends in order, with its own exit code.
-   * If it has not ended 5 seconds later, or at the second signal, the process ends with 130.
+   * Interrupts the calling thread on the first signal, so that a long-running command stops gracefully with its own
+   * exit code. After 5 seconds, or on a second signal, the process halts with code 130.
    */
   default void interruptThisThread() {
     Thread command = Thread.currentThread();

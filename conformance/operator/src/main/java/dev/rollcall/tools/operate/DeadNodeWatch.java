@@ -12,7 +12,7 @@ import dev.rollcall.tools.cli.Rollcall;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The watch over a node that is to be removed, for as long as it shows no sign of life. Not thread-safe. */
+/** Watches a node's heartbeat before and during its removal, and aborts if the node is alive. Not thread-safe. */
 final class DeadNodeWatch {
   private static final Duration LINE_EVERY = Duration.ofSeconds(5);
 
@@ -24,9 +24,6 @@ final class DeadNodeWatch {
   private Observation observation;
   private long lastLine;
 
-  /**
-   * @param node as it was found
-   */
   DeadNodeWatch(CommandEnvironment environment, DeadNodeRemoval removal, NodeStatus node, MembershipConfig config) {
     this.environment = environment;
     this.removal = removal;
@@ -36,9 +33,9 @@ final class DeadNodeWatch {
   }
 
   /**
-   * Watches until the node is dead for certain and the others had the time to beat. Changes nothing.
+   * Waits until the node counts as dead and the other nodes have had time to send a heartbeat. Writes nothing.
    *
-   * @return the cluster as it is then; empty if there is nothing to close, or it must not be closed
+   * @return the latest cluster status; empty if the node is alive, has rejoined, or is already gone
    */
   Optional<ObservedCluster> keep(Sampler others) {
     long begun = environment.clock().nanos();
@@ -61,9 +58,9 @@ final class DeadNodeWatch {
   }
 
   /**
-   * Closes the record; watches again first if the watch was interrupted.
+   * Removes the node's record. If polling was suspended for too long, first watches the heartbeat again.
    *
-   * @return whether there is none any more; false if it must not be closed
+   * @return true if the record is gone; false if the node is alive or has rejoined
    */
   boolean close() {
     while (true) {
@@ -75,7 +72,7 @@ final class DeadNodeWatch {
         return false;
       }
       progress(observation.isDead());
-      pause("see scripts/rollcall status for what was done");
+      pause("see scripts/rollcall status for the current state");
     }
   }
 
@@ -85,7 +82,7 @@ final class DeadNodeWatch {
     }
   }
 
-  /** Returns whether it is the record that was found, and its process has given no sign of life. */
+  /** Returns whether the node still has the same incarnation and has sent no new heartbeat. */
   private boolean isTheSameAndStill() {
     boolean same =
         observation.record().map(NodeRecord::incarnation).filter(now -> now == node.incarnation()).isPresent();
@@ -95,13 +92,13 @@ final class DeadNodeWatch {
     boolean watchable = !same || observation.heartbeat().isPresent() || observation.isDead();
     if (!watchable) {
       throw new BadInputException("node " + node.node() + " is " + observation.record().orElseThrow().state().specName()
-          + " but has no heartbeat that could be watched: what the store holds is damaged. Nothing was changed; "
+          + " but has no heartbeat to watch: the stored data is damaged. Nothing was changed; "
           + "a new process of the node cannot take it over either, so restore its key from a backup");
     }
     return same && still;
   }
 
-  /** Says why the record was not closed; returns the exit code. */
+  /** Prints why this command did not remove the node, and returns the exit code. */
   int tell() {
     endLine();
     if (observation.record().isEmpty()) {
@@ -121,7 +118,7 @@ final class DeadNodeWatch {
   private void progress(boolean dead) {
     String line = "  " + node.node() + (observation.heartbeat().isEmpty()
         ? " is " + observation.record().orElseThrow().state().specName() + "; watching the other heartbeats"
-        : " has been still for " + Seconds.text(observation.watched()) + " of " + Seconds.text(observation.timeout())
+        : " has been silent for " + Seconds.text(observation.watched()) + " of " + Seconds.text(observation.timeout())
             + (dead ? "; watching the other heartbeats" : ""));
     if (environment.operator().seesErrors()) {
       System.err.print("\r" + line + "\u001b[K");

@@ -55,7 +55,7 @@ final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (json && remove && !yes) {
-      throw new BadInputException("--json prints nothing before the end, so with --remove give --yes");
+      throw new BadInputException("--json cannot ask for confirmation, so --remove requires --yes");
     }
     return cluster.work(remove ? "; some of what is removable may have been removed: run the command again" : "",
         this::examine);
@@ -79,7 +79,7 @@ final class DoctorCommand implements Callable<Integer> {
         }
       }
     }
-    // What was removed may have been what others contradicted.
+    // Examine again: removing one entry can resolve an inconsistency in another.
     Examination left = removals.isEmpty() ? examination : doctor.examine().orElse(examination);
     if (json) {
       System.out.println(DoctorReport.json(cluster.name(), cluster.clock().now(), examination, removals));
@@ -98,7 +98,7 @@ final class DoctorCommand implements Callable<Integer> {
     return switch (removal) {
       case REMOVED -> "Removed " + defect.path() + ".";
       case CHANGED -> "Left " + defect.path() + " alone: it has changed meanwhile.";
-      case CONFLICT -> "Could not remove " + defect.path() + ": others change what it depends on. Try again.";
+      case CONFLICT -> "Could not remove " + defect.path() + ": a concurrent transaction conflicted. Try again.";
     };
   }
 }

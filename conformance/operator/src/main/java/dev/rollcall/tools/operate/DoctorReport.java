@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 public final class DoctorReport {
   private DoctorReport() {}
 
-  /** Returns the lines of the text report. */
   public static List<String> lines(String cluster, Examination examination) {
     List<String> lines = new ArrayList<>();
     for (Defect defect : examination.defects()) {

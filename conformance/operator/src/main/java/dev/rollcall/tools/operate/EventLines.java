@@ -23,9 +23,7 @@ final class EventLines implements MembershipListener, ActorListener {
   private final NodeRun.ShutdownReasons shutdown;
   private String healthBefore = "";
 
-  /**
-   * @param shutdown gets the event that another process is the node now
-   */
+  /** @param shutdown notified when this member is evicted or superseded */
   EventLines(NodeId self, CommandClock clock, PrintStream out, NodeRun.ShutdownReasons shutdown) {
     this.self = self;
     this.shutdown = shutdown;
@@ -34,9 +32,9 @@ final class EventLines implements MembershipListener, ActorListener {
   }
 
   /**
-   * Prints a line.
+   * Prints one event.
    *
-   * @param fields keys and values, by turns; values with spaces are quoted
+   * @param fields alternating keys and values; values with spaces are quoted
    */
   void tell(String event, Object... fields) {
     StringBuilder line = new StringBuilder(clock.now().truncatedTo(ChronoUnit.MILLIS).toString())
@@ -50,7 +48,7 @@ final class EventLines implements MembershipListener, ActorListener {
     out.flush();
   }
 
-  /** Prints how the member is, if that has changed. The time that is left of a lease is no change. */
+  /** Prints the member's health if it has changed, ignoring the countdown of a valid lease. */
   synchronized void health(MemberHealth health) {
     String complaints = health.complaints().stream().filter(complaint -> complaint.code() != Code.JOIN_WAITING)
         .map(Complaint::toString).collect(Collectors.joining("; "));

@@ -72,7 +72,7 @@ final class EvictCommand implements Callable<Integer> {
     }
     Optional<Heartbeat> heartbeat = read(store, registry -> registry.heartbeat(node));
     if (!Eviction.ask(store, cluster.keys().cluster(), node, found.incarnation())) {
-      System.err.println(node + " has changed at this moment, and was not asked. Run it again.");
+      System.err.println(node + " changed concurrently, and was not asked to leave. Run the command again.");
       return Rollcall.VIOLATION;
     }
     System.out.println("Asked " + node + ", " + found.state().specName() + " in incarnation " + found.incarnation()

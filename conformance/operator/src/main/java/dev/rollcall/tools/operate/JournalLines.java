@@ -36,19 +36,19 @@ import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 
 /**
- * Events of the journal as JSON, one object a line. Whatever the locale, a line is ASCII. {@code docs/reference/formats.md}
- * lists the fields. Stateless and thread-safe.
+ * Converts journal events to and from JSON lines, which are ASCII in every locale. {@code docs/reference/formats.md}
+ * lists the fields. Thread-safe.
  */
 public final class JournalLines {
   private static final JsonMapper JSON = JsonMapper.builder().build();
-  /** Also times that went through another tool: with a space for the T, or an offset without its colon. */
+  /** Also accepts timestamps that other tools have rewritten: a space for the T, or an offset without a colon. */
   private static final DateTimeFormatter TIME = new DateTimeFormatterBuilder().parseCaseInsensitive()
       .append(DateTimeFormatter.ISO_LOCAL_DATE).appendPattern("['T'][' ']").append(DateTimeFormatter.ISO_LOCAL_TIME)
       .appendPattern("[' '][XXX][XX][X]").toFormatter(Locale.ROOT);
 
   private JournalLines() {}
 
-  /** Returns the event as a line, without the end of the line. */
+  /** Formats an event as JSON, without a line terminator. */
   public static String line(JournalEntry entry) {
     JournalEvent event = entry.event();
     return JsonLine.of(JsonLine.object("versionstamp", text(entry.versionstamp()),
@@ -58,7 +58,7 @@ public final class JournalLines {
         "changes", event.changes().stream().map(JournalLines::fields).toList()));
   }
 
-  /** Returns the snapshot as a line, without the end of the line. */
+  /** Formats a snapshot as JSON, without a line terminator. */
   public static String line(JournalSnapshot snapshot) {
     return JsonLine.of(JsonLine.object(
         "versionstamp",
@@ -103,9 +103,9 @@ public final class JournalLines {
   }
 
   /**
-   * Returns the snapshot of a line, if it has one.
+   * Parses a snapshot line; returns empty if the line is not a snapshot.
    *
-   * @throws IllegalArgumentException if the line cannot be read; says why
+   * @throws IllegalArgumentException if the line is malformed
    */
   public static Optional<JournalSnapshot> snapshot(String line) {
     JsonNode object = parse(line);
@@ -116,23 +116,23 @@ public final class JournalLines {
   }
 
   /**
-   * Returns the event of a line. When a primary was elected is not in it.
+   * Parses an event line. The format omits a primary's election time, which is therefore 0.
    *
-   * @throws IllegalArgumentException if the line cannot be read; says why
+   * @throws IllegalArgumentException if the line is malformed
    */
   public static JournalEntry entry(String line) {
     return entry(parse(line));
   }
 
-  /** Returns a versionstamp in 20 hexadecimal digits, which sort as versionstamps do. */
+  /** Formats a versionstamp as 20 hexadecimal digits, which preserves the sort order. */
   public static String text(Versionstamp versionstamp) {
     return HexFormat.of().formatHex(versionstamp.toBytes().toByteArray());
   }
 
   /**
-   * Returns the versionstamp that {@link #text} writes so.
+   * Parses a versionstamp from 20 hexadecimal digits.
    *
-   * @throws IllegalArgumentException if it is none
+   * @throws IllegalArgumentException if the text is not a valid versionstamp
    */
   public static Versionstamp versionstamp(String text) {
     byte[] bytes = HexFormat.of().parseHex(text);
@@ -142,7 +142,6 @@ public final class JournalLines {
     return Versionstamp.at(Bytes.of(bytes), 0);
   }
 
-  /** @throws IllegalArgumentException if the line is no JSON object; says what is wrong */
   private static JsonNode parse(String line) {
     try {
       JsonNode object = JSON.readTree(line);
@@ -150,9 +149,9 @@ public final class JournalLines {
         return object;
       }
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("no JSON: " + e.getOriginalMessage(), e);
+      throw new IllegalArgumentException("not JSON: " + e.getOriginalMessage(), e);
     }
-    throw new IllegalArgumentException("no JSON object");
+    throw new IllegalArgumentException("not a JSON object");
   }
 
   private static JournalEntry entry(JsonNode line) {
@@ -160,7 +159,7 @@ public final class JournalLines {
     try {
       millis = TIME.parse(text(line, "time"), Instant::from).toEpochMilli();
     } catch (DateTimeParseException e) {
-      throw new IllegalArgumentException("\"time\" is no time with its offset, such as 2026-01-02T03:04:05Z: "
+      throw new IllegalArgumentException("\"time\" is not a time with an offset, such as 2026-01-02T03:04:05Z: "
           + e.getParsedString(), e);
     }
     return new JournalEntry(versionstamp(text(line, "versionstamp")), new JournalEvent(millis,
@@ -170,7 +169,7 @@ public final class JournalLines {
   }
 
   private static List<Change> changes(JsonNode line, String field) {
-    return StreamSupport.stream(checked(line, field, JsonNode::isArray, "list").spliterator(), false)
+    return StreamSupport.stream(checked(line, field, JsonNode::isArray, "an array").spliterator(), false)
         .map(JournalLines::change).toList();
   }
 
@@ -193,15 +192,15 @@ public final class JournalLines {
           change.path("arriving").asBoolean());
       case "forgotten" -> new Change.OfForgotten(ActorId.of(text(change, "actor")), number(change, "epochFloor"));
       case "election" ->
-          new Change.OfElection(change(checked(change, "change", JsonNode::isObject, "object")));
-      default -> throw new IllegalArgumentException("no change is of kind \"" + kind + "\"");
+          new Change.OfElection(change(checked(change, "change", JsonNode::isObject, "an object")));
+      default -> throw new IllegalArgumentException("unknown kind of change \"" + kind + "\"");
     };
   }
 
   private static Optional<NodeRecord> record(JsonNode change) {
     String name = text(change, "state");
     NodeState state = Arrays.stream(NodeState.values()).filter(each -> each.specName().equals(name)).findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("no node has the state \"" + name + "\""));
+        .orElseThrow(() -> new IllegalArgumentException("unknown node state \"" + name + "\""));
     if (state == NodeState.LEFT) {
       return Optional.empty();
     }
@@ -217,18 +216,18 @@ public final class JournalLines {
   }
 
   private static String text(JsonNode object, String field) {
-    return checked(object, field, JsonNode::isTextual, "text").textValue();
+    return checked(object, field, JsonNode::isTextual, "a string").textValue();
   }
 
   private static long number(JsonNode object, String field) {
     return checked(object, field,
         value -> value.isIntegralNumber() && value.canConvertToLong() && value.longValue() >= 0,
-        "whole number from 0 on").longValue();
+        "a non-negative integer").longValue();
   }
 
   private static JsonNode checked(JsonNode object, String field, Predicate<JsonNode> fits, String expected) {
     if (!fits.test(object.path(field))) {
-      throw new IllegalArgumentException("\"" + field + "\" is missing, or no " + expected);
+      throw new IllegalArgumentException("\"" + field + "\" is missing, or is not " + expected);
     }
     return object.get(field);
   }

@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The content of a cluster's store after an event of its journal: a journal can be read on from there. Immutable.
+ * The stored state of a cluster at a position in its journal, from which validation can start. Immutable.
  *
- * @param after the event; {@link Versionstamp#NONE} for what the store holds before the first
- * @param latestIncarnation the highest that any process had so far; 0 for that of the changes
- * @param changes what makes an empty store one that holds this
+ * @param after the last event included; {@link Versionstamp#NONE} if there is none
+ * @param latestIncarnation the highest incarnation issued so far; 0 to derive it from the changes
+ * @param changes the changes that recreate this state in an empty store
  */
 public record JournalSnapshot(Versionstamp after, long latestIncarnation, List<Change> changes) {
   /** A cluster that no node has joined yet. */
@@ -32,10 +32,10 @@ public record JournalSnapshot(Versionstamp after, long latestIncarnation, List<C
   }
 
   /**
-   * Reads what the store holds now, in one transaction.
+   * Reads the current state of a cluster in one transaction.
    *
-   * @throws dev.rollcall.DamagedValueException if a value cannot be read
-   * @throws dev.rollcall.store.StoreUnavailableException if the store cannot be reached
+   * @throws dev.rollcall.DamagedValueException if a value cannot be decoded
+   * @throws dev.rollcall.store.StoreUnavailableException if the store is unavailable
    */
   public static JournalSnapshot read(Store store, Keys keys) {
     try (Transaction transaction = store.begin()) {
@@ -68,7 +68,7 @@ public record JournalSnapshot(Versionstamp after, long latestIncarnation, List<C
   private static List<Change> changes(Placements placements) {
     List<Change> changes = new ArrayList<>();
     if (placements.epochFloor() > 0) {
-      // The floor is that of an actor that was forgotten; which one makes no difference.
+      // Only forgetting an actor raises the epoch floor. The actor's name is irrelevant.
       changes.add(new Change.OfForgotten(ActorId.of("forgotten"), placements.epochFloor()));
     }
     Set<ActorId> arriving = new HashSet<>();

@@ -14,7 +14,7 @@ public final class JsonLine {
   private JsonLine() {}
 
   /**
-   * Returns an object.
+   * Builds a JSON object as an ordered map.
    *
    * @param fields alternating names and values; an empty optional omits its field
    */
@@ -36,7 +36,7 @@ public final class JsonLine {
     try {
       return JSON.writeValueAsString(object);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("maps of texts and numbers are always JSON", e);
+      throw new IllegalStateException("cannot serialize a map of strings and numbers", e);
     }
   }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The life of a node's process, from joining to its end. Used once, by one thread. */
+/** Runs the member of the {@code node} command from joining to shutdown. Used once, by one thread. */
 final class NodeRun {
   private static final Duration POLL = Duration.ofMillis(250);
 
@@ -42,7 +42,7 @@ final class NodeRun {
     this.leaveTimeout = leaveTimeout;
   }
 
-  /** Joins, and stays until something ends it; returns the exit code. */
+  /** Joins the cluster, runs until a shutdown is requested, and returns the exit code. */
   int live(List<ActorId> actors) {
     Optional<NodeStatus> earlier = record();
     earlier.ifPresent(old -> events.tell("waiting", "reason", "the record of an earlier process",
@@ -66,7 +66,7 @@ final class NodeRun {
     return end(reason.get());
   }
 
-  /** Returns what the store has of the node; empty if that is nothing, or the store cannot be reached. */
+  /** Returns this node's stored status; empty if it has no record or the store is unavailable. */
   private Optional<NodeStatus> record() {
     try {
       return reader.read().flatMap(cluster -> cluster.node(member.node()));
@@ -75,7 +75,7 @@ final class NodeRun {
     }
   }
 
-  /** Checks that the earlier process of the node has sent no heartbeat since. */
+  /** Throws if an earlier process with this node id is still sending heartbeats. */
   private void requireDead(NodeStatus earlier) {
     if (member.state() == NodeState.LEFT && record().filter(now -> now.incarnation() == earlier.incarnation())
         .filter(now -> counter(now) > counter(earlier)).isPresent()) {
@@ -125,7 +125,7 @@ final class NodeRun {
 
   enum Reason { SIGNAL, SUPERSEDED, EVICTED, LEFT }
 
-  /** The reasons to end a node's process, in the order in which they come. Thread-safe. */
+  /** A FIFO queue of the events that shut the node down. Thread-safe. */
   static final class ShutdownReasons {
     private final BlockingQueue<Reason> reasons = new LinkedBlockingQueue<>();
 
@@ -133,7 +133,7 @@ final class NodeRun {
       reasons.add(reason);
     }
 
-    /** Returns the next reason, if there is one in time. A thread that is interrupted is to end. */
+    /** Waits for the next shutdown reason; returns empty on timeout. An interrupt counts as a signal. */
     Optional<Reason> await(Duration time) {
       try {
         return Optional.ofNullable(reasons.poll(time.toNanos(), TimeUnit.NANOSECONDS));

@@ -18,14 +18,14 @@ import java.util.TreeSet;
  */
 public record ObservedCluster(ClusterStatus status, HeartbeatAges ages, Duration sample, Instant at) {
 
-  /** Returns the Active nodes that sent a heartbeat within the sample. */
+  /** Returns the Active nodes that sent a heartbeat within the sampling window. */
   public SortedSet<NodeId> activeThatBeat() {
     SortedSet<NodeId> beating = new TreeSet<>(status.electorate().active());
     beating.removeIf(node -> !isFresh(node));
     return beating;
   }
 
-  /** Returns whether the node's latest heartbeat was sent within the sample. */
+  /** Returns whether the node's latest heartbeat was sent within the sampling window. */
   boolean isFresh(NodeId node) {
     return ages.age(node).flatMap(HeartbeatAges.Age::beatWithin).filter(age -> age.compareTo(sample) <= 0).isPresent();
   }
@@ -35,7 +35,7 @@ public record ObservedCluster(ClusterStatus status, HeartbeatAges ages, Duration
     return allHaveBeatenBut(null);
   }
 
-  /** Returns the same, ignoring the given node. */
+  /** Returns whether a heartbeat was seen from every live node other than the given one. */
   public boolean allHaveBeatenBut(NodeId node) {
     return status.nodes().stream().filter(other -> other.state().isAlive() && !other.node().equals(node))
         .allMatch(other -> ages.hasBeaten(other.node()));

@@ -25,7 +25,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** Which real cluster a command is about, and how it gets at it. */
+/** A mixin with the options that identify a live cluster. Opens the store and translates its errors. */
 public final class RealCluster {
   private static final int NAMED = 20;
 
@@ -38,7 +38,7 @@ public final class RealCluster {
   @Mixin
   private Location location;
 
-  /** For picocli. */
+  /** Used by picocli, which injects the fields. */
   RealCluster() {}
 
   public RealCluster(CommandSpec command, String name, Location location) {
@@ -47,7 +47,7 @@ public final class RealCluster {
     this.location = location;
   }
 
-  /** Where the store of a real cluster is. */
+  /** The options that locate the store in FoundationDB. */
   public static final class Location {
     @Option(names = "--cluster-file", paramLabel = "FILE",
         description = "FoundationDB cluster file (default: $FDB_CLUSTER_FILE, or else FoundationDB's default "
@@ -62,7 +62,7 @@ public final class RealCluster {
         description = "Key prefix of the store in hexadecimal, instead of a directory.")
     private String prefix;
 
-    /** @param create whether a missing directory is created; otherwise it must be there */
+    /** @param create whether to create the directory if it does not exist */
     private FdbOptions options(boolean create) {
       String[] path = path();
       FdbOptions cluster = clusterFile == null ? FdbOptions.DEFAULT : FdbOptions.DEFAULT.withClusterFile(clusterFile);
@@ -72,7 +72,7 @@ public final class RealCluster {
 
     private String[] path() {
       if (directory != null && prefix != null) {
-        throw new BadInputException("--directory and --prefix both say where the store is; give one");
+        throw new BadInputException("--directory and --prefix are mutually exclusive; give one");
       }
       String path = directory == null ? "rollcall" : directory;
       String[] names = path.split("/", -1);
@@ -87,7 +87,7 @@ public final class RealCluster {
       try {
         bytes = Bytes.of(HexFormat.of().parseHex(prefix));
       } catch (IllegalArgumentException e) {
-        throw new BadInputException("--prefix " + prefix + ": give two hexadecimal digits a byte");
+        throw new BadInputException("--prefix " + prefix + ": give two hexadecimal digits per byte");
       }
       return BadInputException.parsed("--prefix " + prefix, () -> options.withPrefix(bytes));
     }
@@ -114,34 +114,34 @@ public final class RealCluster {
   }
 
   /**
-   * Works on the store, and says what is wrong with it. Nothing is created there before.
+   * Opens the store without creating its directory, runs the work, and returns its exit code.
    *
-   * @param lost what to say, and to advise, where the store cannot be reached any more
-   * @throws BadInputException if the store, what it holds, or the name of the cluster cannot be worked with
+   * @param lost advice to append to the error message if the store is unavailable
+   * @throws BadInputException if the cluster name is invalid, or the store is unavailable, damaged or incompatible
    */
   public int work(String lost, Function<Store, Integer> work) {
     return work(false, lost, work);
   }
 
-  /** As {@link #work} for a command that may be the first: a directory that is missing is created. */
+  /** Like {@link #work}, but creates the store's directory if it does not exist. */
   int workOrCreate(String lost, Function<Store, Integer> work) {
     return work(true, lost, work);
   }
 
   private int work(boolean create, String lost, Function<Store, Integer> work) {
-    keys(); // Refuses the name of a cluster before a store is opened for it.
+    keys(); // Validates the cluster name before opening the store.
     try (Store store = environment().stores().open(location.options(create))) {
       return work.apply(store);
     } catch (StoreUnavailableException e) {
       throw new BadInputException("the store cannot be reached: " + e.getMessage() + lost);
     } catch (DamagedValueException e) {
-      throw new BadInputException(e.getMessage() + "; scripts/rollcall doctor lists all that is wrong");
+      throw new BadInputException(e.getMessage() + "; scripts/rollcall doctor lists all defects");
     } catch (UnsupportedFormatException | SettingsMismatchException e) {
       throw new BadInputException(e.getMessage());
     }
   }
 
-  /** Returns what to throw where the cluster has no such node; says which it has. */
+  /** Returns the error for an unknown node, which lists the existing nodes. */
   BadInputException unknown(NodeId node, ClusterStatus status) {
     String there = status.nodes().stream().limit(NAMED)
         .map(other -> other.node() + " (" + other.state().specName() + ")").collect(Collectors.joining(", "));
@@ -150,7 +150,7 @@ public final class RealCluster {
         + "; it has " + (there.isEmpty() ? "no nodes" : there) + (more > 0 ? " and " + more + " more" : ""));
   }
 
-  /** Returns what to throw where the store has no cluster of this name; says which there are. */
+  /** Returns the error for an unknown cluster, which lists the existing clusters. */
   BadInputException unknown(StatusReader reader) {
     List<String> there = reader.clusters(NAMED + 1);
     return new BadInputException("no node has ever joined a cluster " + name + " in this store, which holds "

@@ -18,9 +18,7 @@ public final class Sampler {
   private final Duration sample;
   private HeartbeatAges ages = HeartbeatAges.NONE;
 
-  /**
-   * @param sample how long to poll, and how long a heartbeat counts as recent; zero for a single poll
-   */
+  /** @param sample how long to poll, and how long a heartbeat counts as recent; zero for a single poll */
   public Sampler(StatusReader reader, CommandClock clock, Duration sample) {
     this.reader = reader;
     this.clock = clock;

@@ -11,12 +11,12 @@ public final class Seconds {
     return time.toNanos() / 1e9;
   }
 
-  /** Returns a text with one decimal, whatever the locale. */
+  /** Formats a duration in seconds with one decimal, independently of the locale. */
   public static String text(Duration time) {
     return String.format(Locale.ROOT, "%.1f s", of(time));
   }
 
-  /** Returns a number with milliseconds, for JSON. */
+  /** Returns the seconds with millisecond precision, for JSON. */
   static double number(Duration time) {
     return time.toMillis() / 1e3;
   }

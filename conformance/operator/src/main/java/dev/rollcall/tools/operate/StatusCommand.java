@@ -63,7 +63,7 @@ final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return cluster.work("; it is the one of --cluster-file", this::show);
+    return cluster.work("; check --cluster-file", this::show);
   }
 
   private int show(Store store) {
@@ -74,12 +74,12 @@ final class StatusCommand implements Callable<Integer> {
     }
     print(sampler.sample().orElseThrow(() -> cluster.unknown(reader)));
     while (watch && again(sampler)) {
-      // Each turn waits for the interval and prints.
+      // Each iteration waits for the interval and prints the status.
     }
     return Rollcall.VERIFIED;
   }
 
-  /** A person who watches wants to see the store come back. */
+  /** Prints the next status and returns whether to continue. A store outage does not end the watch. */
   private boolean again(Sampler sampler) {
     try {
       Optional<ObservedCluster> observed = sampler.lookFor(interval);

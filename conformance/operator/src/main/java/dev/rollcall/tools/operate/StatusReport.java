@@ -24,12 +24,11 @@ import java.util.stream.Stream;
 
 /** Formats a status as text and as JSON. {@code docs/operating/inspecting.md} lists the JSON fields. Stateless. */
 public final class StatusReport {
-  /** The members of a larger view are listed only in the table. */
+  /** The largest view whose members the summary line lists. */
   private static final int MEMBERS_IN_LINE = 12;
 
   private StatusReport() {}
 
-  /** Returns the lines of the text report. */
   public static List<String> lines(ObservedCluster observed) {
     return Stream.of(summary(observed), nodes(observed), suspicions(observed.status()), actors(observed.status()),
         elections(observed.status())).flatMap(List::stream).toList();
@@ -194,7 +193,7 @@ public final class StatusReport {
             "living", electorate.living().size(), "quorum", electorate.quorumSize()),
         "nodes", status.nodes().stream().map(node -> node(observed, node)).toList(),
         "suspicions", status.suspicions().stream().map(StatusReport::suspicion).toList(),
-        // Only a primary moves actors, and where no node is Active there is none.
+        // Only a primary moves actors, so canBeMoved is false without one.
         "actors", JsonLine.object("placed", status.actorsPlaced(), "due", status.actorsDue(),
             "released", status.actorsReleased(), "canBeMoved", status.primary().isPresent(),
             "hosts", status.hosts().stream().map(StatusReport::host).toList(),

@@ -7,10 +7,9 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** What a process exits with when it is asked to end. */
 class SignalsTest {
 
-  /** Waits until it is interrupted, and says so. */
+  /** A child process that sleeps until it is interrupted, and then exits with code 7. */
   static final class Endless {
     private Endless() {}
 
@@ -27,7 +26,7 @@ class SignalsTest {
   }
 
   @Test
-  void a_command_that_is_asked_to_end_ends_in_order_with_its_own_exit_code() throws IOException, InterruptedException {
+  void sigterm_stops_a_command_gracefully_with_its_own_exit_code() throws IOException, InterruptedException {
     Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
         System.getProperty("java.class.path"), Endless.class.getName()).redirectErrorStream(true).start();
     try (var lines = process.inputReader()) {

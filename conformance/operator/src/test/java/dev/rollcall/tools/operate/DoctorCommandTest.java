@@ -27,7 +27,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Operators are told what is wrong with a cluster's data, and what of it can be removed is removed if they agree. */
 class DoctorCommandTest {
   private static final Pattern FIELD = Pattern.compile("`([^`]+)`");
 
@@ -43,7 +42,7 @@ class DoctorCommandTest {
     return World.KEYS.heartbeat(NodeId.of(node));
   }
 
-  /** Members, one of which was failed and one of which left while they hosted actors. */
+  /** Creates an undamaged cluster in which one actor host has failed and another has left. */
   private void sound() {
     world.join("n1", "n2", "n3", "n4");
     world.hosts("n1", "a");
@@ -68,7 +67,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void a_sound_cluster_is_told() {
+  void an_undamaged_cluster_has_no_defects() {
     sound();
     CommandRun run = doctor();
     assertThat(run.err()).isEmpty();
@@ -77,7 +76,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void each_defect_is_shown_with_its_key_and_with_what_to_do() {
+  void each_defect_is_shown_with_its_key_and_advice() {
     twoDefects();
     CommandRun run = doctor();
     assertThat(run.out()).startsWith("""
@@ -93,7 +92,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void what_is_removable_is_removed_after_asking() {
+  void a_removable_entry_is_removed_only_after_confirmation() {
     sound();
     world.set(heartbeat("n9"), new Heartbeat(1, 1).encode());
     world.answer = "no";
@@ -115,7 +114,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void what_may_be_needed_stays_whatever_is_agreed_to() {
+  void a_damaged_primary_record_is_never_removed() {
     twoDefects();
     Bytes primary = World.KEYS.primary();
     CommandRun run = doctor("--remove", "--yes");
@@ -129,7 +128,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void what_changes_while_the_operator_thinks_is_left_alone() {
+  void an_entry_that_changes_during_the_prompt_is_not_removed() {
     sound();
     world.set(heartbeat("n9"), new Heartbeat(1, 1).encode());
     world.answer = "yes";
@@ -141,7 +140,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void where_nobody_can_be_asked_it_has_to_be_said() {
+  void removal_without_a_terminal_requires_the_yes_option() {
     sound();
     world.set(heartbeat("n9"), Bytes.EMPTY);
     CommandRun run = doctor("--remove");
@@ -153,7 +152,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void what_contradicted_only_what_was_removed_is_no_defect_any_more() {
+  void removing_an_orphaned_entry_also_resolves_the_inconsistency_it_caused() {
     sound();
     ActorHost failed = new ActorHost(NodeId.of("n2"), 3);
     world.set(World.KEYS.actors().placed(failed, ActorId.of("a")), Bytes.EMPTY);
@@ -164,7 +163,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void programs_read_one_object_in_a_line() throws IOException {
+  void json_output_is_one_line_with_the_documented_fields() throws IOException {
     twoDefects();
     CommandRun run = doctor("--json", "--remove", "--yes");
     assertThat(run.exit()).isEqualTo(1);
@@ -191,7 +190,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void a_cluster_that_is_not_there_is_told() {
+  void the_error_for_an_unknown_cluster_lists_the_existing_clusters() {
     assertThat(doctor().exit()).isEqualTo(2);
     world.join("n1");
     CommandRun run = world.run("doctor", "--cluster", "oders");
@@ -201,7 +200,7 @@ class DoctorCommandTest {
   }
 
   @Test
-  void a_newer_format_is_told_and_not_judged() {
+  void a_newer_storage_format_is_rejected_instead_of_examined() {
     world.join("n1");
     world.set(World.KEYS.format(), Bytes.of((byte) 1).concat(Bytes.bigEndian(2)));
     CommandRun run = doctor("--remove", "--yes");
@@ -210,14 +209,14 @@ class DoctorCommandTest {
   }
 
   @Test
-  void whoever_meets_damage_is_sent_here() {
+  void status_recommends_the_doctor_command_for_damaged_data() {
     twoDefects();
     assertThat(world.run("status", "--cluster", "orders").err())
         .contains("cluster/orders/primary", "its term is -1", "scripts/rollcall doctor");
   }
 
   @Test
-  void the_help_says_what_is_removed_and_what_never_is() {
+  void the_help_explains_which_entries_are_never_removed() {
     CommandRun run = CommandRun.of("doctor", "--help");
     assertThat(run.exit()).isZero();
     assertThat(run.out().replaceAll("\\s+", " ")).contains("--remove", "never removes the record of a node",

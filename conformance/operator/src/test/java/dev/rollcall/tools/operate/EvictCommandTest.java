@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Live nodes are asked to leave; the command says whether they did. */
 class EvictCommandTest {
   private final World world = new World();
 
@@ -28,7 +27,7 @@ class EvictCommandTest {
   }
 
   @Test
-  void a_node_that_leaves_when_it_is_asked_to() {
+  void evict_waits_until_the_node_has_left() {
     world.join("n1", "n2", "n3");
     world.after(Duration.ofSeconds(4), () -> world.does(new NodeLeave(), "n3", null));
     world.after(Duration.ofSeconds(8), () -> world.does(new NodeLeaveComplete(), "n3", null));
@@ -40,7 +39,7 @@ class EvictCommandTest {
   }
 
   @Test
-  void a_node_that_has_not_left_in_time() {
+  void evict_fails_if_a_live_node_does_not_leave_in_time() {
     world.join("n1", "n2");
     CommandRun run = evict("--wait", "20s", "n2");
     assertThat(run.err())
@@ -50,7 +49,7 @@ class EvictCommandTest {
   }
 
   @Test
-  void a_node_that_is_dead() {
+  void evicting_a_dead_node_recommends_the_forget_command() {
     world.join("n1", "n2");
     world.die("n2");
     CommandRun run = evict("--wait", "20s", "n2");
@@ -59,7 +58,7 @@ class EvictCommandTest {
   }
 
   @Test
-  void a_node_that_is_not_there() {
+  void the_error_for_an_unknown_node_lists_the_existing_nodes() {
     world.join("n1", "n2");
     CommandRun run = evict("n9");
     assertThat(run.err()).contains("error: cluster orders has no node n9; it has n1 (Active), n2 (Active)");
@@ -67,7 +66,7 @@ class EvictCommandTest {
   }
 
   @Test
-  void a_command_that_is_interrupted() {
+  void an_interrupted_eviction_warns_that_the_node_may_still_leave() {
     world.join("n1", "n2");
     world.endsAfter(Duration.ofSeconds(3));
     CommandRun run = evict("n2");
@@ -76,7 +75,7 @@ class EvictCommandTest {
   }
 
   @Test
-  void a_node_that_is_failed_meanwhile() {
+  void evict_fails_if_the_node_is_marked_as_failed_before_it_leaves() {
     world.join("n1", "n2");
     world.die("n2");
     world.watches("n1", Duration.ofSeconds(17));
@@ -94,7 +93,7 @@ class EvictCommandTest {
   }
 
   @Test
-  void a_node_that_may_not_have_read_it_yet() {
+  void after_a_short_wait_evict_reports_that_the_request_may_be_unread() {
     world.join("n1", "n2");
     CommandRun run = evict("--wait", "1s", "n2");
     assertThat(run.err()).isEqualTo("n2 is still Active after 1.0 s. It may not have read the request yet: see "

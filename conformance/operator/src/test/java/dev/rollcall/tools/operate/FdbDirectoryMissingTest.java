@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 @FdbCluster.Needed
 class FdbDirectoryMissingTest {
   @Test
-  void when_a_directory_is_not_there_then_commands_say_so_and_do_not_create_it() {
+  void inspection_commands_report_a_missing_directory_without_creating_it() {
     String directory = "rollcall-test-" + UUID.randomUUID();
     for (String command : new String[] {"status", "journal", "doctor"}) {
       CommandRun run = CommandRun.of(command, "--cluster", "orders", "--directory", directory);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Dead nodes are removed, with the operator's consent where the quorum is at stake; live ones never are. */
+/** Tests that {@code forget} removes only dead nodes, and asks for confirmation if that affects the quorum. */
 class ForgetCommandTest {
   private final World world = new World();
 
@@ -43,7 +43,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void an_active_node_that_is_dead_is_removed_once_it_was_watched() {
+  void a_dead_active_node_is_removed_after_the_failure_timeout() {
     world.join("n1", "n2", "n3");
     world.die("n3");
     CommandRun run = forget("n3");
@@ -58,7 +58,7 @@ class ForgetCommandTest {
         View     number 4, members 2: n1 n2
         Quorum   2 of the 2 living (doomed 0, Joining 0, Failed 0)
         """);
-    assertThat(run.err()).contains("  n3 has been still for 5.0 s of 15.0 s\n");
+    assertThat(run.err()).contains("  n3 has been silent for 5.0 s of 15.0 s\n");
     assertThat(run.exit()).isZero();
     assertThat(state("n3")).isEqualTo(NodeState.LEFT);
     assertThat(Duration.ofNanos(world.nanos())).isGreaterThanOrEqualTo(Duration.ofSeconds(15));
@@ -66,7 +66,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_failed_node_is_removed_as_soon_as_the_others_have_beaten() {
+  void a_failed_node_is_removed_as_soon_as_the_others_have_sent_a_heartbeat() {
     world.join("n1", "n2", "n3");
     fails("n3");
     long begun = world.nanos();
@@ -79,7 +79,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void nodes_that_died_while_they_came_or_went_count_for_nothing() {
+  void dead_joining_and_leaving_nodes_are_removed_without_confirmation() {
     world.join("n1", "n2");
     world.joins("n3");
     world.does(new NodeLeave(), "n2", null);
@@ -94,7 +94,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_node_that_beats_is_refused() {
+  void a_node_that_sends_heartbeats_is_not_removed() {
     world.join("n1", "n2");
     CommandRun run = forget("--yes", "n2");
     assertThat(run.exit()).isEqualTo(1);
@@ -105,7 +105,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_node_that_wakes_up_while_the_operator_thinks_is_refused() {
+  void a_node_that_resumes_during_the_prompt_is_not_removed() {
     world.join("n1", "n2");
     world.die("n2");
     world.answer = "yes";
@@ -117,7 +117,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_new_process_of_the_node_is_left_alone() {
+  void a_node_that_rejoins_during_the_command_is_not_removed() {
     world.join("n1", "n2", "n3");
     fails("n3");
     world.after(Duration.ofSeconds(1), () -> {
@@ -131,7 +131,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_node_that_leaves_meanwhile_needs_no_removal() {
+  void forget_succeeds_if_the_node_leaves_during_the_command() {
     world.join("n1", "n2", "n3");
     fails("n3");
     world.after(Duration.ofSeconds(1), () -> world.does(new NodeRecover(), "n3", null));
@@ -141,7 +141,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void consent_is_asked_for_if_fewer_make_a_quorum_afterwards() {
+  void confirmation_is_required_if_the_quorum_shrinks() {
     world.join("n1", "n2");
     world.die("n2");
     world.answer = " YES ";
@@ -153,7 +153,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void consent_is_asked_for_if_others_that_have_a_seat_do_not_beat_either() {
+  void confirmation_is_required_if_other_voters_also_send_no_heartbeats() {
     world.join("n1", "n2", "n3", "n4", "n5");
     world.die("n3", "n4", "n5");
     world.answer = "no";
@@ -172,7 +172,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_node_has_its_seat_until_as_many_suspect_it_as_the_cluster_s_votes() {
+  void a_node_counts_towards_the_quorum_until_it_has_enough_failure_votes() {
     world.join("n1", "n2", "n3");
     world.die("n2", "n3");
     world.watches("n1", Duration.ofSeconds(17));
@@ -186,7 +186,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void where_nobody_can_be_asked_it_has_to_be_said() {
+  void shrinking_the_quorum_without_a_terminal_requires_the_yes_option() {
     world.join("n1", "n2");
     world.die("n2");
     MemorySnapshot[] before = {null};
@@ -201,7 +201,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void an_answer_that_takes_long_has_the_node_watched_anew() {
+  void a_slow_confirmation_restarts_the_failure_timeout() {
     world.join("n1", "n2");
     world.die("n2");
     world.answer = "yes";
@@ -215,7 +215,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void the_primary_s_office_is_spoken_of() {
+  void removing_the_primary_warns_that_there_will_be_no_primary() {
     world.join("n1", "n2", "n3");
     world.die("n1");
     CommandRun run = forget("n1");
@@ -238,11 +238,11 @@ class ForgetCommandTest {
     world.join("n1", "n2", "n3");
     world.die("n3");
     world.someoneIsThere = true;
-    assertThat(forget("n3").err()).contains("\r  n3 has been still for 0.5 s of 15.0 s\u001b[K").endsWith("\r\u001b[K");
+    assertThat(forget("n3").err()).contains("\r  n3 has been silent for 0.5 s of 15.0 s\u001b[K").endsWith("\r\u001b[K");
   }
 
   @Test
-  void the_settings_are_those_given() {
+  void forget_waits_for_the_configured_failure_timeout() {
     world.join("n1", "n2", "n3");
     world.die("n3");
     assertThat(forget("--lease", "20s", "--failure-timeout", "30s", "n3").exit()).isZero();
@@ -250,7 +250,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void the_members_journal_tells_of_it_where_they_keep_one() {
+  void the_removal_is_journaled_if_the_cluster_has_a_journal() {
     world.journal = Journal.keeping(Duration.ofDays(1));
     world.join("n1", "n2", "n3");
     world.die("n3");
@@ -265,7 +265,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void without_a_journal_none_is_begun() {
+  void the_removal_is_not_journaled_if_the_cluster_has_no_journal() {
     world.join("n1", "n2", "n3");
     world.die("n3");
     forget("n3");
@@ -273,7 +273,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_node_that_is_not_there_is_told_with_those_that_are() {
+  void the_error_for_an_unknown_node_lists_the_existing_nodes() {
     world.join("n1", "n2");
     CommandRun run = forget("n9");
     assertThat(run.exit()).isEqualTo(2);
@@ -283,14 +283,14 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_cluster_that_is_not_there_is_told() {
+  void an_unknown_cluster_is_an_input_error() {
     CommandRun run = forget("n1");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: no node has ever joined a cluster orders");
   }
 
   @Test
-  void a_record_without_a_heartbeat_is_damage_and_not_waited_for() {
+  void an_active_node_without_a_heartbeat_is_reported_as_damaged() {
     world.join("n1", "n2");
     try (var transaction = world.store.begin()) {
       transaction.clear(World.KEYS.heartbeat(NodeId.of("n2")));
@@ -302,7 +302,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void a_value_that_cannot_be_read_is_named() {
+  void the_error_for_a_damaged_value_names_its_key() {
     world.join("n1");
     world.set(World.KEYS.heartbeat(NodeId.of("n1")), Bytes.EMPTY);
     CommandRun run = forget("n1");
@@ -311,7 +311,7 @@ class ForgetCommandTest {
   }
 
   @Test
-  void an_interruption_changes_nothing() {
+  void interrupting_the_wait_leaves_the_node_in_the_cluster() {
     world.join("n1", "n2", "n3");
     world.die("n3");
     world.endsAfter(Duration.ofSeconds(5));
@@ -323,7 +323,7 @@ class ForgetCommandTest {
 
   @ParameterizedTest
   @CsvSource({"--failure-timeout,10s", "--cluster,a/b"})
-  void what_cannot_be_meant_is_named_with_its_option(String option, String value) {
+  void an_invalid_option_is_reported_before_the_store_is_opened(String option, String value) {
     CommandRun run = option.equals("--cluster")
         ? world.run("forget", option, value, "n1") : forget(option, value, "n1");
     assertThat(run.exit()).isEqualTo(2);
@@ -332,14 +332,14 @@ class ForgetCommandTest {
   }
 
   @Test
-  void the_help_says_what_is_done_and_when_it_asks() {
+  void the_help_describes_the_command_and_its_exit_codes() {
     CommandRun run = CommandRun.of("forget", "--help");
     assertThat(run.exit()).isZero();
     assertThat(run.out()).contains("Removes a node whose process is gone", "--yes", "Exit codes: 0 there is no such");
   }
 
   @Test
-  void an_id_that_is_none_is_told() {
+  void an_invalid_node_id_is_an_input_error() {
     CommandRun run = forget("n/1");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: NODE: node id 'n/1'");

@@ -37,7 +37,7 @@ class JournalCommandTest {
   private final List<FdbOptions> opened = new ArrayList<>();
   private boolean closed;
 
-  /** A store that outlives its closing, so that several commands can read it. */
+  /** Returns a wrapper that records {@code close()} without closing the store, so several commands can use it. */
   private Store open(FdbOptions location) {
     opened.add(location);
     closed = false;
@@ -86,7 +86,7 @@ class JournalCommandTest {
   }
 
   @Test
-  void everyEventIsALineOldestFirst() throws IOException {
+  void events_are_printed_one_per_line_oldest_first() throws IOException {
     for (int view = 1; view <= 3; view++) {
       happens(view);
     }
@@ -98,7 +98,7 @@ class JournalCommandTest {
   }
 
   @Test
-  void exportGoesOnWhereItStopped() throws IOException {
+  void an_export_resumes_after_the_given_versionstamp() throws IOException {
     for (int view = 1; view <= 5; view++) {
       happens(view);
     }
@@ -110,7 +110,7 @@ class JournalCommandTest {
   }
 
   @Test
-  void aJournalWithoutEventsIsRemarkedOn() {
+  void an_empty_journal_prints_a_hint() {
     CommandRun run = run();
     assertThat(run.exit()).isZero();
     assertThat(run.out()).isEmpty();
@@ -118,7 +118,7 @@ class JournalCommandTest {
   }
 
   @Test
-  void aDamagedEventIsNamedWithTheWayAround() throws IOException {
+  void the_error_for_a_damaged_event_shows_how_to_skip_it() throws IOException {
     happens(1);
     Versionstamp second = happens(2);
     happens(3);
@@ -133,7 +133,7 @@ class JournalCommandTest {
   }
 
   @Test
-  void aStoreThatIsLostIsTold() {
+  void an_unavailable_store_is_reported_without_a_stack_trace() {
     Store lost = new ScriptedStore(store, FaultScript.always(Fault.UNAVAILABLE));
     CommandRun run = CommandRun.of(location -> lost, "journal", "--cluster", "orders");
     assertThat(run.exit()).isEqualTo(2);
@@ -141,7 +141,7 @@ class JournalCommandTest {
   }
 
   @Test
-  void theStoreIsOpenedWhereTheOptionsSay() {
+  void the_store_is_opened_at_the_location_given_by_the_options() {
     run();
     run("--cluster-file", "fdb.cluster", "--directory", "apps/rollcall");
     run("--prefix", "15aB");
@@ -154,7 +154,7 @@ class JournalCommandTest {
   @ParameterizedTest
   @CsvSource({"--after,12", "--after,zz", "--after,ffffffffffffffffffff", "--directory,a//b",
       "--directory,''", "--prefix,1", "--prefix,xy", "--prefix,ff", "--cluster,a/b"})
-  void whatCannotBeMeantIsNamedWithItsOption(String option, String value) {
+  void an_invalid_option_is_reported_before_the_store_is_opened(String option, String value) {
     CommandRun run = option.equals("--cluster")
         ? CommandRun.of(this::open, "journal", option, value) : run(option, value);
     assertThat(run.exit()).isEqualTo(2);
@@ -163,14 +163,14 @@ class JournalCommandTest {
   }
 
   @Test
-  void aStoreIsInADirectoryOrUnderAPrefixAndNotBoth() {
+  void the_directory_and_prefix_options_are_mutually_exclusive() {
     CommandRun run = run("--directory", "a", "--prefix", "00");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: --directory and --prefix");
   }
 
   @Test
-  void aFoundationDbThatCannotBeOpenedIsTold() {
+  void a_missing_cluster_file_is_reported_without_a_stack_trace() {
     CommandRun run = CommandRun.of("journal", "--cluster", "orders", "--cluster-file", "no-such-file");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: ").containsAnyOf("no-such-file", "libfdb_c").doesNotContain("\tat ");

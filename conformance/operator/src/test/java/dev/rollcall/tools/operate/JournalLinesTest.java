@@ -46,7 +46,7 @@ class JournalLinesTest {
   }
 
   @Test
-  void theLineIsAsDocumented() throws IOException {
+  void a_journal_line_matches_the_documented_example() throws IOException {
     JournalEvent event = new JournalEvent(1_000, "MarkNodeFailed", A, 1, 1, Optional.of(B), List.of(
         new Change.OfRecord(B, Optional.of(new NodeRecord(NodeState.FAILED, 2, "b:1",
             Optional.of(Duration.ofSeconds(10)), Tags.of(Map.of("rack", "r7"))))),
@@ -57,7 +57,7 @@ class JournalLinesTest {
   }
 
   @Test
-  void everyKindOfChangeHasItsFields() {
+  void each_kind_of_change_is_written_with_its_json_fields() {
     assertChange(new Change.OfRecord(A, Optional.empty()), "{\"kind\":\"record\",\"node\":\"a\",\"state\":\"Left\"}");
     assertChange(new Change.OfRecord(A, Optional.of(new NodeRecord(NodeState.ACTIVE, 2, "h"))),
         "{\"kind\":\"record\",\"node\":\"a\",\"state\":\"Active\",\"incarnation\":2,\"address\":\"h\",\"tags\":{}}");
@@ -83,7 +83,7 @@ class JournalLinesTest {
   }
 
   @Test
-  void when_a_line_tells_of_an_election_then_it_is_read_as_it_was_written() {
+  void election_changes_survive_a_round_trip_through_json() {
     List<Change> changes = List.of(
         new Change.OfElection(new Change.OfForgotten(ActorId.of("x"), 3)),
         new Change.OfElection(new Change.OfPlacement(
@@ -95,7 +95,7 @@ class JournalLinesTest {
   }
 
   @Test
-  void aLineIsAsciiAndHasNoEndOfLineInIt() {
+  void non_ascii_characters_and_line_breaks_are_escaped() {
     String line = line(new Change.OfRecord(A, Optional.of(new NodeRecord(NodeState.ACTIVE, 2, "höst\n\u2028"))));
     assertThat(line).matches("[ -~]*").contains("h\\u00F6st\\n\\u2028");
   }
@@ -103,21 +103,21 @@ class JournalLinesTest {
   @ParameterizedTest
   @ValueSource(strings = {"1970-01-01T00:00:01Z", "1970-01-01 00:00:01Z", "1970-01-01 00:00:01.000 +00:00",
       "1970-01-01T02:00:01+0200", "1969-12-31t19:00:01-05"})
-  void when_another_tool_writes_a_time_in_its_way_then_it_is_the_same_time(String time) {
+  void alternative_timestamp_formats_parse_to_the_same_instant(String time) {
     String line = line().replace("1970-01-01T00:00:01Z", time);
     assertThat(JournalLines.entry(line).event().millis()).isEqualTo(1_000);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"1970-01-01T00:00:01", "01/02/2026 03:04", "now", ""})
-  void when_a_time_may_mean_several_then_it_is_refused_with_an_example(String time) {
+  void an_ambiguous_timestamp_is_rejected_with_an_example(String time) {
     String line = line().replace("1970-01-01T00:00:01Z", time);
     assertThatThrownBy(() -> JournalLines.entry(line)).isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("\"time\" is no time with its offset, such as 2026-01-02T03:04:05Z: " + time);
+        .hasMessage("\"time\" is not a time with an offset, such as 2026-01-02T03:04:05Z: " + time);
   }
 
   @Property(tries = 1000)
-  void when_a_line_is_damaged_then_it_is_read_or_refused_as_no_event(
+  void a_corrupted_line_is_either_parsed_or_rejected_with_a_message(
       @ForAll @IntRange(max = 200) int at, @ForAll @IntRange(max = 3) int lost, @ForAll char inserted) {
     StringBuilder line = new StringBuilder(line(
         new Change.OfRecord(A, Optional.of(new NodeRecord(NodeState.ACTIVE, 2, "h"))), new Change.OfView(4)));
@@ -130,7 +130,7 @@ class JournalLinesTest {
   }
 
   @Test
-  void aVersionstampReadsBackAndSortsAsText() {
+  void the_text_of_a_versionstamp_preserves_its_value_and_order() {
     Versionstamp last = new Versionstamp(Long.MAX_VALUE, 0xffff);
     assertThat(JournalLines.versionstamp(JournalLines.text(last))).isEqualTo(last);
     assertThat(JournalLines.text(new Versionstamp(9, 0xffff))).isLessThan(JournalLines.text(new Versionstamp(16, 0)));
@@ -139,7 +139,7 @@ class JournalLinesTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "0", "00000000000000000", "0000000000000000000g", "80000000000000000000",
       "0000000000000000000000"})
-  void whatIsNoVersionstampIsRefused(String text) {
+  void a_malformed_versionstamp_is_rejected(String text) {
     assertThatThrownBy(() -> JournalLines.versionstamp(text)).isInstanceOf(IllegalArgumentException.class);
   }
 }

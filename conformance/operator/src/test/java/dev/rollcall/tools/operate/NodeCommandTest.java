@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node's process on an embedded store, in real time and in a hurry. */
+/** Runs the {@code node} command on an embedded store, in real time with short timeouts. */
 class NodeCommandTest {
   private static final NodeId N1 = NodeId.of("n1");
   private static final Keys KEYS = new Keys("orders");
@@ -82,7 +82,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void it_leaves_and_ends_when_it_is_evicted() throws Exception {
+  void an_evicted_node_leaves_and_exits() throws Exception {
     CompletableFuture<CommandRun> run = start(" --actors cart");
     await(() -> state() == NodeState.ACTIVE);
     assertThat(Eviction.ask(shared, KEYS.cluster(), N1, 2)).isTrue();
@@ -92,7 +92,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void it_joins_tells_what_happens_and_leaves_when_asked_to() throws Exception {
+  void a_node_joins_prints_its_events_and_leaves_on_a_signal() throws Exception {
     CompletableFuture<CommandRun> run = start(" --actors cart,till --journal");
     await(() -> state() == NodeState.ACTIVE && shared.snapshot().get(
         KEYS.actors().placement(ActorId.of("till"))) != null);
@@ -114,10 +114,10 @@ class NodeCommandTest {
   }
 
   @Test
-  void a_second_signal_ends_it_at_once() throws Exception {
+  void a_second_signal_stops_the_node_without_leaving() throws Exception {
     CompletableFuture<CommandRun> run = start("");
     await(() -> state() == NodeState.ACTIVE);
-    // So that it cannot leave before the second.
+    // Disconnect the node so that it cannot leave before the second signal.
     network.cutOff();
     signal.get().run();
     signal.get().run();
@@ -128,7 +128,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void leaving_takes_no_longer_than_it_may() throws Exception {
+  void a_node_that_cannot_leave_exits_after_the_leave_timeout() throws Exception {
     CompletableFuture<CommandRun> run = start(" --leave-timeout 1s");
     await(() -> state() == NodeState.ACTIVE);
     network.cutOff();
@@ -139,7 +139,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void a_store_that_is_away_is_told_and_lived_through() throws Exception {
+  void a_node_reports_a_store_outage_and_recovers() throws Exception {
     CompletableFuture<CommandRun> run = start("");
     await(() -> state() == NodeState.ACTIVE);
     long since = System.nanoTime();
@@ -154,7 +154,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void another_live_process_with_its_id_is_not_waited_for() {
+  void a_node_refuses_to_start_if_a_live_process_has_its_id() {
     MembershipConfig config = MembershipConfig.DEFAULT;
     try (ClusterMember other =
         ClusterMember.builder("orders", N1, shared).config(config).address("elsewhere:2").start()) {
@@ -170,7 +170,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void the_record_of_a_dead_process_is_waited_for() throws Exception {
+  void a_node_waits_and_then_takes_over_the_id_of_a_dead_process() throws Exception {
     ClusterMember dead = ClusterMember.builder("orders", N1, shared).config(CONFIG).address("old:1").start();
     dead.join().join();
     dead.close();
@@ -183,7 +183,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void who_is_superseded_ends() throws Exception {
+  void a_superseded_node_exits_with_code_1() throws Exception {
     CompletableFuture<CommandRun> run = start("");
     await(() -> state() == NodeState.ACTIVE);
     network.cutOff();
@@ -196,7 +196,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void probes_listen_where_the_record_says() throws Exception {
+  void a_node_listens_for_probes_on_its_published_port() throws Exception {
     Path secret = Files.write(temp.resolve("secret"), new byte[32]);
     int port;
     try (ServerSocket free = new ServerSocket(0)) {
@@ -212,7 +212,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void what_cannot_be_read_is_told() {
+  void a_damaged_format_key_is_reported_without_a_stack_trace() {
     try (Transaction transaction = shared.begin()) {
       transaction.set(KEYS.format(), Bytes.utf8("what is this?"));
       transaction.tryCommit();
@@ -223,7 +223,7 @@ class NodeCommandTest {
   }
 
   @Test
-  void a_store_that_cannot_be_opened_is_told() {
+  void a_store_that_is_unavailable_at_startup_is_reported() {
     network.cutOff();
     CommandRun run = CommandRun.of(new CommandEnvironment(place -> {
       throw StoreUnavailableException.withoutStackTrace("nobody answers");
@@ -236,7 +236,7 @@ class NodeCommandTest {
   @ParameterizedTest
   @ValueSource(strings = {"--address host", "--address host:99999", "--id a/b", "--votes 2 --successors 1",
       "--probe-port 7001", "--probe-secret-file nowhere", "--actors a//,b", "--lease 20s", "--no-actors --actors a"})
-  void bad_options_are_named(String options) throws IOException {
+  void the_error_for_an_invalid_option_names_the_option(String options) throws IOException {
     String rest = options.startsWith("--id") ? "--address host:1 " : options.startsWith("--address") ? "--id n1 "
         : "--id n1 --address host:1 ";
     CommandRun run = run(rest + options);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The operator's commands in real time, with settings of a cluster that is in a hurry. */
+/** Runs operator commands on the embedded store and on FoundationDB, in real time with short timeouts. */
 @FdbCluster.OrEmbedded
 class OperatorCommandsOnAnyStoreTest {
   private static final MembershipConfig HURRIED = MembershipConfig.builder()
@@ -76,7 +76,7 @@ class OperatorCommandsOnAnyStoreTest {
   }
 
   @Test
-  void when_nodes_are_dead_then_they_are_shown_and_removed() throws IOException {
+  void status_shows_dead_nodes_and_forget_removes_them() throws IOException {
     assertThat(status().at("/nodes/1/heartbeat/stillSeconds").asDouble()).isPositive();
     for (String node : new String[] {"n1", "n2"}) {
       CommandRun run = CommandRun.of(stores, "forget", "--cluster", "orders", "--prefix", prefix, "--lease", "200ms",
@@ -89,7 +89,7 @@ class OperatorCommandsOnAnyStoreTest {
   }
 
   @Test
-  void when_nothing_needs_a_key_then_doctor_finds_and_removes_it() {
+  void doctor_finds_and_removes_an_orphaned_key() {
     String[] doctor = {"doctor", "--cluster", "orders", "--prefix", prefix, "--remove", "--yes"};
     CommandRun sound = CommandRun.of(stores, doctor);
     assertThat(sound.exit()).as(sound.out() + sound.err()).isZero();

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What people and programs are shown of a cluster. */
 class StatusCommandTest {
   private static final Pattern FIELD = Pattern.compile("`([^`]+)`");
 
@@ -40,14 +39,14 @@ class StatusCommandTest {
     return world.run(all.toArray(String[]::new));
   }
 
-  /** Four members, of which n2 was failed and n3 is suspected, in two incarnations of the voter. */
+  /** Creates four members, of which n2 is Failed and n3 is suspected by n1 and n4. */
   private void someTroubles() {
     world.join("n1", "n2", "n3", "n4");
     world.hosts("n2", "a", "b");
     world.hosts("n4", "c");
     world.leads("n4", "reports");
     world.die("n2", "n3");
-    // Before n1 says anything: once n3 is doomed, others watch it no more.
+    // n4 must observe n3 before n1 votes, because a node with enough failure votes is no longer monitored.
     world.watches("n4", Duration.ofSeconds(17));
     world.watches("n1", Duration.ofSeconds(17));
     world.does(new DetectFailure(), "n1", "n2");
@@ -57,7 +56,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void a_calm_cluster_is_shown_as_soon_as_all_have_beaten() {
+  void a_healthy_cluster_is_shown_as_soon_as_all_nodes_have_sent_a_heartbeat() {
     world.join("n1", "n2", "n3");
     CommandRun run = status();
     assertThat(run.err()).isEmpty();
@@ -76,7 +75,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void troubles_are_shown() {
+  void failed_nodes_suspicions_and_a_lost_quorum_are_shown() {
     someTroubles();
     CommandRun run = status();
     assertThat(run.out()).contains("""
@@ -97,14 +96,14 @@ class StatusCommandTest {
   }
 
   @Test
-  void a_vote_of_a_node_that_leaves_counts_no_more() {
+  void the_failure_vote_of_a_leaving_node_no_longer_counts() {
     someTroubles();
     world.does(new NodeLeave(), "n4", null);
     assertThat(status().out()).contains("\nSuspected: n3, by n1, n4 (no longer counts)\n");
   }
 
   @Test
-  void a_node_is_doomed_by_as_many_suspicions_as_the_cluster_s_votes() {
+  void the_votes_option_determines_when_a_suspected_node_is_excluded_from_the_quorum() {
     world.join("n1", "n2", "n3");
     world.die("n3");
     world.watches("n1", Duration.ofSeconds(17));
@@ -114,7 +113,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void actors_are_shown_with_those_that_are_due_to_move() {
+  void status_counts_placed_actors_and_actors_due_to_move() {
     world.join("n1", "n2");
     assertThat(status().out()).doesNotContain("Actors");
     world.hosts("n1", "a", "b");
@@ -130,7 +129,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void when_members_lead_elections_then_they_are_named_while_they_are_few() throws IOException {
+  void a_few_elections_are_listed_by_name_and_many_only_counted() throws IOException {
     world.join("n1", "n2", "n3");
     assertThat(status().out()).doesNotContain("Elections");
     world.hosts("n1", "a");
@@ -149,7 +148,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void when_a_leader_is_gone_or_suspected_then_its_elections_are_lost_until_they_are_taken() {
+  void elections_of_a_leaving_or_suspected_leader_are_shown_as_lost_until_taken_over() {
     world.join("n1", "n2", "n3");
     world.leads("n1", "mails");
     world.leads("n2", "reports");
@@ -181,7 +180,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void when_a_node_is_failing_or_none_takes_actors_then_the_status_says_so() throws Exception {
+  void status_reports_failing_hosts_and_a_lack_of_eligible_hosts() throws Exception {
     world.join("n1", "n2");
     world.says("n2", Availability.State.FAILING);
     assertThat(status().out()).endsWith("\nActors   0 placed\n  failing to start actors: n2\n");
@@ -196,14 +195,14 @@ class StatusCommandTest {
   }
 
   @Test
-  void a_vacant_office_names_the_latest_term() {
+  void without_a_primary_the_latest_term_is_shown() {
     world.join("n1", "n2");
     world.does(new NodeLeave(), "n1", null);
     assertThat(status().out()).contains("Primary  none since term 1\n", "n1    Leaving  ");
   }
 
   @Test
-  void a_single_poll_tells_no_ages() {
+  void a_single_poll_shows_no_heartbeat_ages() {
     world.join("n1");
     CommandRun run = status("--sample", "0s");
     assertThat(run.out()).contains("1 of the 1 living (doomed 0, Joining 0, Failed 0)\n",
@@ -212,7 +211,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void the_sample_is_as_long_as_the_option_says() {
+  void the_sample_option_limits_how_long_heartbeats_are_polled() {
     world.join("n1");
     world.die("n1");
     assertThat(status("--sample", "1500ms").out()).contains("none for 1.5 s");
@@ -220,7 +219,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void programs_get_one_object_with_all_of_it() throws IOException {
+  void json_output_has_the_full_status_in_one_line() throws IOException {
     someTroubles();
     CommandRun run = status("--json");
     assertThat(run.out().lines()).hasSize(1);
@@ -248,7 +247,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void the_page_lists_the_fields() throws IOException {
+  void the_manual_lists_exactly_the_json_fields() throws IOException {
     someTroubles();
     Set<String> fields = new TreeSet<>();
     collect("", new ObjectMapper().readTree(status("--json").out()), fields);
@@ -260,7 +259,7 @@ class StatusCommandTest {
     assertThat(fields).isEqualTo(listed);
   }
 
-  /** The fields that hold no others, by their path; the names of tags are the application's. */
+  /** Collects the paths of all leaf fields. Tags count as one leaf, because the application names them. */
   private static void collect(String path, JsonNode json, Set<String> fields) {
     if (json.isObject() && !path.endsWith(".tags")) {
       json.properties().forEach(
@@ -273,7 +272,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void watched_output_is_appended_and_ends_without_an_error() {
+  void without_a_terminal_watch_mode_appends_each_status() {
     world.join("n1", "n2");
     world.endsAfter(Duration.ofSeconds(10));
     CommandRun run = status("--watch", "--interval", "3s");
@@ -285,7 +284,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void on_a_terminal_it_is_shown_in_place() {
+  void on_a_terminal_watch_mode_redraws_the_screen() {
     world.join("n1");
     world.someoneIsThere = true;
     world.endsAfter(Duration.ofSeconds(4));
@@ -294,7 +293,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void watched_json_is_one_object_a_line() throws IOException {
+  void watch_mode_prints_one_json_object_per_line() throws IOException {
     world.join("n1");
     world.someoneIsThere = true;
     world.endsAfter(Duration.ofSeconds(9));
@@ -306,7 +305,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void who_watches_sees_the_store_come_back() {
+  void watch_mode_continues_after_a_store_outage() {
     world.join("n1");
     world.die("n1");
     world.endsAfter(Duration.ofSeconds(12));
@@ -322,7 +321,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void reading_changes_nothing_and_creates_no_directory() {
+  void status_writes_nothing_and_creates_no_directory() {
     world.join("n1");
     world.die("n1");
     MemorySnapshot before = world.store.snapshot();
@@ -332,7 +331,7 @@ class StatusCommandTest {
   }
 
   @Test
-  void a_cluster_that_is_not_there_is_told_with_those_that_are() {
+  void the_error_for_an_unknown_cluster_lists_the_existing_clusters() {
     CommandRun none = status();
     assertThat(none.exit()).isEqualTo(2);
     assertThat(none.err()).startsWith("error: no node has ever joined a cluster orders").contains("no cluster at all");
@@ -345,7 +344,7 @@ class StatusCommandTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"format", "primary"})
-  void what_cannot_be_read_is_named(String name) {
+  void the_error_for_an_unreadable_value_names_its_key(String name) {
     world.join("n1");
     Bytes key = name.equals("format") ? World.KEYS.format() : World.KEYS.primary();
     world.set(key, Bytes.of((byte) 1).concat(Bytes.bigEndian(7)));
@@ -355,14 +354,14 @@ class StatusCommandTest {
   }
 
   @Test
-  void a_foundation_db_that_cannot_be_opened_is_told() {
+  void a_missing_cluster_file_is_reported_without_a_stack_trace() {
     CommandRun run = CommandRun.of("status", "--cluster", "orders", "--cluster-file", "no-such-file");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: ").containsAnyOf("no-such-file", "libfdb_c").doesNotContain("\tat ");
   }
 
   @Test
-  void the_help_says_what_an_age_is() {
+  void the_help_explains_how_heartbeat_ages_are_measured() {
     CommandRun run = CommandRun.of("status", "--help");
     assertThat(run.exit()).isZero();
     assertThat(run.out()).contains("heartbeat counters, not timestamps", "--watch", "Exit codes: 0 shown");

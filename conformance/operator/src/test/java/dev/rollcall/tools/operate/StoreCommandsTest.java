@@ -10,14 +10,14 @@ import dev.rollcall.tools.cli.CommandRun;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What commands that work on a cluster in a store refuse alike. */
+/** Tests the error handling that the commands on a live cluster share. */
 class StoreCommandsTest {
   private final World world = new World();
 
   @ParameterizedTest
   @CsvSource({"status --cluster orders, ''", "doctor --cluster orders, ''",
       "forget --cluster orders n1, see scripts/rollcall status"})
-  void a_store_that_is_lost_is_told(String command, String advice) {
+  void an_unavailable_store_is_reported_without_a_stack_trace(String command, String advice) {
     Store lost = new ScriptedStore(world.store, FaultScript.always(Fault.UNAVAILABLE));
     CommandRun run = world.run(location -> lost, command.split(" "));
     assertThat(run.exit()).isEqualTo(2);
@@ -27,7 +27,7 @@ class StoreCommandsTest {
   @ParameterizedTest
   @CsvSource({"--cluster, status --cluster a/b", "--cluster, doctor --cluster a/b",
       "--prefix, status --cluster orders --prefix 1", "--prefix, doctor --cluster orders --prefix 1"})
-  void what_cannot_be_meant_is_named_with_its_option(String option, String command) {
+  void an_invalid_option_is_reported_before_the_store_is_opened(String option, String command) {
     CommandRun run = world.run(command.split(" "));
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).contains(option).doesNotContain("\tat ");

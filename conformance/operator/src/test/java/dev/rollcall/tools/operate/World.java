@@ -47,8 +47,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /**
- * The cluster {@code orders} on an embedded store, and all that a command touches around it. Time passes only while the
- * command waits, and then nodes that live beat every three seconds.
+ * A fixture for commands: the cluster {@code orders} on an embedded store, a virtual clock and a scripted user. Time
+ * advances while a command waits, and live nodes send a heartbeat every three seconds.
  */
 public final class World implements CommandClock, Operator {
   public static final Keys KEYS = new Keys("orders");
@@ -97,7 +97,7 @@ public final class World implements CommandClock, Operator {
     alive.stream().sorted().filter(node -> nanos - lastBeat.get(node) >= BEAT_EVERY.toNanos()).forEach(this::beats);
   }
 
-  /** The operator has seen enough then. */
+  /** Interrupts the command after the given time, as Ctrl-C would. */
   void endsAfter(Duration time) {
     endsAt = nanos + time.toNanos();
   }
@@ -118,7 +118,7 @@ public final class World implements CommandClock, Operator {
     return Optional.ofNullable(answer);
   }
 
-  /** Nodes become members, one after the other, and beat from then on. */
+  /** Joins the nodes one by one. They then send heartbeats as time advances. */
   public void join(String... nodes) {
     for (String node : nodes) {
       joins(node);
@@ -140,12 +140,12 @@ public final class World implements CommandClock, Operator {
     lastBeat.put(node, nanos);
   }
 
-  /** The node's process is gone, or cannot reach the store. */
+  /** Stops the heartbeats of the nodes, as a crash or a partition would. */
   public void die(String... nodes) {
     alive.removeAll(List.of(nodes));
   }
 
-  /** Has the voter look at the others for so long. */
+  /** Makes the voter poll the other nodes' heartbeats for the given time. */
   public void watches(String voter, Duration time) {
     long end = nanos + time.toNanos();
     while (nanos <= end) {
@@ -161,7 +161,7 @@ public final class World implements CommandClock, Operator {
     processes.put(node, outcome.process());
   }
 
-  /** The node activates actors. */
+  /** Activates the actors on the node. */
   public void hosts(String node, String... actors) {
     for (String actor : actors) {
       assertThat(new ActivateActor().perform(context(node), processes.get(node), ActorId.of(actor)))
@@ -169,7 +169,7 @@ public final class World implements CommandClock, Operator {
     }
   }
 
-  /** The node is elected. */
+  /** Makes the node the leader of the elections. */
   public void leads(String node, String... elections) {
     for (String election : elections) {
       assertThat(new ActivateActor().perform(context(node).forElections(), processes.get(node), ActorId.of(election)))
@@ -177,7 +177,7 @@ public final class World implements CommandClock, Operator {
     }
   }
 
-  /** The node takes the place of a leader that is gone. */
+  /** Makes the node take over an election whose leader is gone. */
   public void succeeds(String node, String election) {
     assertThat(new TakeDueActor().perform(context(node).forElections(), processes.get(node), ActorId.of(election)))
         .isInstanceOf(ActorOutcome.Performed.class);
@@ -195,7 +195,7 @@ public final class World implements CommandClock, Operator {
         .isInstanceOf(ActorOutcome.Performed.class);
   }
 
-  /** The node activates actors, and cannot run them. */
+  /** Activates the actors on the node and releases them, as if they had failed to start. */
   public void releases(String node, String... actors) {
     for (String actor : actors) {
       ActorId id = ActorId.of(actor);
@@ -206,7 +206,7 @@ public final class World implements CommandClock, Operator {
     }
   }
 
-  /** The process of this host states its availability. */
+  /** Publishes the node's availability for hosting actors. */
   void says(String node, Availability.State state) {
     set(KEYS.availability(NodeId.of(node)), new Availability(processes.get(node).incarnation(), state, true).encode());
   }
@@ -220,7 +220,6 @@ public final class World implements CommandClock, Operator {
     return new Registry(store.snapshot(), KEYS);
   }
 
-  /** What the store holds under {@code key} becomes this. */
   public void set(Bytes key, Bytes value) {
     try (Transaction transaction = store.begin()) {
       transaction.set(key, value);
@@ -228,7 +227,7 @@ public final class World implements CommandClock, Operator {
     }
   }
 
-  /** A store that outlives its closing, so that several commands can work on it. */
+  /** Returns a link whose {@code close()} leaves the store open, so several commands can use it. */
   public Store open(FdbOptions location) {
     opened.add(location);
     return new StoreLink(store);

@@ -48,7 +48,7 @@ class WatchTest {
     save("echo 'Model checking'", "echo 'VERIFIED (quick) in 3.2 s: within these bounds.'");
     Process process = watch();
     try (BufferedReader lines = process.inputReader()) {
-      assertThat(lines.readLine()).endsWith("Ctrl-C ends this.");
+      assertThat(lines.readLine()).endsWith("press Ctrl-C to stop.");
       assertThat(lines.readLine()).matches(TIME + "VERIFIED \\(quick\\) in 3\\.2 s");
       save("echo 'FAIL model Small: Safe is violated'", "echo '  0 Init'", "echo 'NOT VERIFIED (quick) in 1.0 s:'",
           "echo '  - model Small'", "exit 1");
