@@ -7,9 +7,9 @@ import dev.rollcall.store.Bytes;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.StoreUnavailableException;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import dev.rollcall.store.memory.Fault;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -80,12 +80,11 @@ class ChangeWatchTest {
   }
 
   /** A store wrapper that counts pending watches. */
-  private static final class WatchedStore implements Store {
-    private final Store store;
+  private static final class WatchedStore extends ForwardingStore {
     private final List<CompletableFuture<Void>> watches = new ArrayList<>();
 
     WatchedStore(Store store) {
-      this.store = store;
+      super(store);
     }
 
     long pending() {
@@ -93,25 +92,16 @@ class ChangeWatchTest {
     }
 
     @Override
-    public Transaction begin() {
-      Transaction transaction = store.begin();
-      Class<?>[] interfaces = {Transaction.class};
-      return (Transaction) Proxy.newProxyInstance(getClass().getClassLoader(), interfaces, (proxy, method, args) -> {
-        Object result;
-        try {
-          result = method.invoke(transaction, args);
-        } catch (InvocationTargetException e) {
-          throw e.getCause();
+    protected Transaction wrap(Transaction transaction) {
+      return new ForwardingTransaction(transaction) {
+        @Override
+        public CompletableFuture<Void> watch(Bytes key) {
+          CompletableFuture<Void> tracked = new CompletableFuture<>();
+          super.watch(key).thenRun(() -> tracked.complete(null));
+          watches.add(tracked);
+          return tracked;
         }
-        return result instanceof CompletableFuture<?> watch ? shown(watch) : result;
-      });
-    }
-
-    private CompletableFuture<Void> shown(CompletableFuture<?> watch) {
-      CompletableFuture<Void> shown = new CompletableFuture<>();
-      watch.thenRun(() -> shown.complete(null));
-      watches.add(shown);
-      return shown;
+      };
     }
 
     @Override

@@ -1,19 +1,20 @@
 package dev.rollcall.protocol;
 
+import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.time.Duration;
+import java.util.Optional;
 
 /** A store that lets a test do something right before the next transaction begins, or right before its commit. */
-public final class HookedStore implements Store {
-  private final Store store;
+public final class HookedStore extends ForwardingStore {
   private Runnable beforeNextBegin = () -> {};
   private Runnable beforeNextCommit;
 
   public HookedStore(Store store) {
-    this.store = store;
+    super(store);
   }
 
   public void beforeNextBegin(Runnable hook) {
@@ -24,52 +25,38 @@ public final class HookedStore implements Store {
     beforeNextCommit = hook;
   }
 
+  /** Declines speculation, so that a speculative attempt cannot consume a hook. */
   @Override
-  public Transaction begin() {
-    begins();
-    return hooked(store.begin());
+  public Optional<Transaction> beginSpeculative(Duration timeout) {
+    return Optional.empty();
   }
 
   @Override
-  public Transaction begin(Duration timeout) {
-    begins();
-    return hooked(store.begin(timeout));
-  }
-
-  private void begins() {
+  protected void beforeBegin() {
     Runnable hook = beforeNextBegin;
     beforeNextBegin = () -> {};
     hook.run();
   }
 
-  private Transaction hooked(Transaction transaction) {
+  @Override
+  protected Transaction wrap(Transaction transaction) {
     if (beforeNextCommit == null) {
       return transaction;
     }
-    Class<?>[] interfaces = {Transaction.class};
-    return (Transaction) Proxy.newProxyInstance(Transaction.class.getClassLoader(), interfaces,
-        (proxy, method, args) -> {
-          if (method.getName().equals("tryCommit")) {
-            commits();
-          }
-          try {
-            return method.invoke(transaction, args);
-          } catch (InvocationTargetException e) {
-            throw e.getCause();
-          }
-        });
+    return new ForwardingTransaction(transaction) {
+      @Override
+      public CommitOutcome tryCommit() {
+        runCommitHook();
+        return super.tryCommit();
+      }
+    };
   }
 
-  private void commits() {
+  private void runCommitHook() {
     Runnable hook = beforeNextCommit;
     beforeNextCommit = null;
     if (hook != null) {
       hook.run();
     }
-  }
-
-  @Override
-  public void close() {
-    store.close();
   }
 }

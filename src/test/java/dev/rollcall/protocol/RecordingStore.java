@@ -7,17 +7,16 @@ import dev.rollcall.store.ReadSet;
 import dev.rollcall.store.ReadView;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** A store wrapper that records conflicting reads, snapshot reads and writes. Not thread-safe. */
-public final class RecordingStore implements Store {
+public final class RecordingStore extends ForwardingStore {
   public final Set<KeyRange> conflictingReads = new LinkedHashSet<>();
   public final Set<KeyRange> snapshotReads = new LinkedHashSet<>();
   public final Set<KeyRange> writes = new LinkedHashSet<>();
@@ -36,52 +35,122 @@ public final class RecordingStore implements Store {
 
   public int largestValue;
 
-  private final Store store;
-
   public RecordingStore(Store store) {
-    this.store = store;
+    super(store);
   }
 
   @Override
-  public Transaction begin() {
-    Transaction transaction = store.begin();
-    return proxy(Transaction.class, (self, method, args) -> {
-      if (method.getName().equals("snapshot")) {
-        ReadView snapshot = transaction.snapshot();
-        return proxy(ReadView.class, (view, read, arguments) -> recorded(snapshotReads, snapshot, read, arguments));
-      }
-      return recorded(conflictingReads, transaction, method, args);
-    });
+  protected Transaction wrap(Transaction transaction) {
+    return new RecordingTransaction(transaction);
   }
 
-  private Object recorded(Set<KeyRange> reads, Object target, Method method, Object[] args) throws Throwable {
-    Object result;
-    try {
-      result = method.invoke(target, args);
-    } catch (InvocationTargetException e) {
-      throw e.getCause();
+  private final class RecordingTransaction extends ForwardingTransaction {
+    RecordingTransaction(Transaction transaction) {
+      super(transaction);
     }
-    switch (method.getName()) {
-      case "get" -> got(reads, (Bytes) args[0], (Bytes) result);
-      case "watch", "addReadConflict" -> read(reads, KeyRange.single((Bytes) args[0]), null);
-      case "getAll" -> allRead(reads, (List<?>) args[0], (List<?>) result);
-      case "getRange" -> ranged(reads, (KeyRange) args[0], (List<?>) result);
-      case "set" -> written(KeyRange.single((Bytes) args[0]), (Bytes) args[1]);
-      case "add" -> written(KeyRange.single((Bytes) args[0]), Bytes.littleEndian((long) args[1]));
-      case "clear" -> written(KeyRange.single((Bytes) args[0]), Bytes.EMPTY);
-      case "clearRange" -> written((KeyRange) args[0], Bytes.EMPTY);
-      case "prefetch" -> prefetched(args[0]);
-      case "tryCommit", "close" -> {}
-      default -> throw new AssertionError("the protocol calls " + method + ", which this store does not record");
+
+    private Set<KeyRange> readsOf(ReadView view) {
+      return view == this.delegate ? conflictingReads : snapshotReads;
     }
-    return result;
+
+    @Override
+    protected Bytes get(ReadView view, Bytes key) {
+      Bytes value = super.get(view, key);
+      read(readsOf(view), KeyRange.single(key), value);
+      if (value != null) {
+        found.add(key);
+      }
+      return value;
+    }
+
+    @Override
+    protected List<Bytes> getAll(ReadView view, List<Bytes> keys) {
+      List<Bytes> values = super.getAll(view, keys);
+      for (int i = 0; i < keys.size(); i++) {
+        read(readsOf(view), KeyRange.single(keys.get(i)), values.get(i));
+      }
+      return values;
+    }
+
+    @Override
+    protected List<KeyValue> getRange(ReadView view, KeyRange range, int limit, boolean reverse) {
+      List<KeyValue> entries = super.getRange(view, range, limit, reverse);
+      read(readsOf(view), range, null);
+      for (KeyValue entry : entries) {
+        found.add(entry.key());
+        bytesRead += entry.key().length() + entry.value().length();
+      }
+      return entries;
+    }
+
+    @Override
+    protected void prefetch(ReadView view, Consumer<ReadSet> reads) {
+      super.prefetch(view, reads);
+      prefetched(reads);
+    }
+
+    @Override
+    public CompletableFuture<Void> watch(Bytes key) {
+      CompletableFuture<Void> watch = super.watch(key);
+      read(conflictingReads, KeyRange.single(key), null);
+      return watch;
+    }
+
+    @Override
+    public void set(Bytes key, Bytes value) {
+      super.set(key, value);
+      written(KeyRange.single(key), value);
+    }
+
+    @Override
+    public void add(Bytes key, long delta) {
+      super.add(key, delta);
+      written(KeyRange.single(key), Bytes.littleEndian(delta));
+    }
+
+    @Override
+    public void clear(Bytes key) {
+      super.clear(key);
+      written(KeyRange.single(key), Bytes.EMPTY);
+    }
+
+    @Override
+    public void clearRange(KeyRange range) {
+      super.clearRange(range);
+      written(range, Bytes.EMPTY);
+    }
+
+    @Override
+    public void addReadConflict(Bytes key) {
+      super.addReadConflict(key);
+      read(conflictingReads, KeyRange.single(key), null);
+    }
+
+    @Override
+    public void addReadConflict(KeyRange range) {
+      throw unrecorded("a read conflict range");
+    }
+
+    @Override
+    public void addWriteConflict(Bytes key) {
+      throw unrecorded("a write conflict key");
+    }
+
+    @Override
+    public void addWriteConflict(KeyRange range) {
+      throw unrecorded("a write conflict range");
+    }
+
+    @Override
+    public void setVersionstampedKey(Bytes prefix, Bytes suffix, Bytes value) {
+      throw unrecorded("a versionstamped key");
+    }
   }
 
   /** Counts all prefetched bytes, because a remote store sends them even if they are never used. */
-  @SuppressWarnings("unchecked")
-  private void prefetched(Object declared) {
-    try (Transaction transaction = store.begin()) {
-      ((Consumer<ReadSet>) declared).accept(new ReadSet() {
+  private void prefetched(Consumer<ReadSet> reads) {
+    try (Transaction transaction = delegate.begin()) {
+      reads.accept(new ReadSet() {
         @Override
         public void key(Bytes key) {
           range(KeyRange.single(key), 1);
@@ -96,31 +165,10 @@ public final class RecordingStore implements Store {
     }
   }
 
-  private void got(Set<KeyRange> reads, Bytes key, Bytes value) {
-    read(reads, KeyRange.single(key), value);
-    if (value != null) {
-      found.add(key);
-    }
-  }
-
-  private void allRead(Set<KeyRange> reads, List<?> keys, List<?> values) {
-    for (int i = 0; i < keys.size(); i++) {
-      read(reads, KeyRange.single((Bytes) keys.get(i)), (Bytes) values.get(i));
-    }
-  }
-
   private void read(Set<KeyRange> reads, KeyRange range, Bytes value) {
     reads.add(range);
     bytesRead += range.begin().length() + (value == null ? 0 : value.length());
     bytesCommitted += reads == conflictingReads ? ends(range) : 0;
-  }
-
-  private void ranged(Set<KeyRange> reads, KeyRange range, List<?> entries) {
-    read(reads, range, null);
-    entries.stream().map(KeyValue.class::cast).forEach(entry -> {
-      found.add(entry.key());
-      bytesRead += entry.key().length() + entry.value().length();
-    });
   }
 
   private void written(KeyRange range, Bytes value) {
@@ -133,8 +181,8 @@ public final class RecordingStore implements Store {
     return range.begin().length() + range.end().length();
   }
 
-  private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-    return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+  private static AssertionError unrecorded(String operation) {
+    return new AssertionError("the protocol uses " + operation + ", which this store does not record");
   }
 
   @Override

@@ -2,29 +2,36 @@ package dev.rollcall.protocol.fdb;
 
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 
 /** A store wrapper that gives random transactions a very short timeout, to provoke unknown outcomes. */
-final class HurriedStore implements Store {
+final class HurriedStore extends ForwardingStore {
   private static final int MAX_TIMEOUT_MILLIS = 12;
 
-  private final Store store;
   private final Random random;
 
   HurriedStore(Store store, Random random) {
-    this.store = store;
+    super(store);
     this.random = random;
   }
 
   @Override
   public Transaction begin() {
-    return random.nextInt(4) == 0 ? store.begin(Duration.ofMillis(1 + random.nextInt(MAX_TIMEOUT_MILLIS)))
-        : store.begin();
+    return random.nextInt(4) == 0 ? delegate.begin(Duration.ofMillis(1 + random.nextInt(MAX_TIMEOUT_MILLIS)))
+        : delegate.begin();
   }
 
   @Override
-  public void close() {
-    store.close();
+  public Transaction begin(Duration timeout) {
+    return begin();
+  }
+
+  /** Declines speculation, which would bypass the random timeouts. */
+  @Override
+  public Optional<Transaction> beginSpeculative(Duration timeout) {
+    return Optional.empty();
   }
 }

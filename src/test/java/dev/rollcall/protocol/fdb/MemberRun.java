@@ -3,16 +3,16 @@ package dev.rollcall.protocol.fdb;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.CommitOutcome;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.fdb.FdbCluster;
 import dev.rollcall.store.fdb.FdbStore;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import dev.rollcall.store.forwarding.ForwardingStore;
+import dev.rollcall.store.forwarding.ForwardingTransaction;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** A member process that runs until it is killed, and prints a line before and after each commit. */
 final class MemberRun {
@@ -25,38 +25,39 @@ final class MemberRun {
   private static final int ITERATIONS_PER_LEAVE = 100;
   private static final int PAUSE_MILLIS = 5;
 
-  /** The names of the transaction methods that do not write. */
-  private static final Set<String> READS = Set.of("get", "getRange", "snapshot", "tryCommit", "close");
-
   /** A store wrapper that prints a line before and after the commit of each writing transaction. */
-  private record AnnouncingStore(Store store) implements Store {
+  private static final class AnnouncingStore extends ForwardingStore {
+    AnnouncingStore(Store store) {
+      super(store);
+    }
+
+    /** Uses the store's default timeout instead of one derived from this test's short lease. */
     @Override
-    public Transaction begin() {
-      Transaction transaction = store.begin();
-      AtomicBoolean writes = new AtomicBoolean();
-      Class<?>[] interfaces = {Transaction.class};
-      ClassLoader loader = Transaction.class.getClassLoader();
-      return (Transaction) Proxy.newProxyInstance(loader, interfaces, (self, call, args) -> {
-        writes.compareAndSet(false, !READS.contains(call.getName()));
-        boolean commit = call.getName().equals("tryCommit") && writes.get();
-        if (commit) {
-          System.out.println(ATTEMPT);
-        }
-        try {
-          return call.invoke(transaction, args);
-        } catch (InvocationTargetException e) {
-          throw e.getCause();
-        } finally {
-          if (commit) {
-            System.out.println(OUTCOME);
-          }
-        }
-      });
+    public Transaction begin(Duration timeout) {
+      return begin();
     }
 
     @Override
-    public void close() {
-      store.close();
+    public Optional<Transaction> beginSpeculative(Duration timeout) {
+      return Optional.empty();
+    }
+
+    @Override
+    protected Transaction wrap(Transaction transaction) {
+      return new ForwardingTransaction(transaction) {
+        @Override
+        public CommitOutcome tryCommit() {
+          if (!hasWrites()) {
+            return super.tryCommit();
+          }
+          System.out.println(ATTEMPT);
+          try {
+            return super.tryCommit();
+          } finally {
+            System.out.println(OUTCOME);
+          }
+        }
+      };
     }
   }
 

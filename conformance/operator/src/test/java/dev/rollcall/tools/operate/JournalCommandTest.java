@@ -15,6 +15,7 @@ import dev.rollcall.store.Store;
 import dev.rollcall.store.Transaction;
 import dev.rollcall.store.Versionstamp;
 import dev.rollcall.store.fdb.FdbOptions;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.memory.Fault;
 import dev.rollcall.store.memory.FaultScript;
 import dev.rollcall.store.memory.MemoryStore;
@@ -41,12 +42,7 @@ class JournalCommandTest {
   private Store open(FdbOptions location) {
     opened.add(location);
     closed = false;
-    return new Store() {
-      @Override
-      public Transaction begin() {
-        return store.begin();
-      }
-
+    return new ForwardingStore(store) {
       @Override
       public void close() {
         closed = true;
