@@ -93,6 +93,10 @@ class NodeProcessesTest {
     second.awaitLine("term=2");
     third.awaitLine("term=2");
     JsonNode after = status();
+    // The new primary moves the actor in a later transaction than its election.
+    for (int polls = 0; polls < 30 && after.at("/actors/due").asInt() > 0; polls++) {
+      after = status();
+    }
     assertThat(nodes(after)).containsExactly("n1 Failed", "n2 Active", "n3 Active");
     assertThat(after.at("/primary/node").asText()).isIn("n2", "n3");
     assertThat(after.at("/primary/term").asInt()).isEqualTo(2);

@@ -22,9 +22,11 @@ import dev.rollcall.tools.cli.CommandClock;
 import dev.rollcall.tools.cli.CommandEnvironment;
 import dev.rollcall.tools.cli.CommandRun;
 import dev.rollcall.tools.cli.Operator;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,6 +35,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,6 +53,7 @@ class NodeCommandTest {
   private final List<FdbOptions> opened = new ArrayList<>();
   private final CompletableFuture<Runnable> signal = new CompletableFuture<>();
   private final StoreLink network = new StoreLink(shared);
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
   @TempDir
   private Path temp;
 
@@ -61,7 +65,7 @@ class NodeCommandTest {
   private CommandRun run(String options) {
     CommandEnvironment environment =
         new CommandEnvironment(this::open, CommandClock.REAL, Operator.REAL, signal::complete);
-    return CommandRun.of(environment, ("node --cluster orders " + options).split(" "));
+    return CommandRun.of(environment, output, ("node --cluster orders " + options).split(" "));
   }
 
   private CompletableFuture<CommandRun> start(String options) {
@@ -81,6 +85,11 @@ class NodeCommandTest {
     }
   }
 
+  /** Waits for printed events, which can lag behind the change in the store. */
+  private void awaitOutput(String... parts) throws InterruptedException {
+    await(() -> Stream.of(parts).allMatch(output.toString(StandardCharsets.UTF_8)::contains));
+  }
+
   @Test
   void an_evicted_node_leaves_and_exits() throws Exception {
     CompletableFuture<CommandRun> run = start(" --actors cart");
@@ -96,6 +105,8 @@ class NodeCommandTest {
     CompletableFuture<CommandRun> run = start(" --actors cart,till --journal");
     await(() -> state() == NodeState.ACTIVE && shared.snapshot().get(
         KEYS.actors().placement(ActorId.of("till"))) != null);
+    awaitOutput("event=activated node=n1 actor=cart", "event=activated node=n1 actor=till", "event=primary-elected",
+        "healthy=true state=Active lease=holds");
     signal.get().run();
     CommandRun ended = run.get();
     assertThat(ended.err()).isEmpty();
@@ -142,12 +153,15 @@ class NodeCommandTest {
   void a_node_reports_a_store_outage_and_recovers() throws Exception {
     CompletableFuture<CommandRun> run = start("");
     await(() -> state() == NodeState.ACTIVE);
+    awaitOutput("healthy=true state=Active lease=holds");
     long since = System.nanoTime();
     network.cutOff();
     await(() -> System.nanoTime() - since > TimeUnit.SECONDS.toNanos(2));
+    awaitOutput("event=lease-lost", "lease=over store=unreachable");
     network.heal();
     long counter = new Registry(shared.snapshot(), KEYS).heartbeat(N1).orElseThrow().counter();
     await(() -> new Registry(shared.snapshot(), KEYS).heartbeat(N1).orElseThrow().counter() > counter + 8);
+    awaitOutput("event=lease-regained");
     signal.get().run();
     assertThat(run.get().out()).contains(" event=lease-lost node=n1\n", " lease=over store=unreachable ",
         " event=lease-regained node=n1\n", " event=gone node=n1\n");
@@ -177,6 +191,7 @@ class NodeCommandTest {
     CompletableFuture<CommandRun> run = start("");
     await(() -> state() == NodeState.ACTIVE
         && new Registry(shared.snapshot(), KEYS).record(N1).address().equals("host:1"));
+    awaitOutput("event=joined");
     signal.get().run();
     assertThat(run.get().exit()).isZero();
     assertThat(run.get().out()).contains(" event=waiting node=n1 ", " event=joined node=n1 who=n1 ");
