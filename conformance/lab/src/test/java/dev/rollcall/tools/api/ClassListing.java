@@ -60,17 +60,17 @@ final class ClassListing {
   }
 
   private void add(Constructor<?> constructor) {
-    String written = written(constructor).replace("protected ", "").replace(type.getTypeName() + "(", "(");
+    String signature = signature(constructor).replace("protected ", "").replace(type.getTypeName() + "(", "(");
     if (Modifier.isPublic(constructor.getModifiers()) && !Modifier.isAbstract(type.getModifiers())) {
-      offers("new" + written);
+      offers("new" + signature);
     }
     if (extensible) {
-      offers("super" + written);
+      offers("super" + signature);
     }
   }
 
   private void add(Field field) {
-    offers(written(field));
+    offers(signature(field));
     if (Modifier.isStatic(field.getModifiers()) && !field.isEnumConstant()) {
       try {
         addValue(field.getName(), field.get(null));
@@ -81,14 +81,14 @@ final class ClassListing {
   }
 
   private void add(Method method) {
-    String written = written(method);
-    offers(written);
+    String signature = signature(method);
+    offers(signature);
     if (method.getDefaultValue() != null) {
       addValue(method.getName() + "()", method.getDefaultValue());
     } else if (extensible && Modifier.isAbstract(method.getModifiers()) && !isImplemented(method)) {
-      listing.requires(type.getName(), "an implementation of " + written);
+      listing.requires(type.getName(), "an implementation of " + signature);
     } else if (extensible && Modifier.isFinal(method.getModifiers())) {
-      listing.requires(type.getName(), "no implementation of " + written);
+      listing.requires(type.getName(), "no implementation of " + signature);
     }
   }
 
@@ -122,7 +122,7 @@ final class ClassListing {
   }
 
   /** Returns a member's signature without its declaring class. */
-  private static String written(Member member) {
+  private static String signature(Member member) {
     String declared = member instanceof Executable code ? code.toGenericString() : ((Field) member).toGenericString();
     return declared.replaceAll(MODIFIERS, "")
         .replace(member.getDeclaringClass().getTypeName() + "." + member.getName(), member.getName());

@@ -61,7 +61,7 @@ class CompatibilityTest {
     ClassListing.addValue(offered, MemberSettings.class.getName(), "of(MembershipConfig.DEFAULT)",
         MemberSettings.of(MembershipConfig.DEFAULT));
     ClassListing.addValue(offered, ProbeSettings.class.getName(), "at(h, 1)", ProbeSettings.at("h", 1));
-    holds("rollcall.txt", offered, offered);
+    assertCompatible("rollcall.txt", offered, offered);
   }
 
   @Test
@@ -69,7 +69,7 @@ class CompatibilityTest {
     Listing offered = new Listing();
     List<Class<?>> classes = publicClasses(jar(Conformance.class));
     classes.forEach(type -> ClassListing.add(type, offered));
-    holds("rollcall-conformance.txt", offered, documented(classes));
+    assertCompatible("rollcall-conformance.txt", offered, documented(classes));
   }
 
   @Test
@@ -100,10 +100,10 @@ class CompatibilityTest {
     FieldListing.add("metrics", DOCS.resolve("guides/health-and-metrics.md"), "Metrics", offered);
     FieldListing.add("verdict.json",
         new ObjectMapper().readTree(Verdict.class.getResourceAsStream("verdict.schema.json")), offered);
-    holds("commands.txt", offered, offered);
+    assertCompatible("commands.txt", offered, offered);
   }
 
-  private static void holds(String file, Listing offered, Listing documented) throws IOException {
+  private static void assertCompatible(String file, Listing offered, Listing documented) throws IOException {
     Path path = LISTINGS.resolve(file);
     Listing promised = new Listing(Files.readAllLines(path));
     List<String> broken = promised.brokenBy(offered);

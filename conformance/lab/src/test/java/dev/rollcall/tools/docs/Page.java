@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** A Markdown page whose tables can be looked up by heading. */
 record Page(Path file, List<String> lines) {
@@ -63,9 +62,5 @@ record Page(Path file, List<String> lines) {
   /** Returns all code spans in one column of a table. */
   List<String> column(String heading, int column) {
     return table(heading).stream().map(r -> r.codes(column)).flatMap(List::stream).toList();
-  }
-
-  static Stream<String> codesOf(List<Row> rows, int column) {
-    return rows.stream().flatMap(r -> r.codes(column).stream());
   }
 }

@@ -41,7 +41,8 @@ class TutorialTest {
   private Path clone;
 
   @Test
-  void the_tutorial_patches_apply_and_its_commands_print_the_documented_output() throws IOException, InterruptedException {
+  void the_tutorial_patches_apply_and_its_commands_print_the_documented_output()
+      throws IOException, InterruptedException {
     run(CLONE, "");
     List<MatchResult> blocks =
         BLOCK.matcher(Files.readString(ROOT.resolve("docs/start/specification-tutorial.md"))).results().toList();

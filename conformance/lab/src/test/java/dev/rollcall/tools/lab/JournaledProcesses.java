@@ -16,7 +16,7 @@ final class JournaledProcesses {
   private JournaledProcesses() {}
 
   /** @param start starts a process for the given node id, with the journal enabled */
-  static void live(Function<String, NodeProcess> start) throws Exception {
+  static void run(Function<String, NodeProcess> start) throws Exception {
     List<NodeProcess> nodes = IntStream.rangeClosed(1, 5).mapToObj(i -> start.apply("n" + i)).toList();
     for (NodeProcess node : nodes) {
       node.awaitLine("members=n1,n2,n3,n4,n5");
@@ -34,7 +34,7 @@ final class JournaledProcesses {
   }
 
   /** Asserts that the exported journal conforms to the specification, and that it does not with a forged term. */
-  static void assertIsBehaviour(CommandRun export, Path directory) throws IOException {
+  static void assertConforms(CommandRun export, Path directory) throws IOException {
     String journal = export.out();
     assertThat(journal).contains("\"MarkNodeFailed\"", "\"NodeLeaveComplete\"");
     CommandRun valid = validate(journal, directory);

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A child process that runs {@code rollcall node}, and its output so far. Thread-safe. */
 final class NodeProcess implements AutoCloseable {
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+  private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
   private final String node;
   private final Process process;
@@ -46,7 +46,7 @@ final class NodeProcess implements AutoCloseable {
   private void read() {
     try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
       for (String line = output.readLine(); line != null; line = output.readLine()) {
-        tell(line);
+        addLine(line);
       }
     } catch (IOException e) {
       // Killing the process closes the stream; unread output is lost.
@@ -54,14 +54,14 @@ final class NodeProcess implements AutoCloseable {
     }
   }
 
-  private synchronized void tell(String line) {
+  private synchronized void addLine(String line) {
     lines.add(line);
     notifyAll();
   }
 
   /** Waits until the process has printed a line that contains the text. */
   synchronized void awaitLine(String part) throws InterruptedException {
-    long end = System.nanoTime() + PATIENCE_NANOS;
+    long end = System.nanoTime() + TIMEOUT_NANOS;
     while (lines.stream().noneMatch(line -> line.contains(part))) {
       long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
       assertThat(left).as("%s prints '%s'; so far it said %s", node, part, lines).isPositive();
@@ -94,7 +94,7 @@ final class NodeProcess implements AutoCloseable {
 
   /** Waits for the process to exit, and returns its exit code. */
   int await() throws InterruptedException {
-    assertThat(process.waitFor(PATIENCE_NANOS, TimeUnit.NANOSECONDS)).as("%s ends", node).isTrue();
+    assertThat(process.waitFor(TIMEOUT_NANOS, TimeUnit.NANOSECONDS)).as("%s ends", node).isTrue();
     reader.join();
     return process.exitValue();
   }

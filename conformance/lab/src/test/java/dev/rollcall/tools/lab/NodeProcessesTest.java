@@ -42,7 +42,7 @@ class NodeProcessesTest {
   }
 
   @AfterEach
-  void nothing_is_left() {
+  void stopAll() {
     processes.forEach(NodeProcess::close);
     shared.close();
   }
@@ -121,7 +121,7 @@ class NodeProcessesTest {
   @Test
   void the_journal_of_killed_and_paused_processes_conforms_to_the_specification(@TempDir Path temp)
       throws Exception {
-    JournaledProcesses.live(node -> start(node, "--journal"));
-    JournaledProcesses.assertIsBehaviour(run("journal"), temp);
+    JournaledProcesses.run(node -> start(node, "--journal"));
+    JournaledProcesses.assertConforms(run("journal"), temp);
   }
 }

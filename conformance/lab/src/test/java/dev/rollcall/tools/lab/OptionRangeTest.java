@@ -128,13 +128,13 @@ class OptionRangeTest {
   @MethodSource("numbers")
   void the_bounds_of_a_range_are_accepted_and_values_outside_are_rejected(Case option) {
     OptionRange range = option.range();
-    option.accepts(range.least());
-    option.accepts(range.most());
+    option.accepts(range.min());
+    option.accepts(range.max());
     if (option.option().defaultValue() != null) {
       option.accepts(option.option().defaultValue());
     }
-    option.refuses(beyond(range.least(), -1));
-    option.refuses(beyond(range.most(), 1));
+    option.refuses(beyond(range.min(), -1));
+    option.refuses(beyond(range.max(), 1));
   }
 
   private static String beyond(String end, int by) {

@@ -66,7 +66,7 @@ class RollcallTest {
         witness.substring(0, at) + text + witness.substring(at + old.length()));
   }
 
-  private void isToldInOneParagraph(String... parts) {
+  private void assertInputError(String... parts) {
     assertThat(err).startsWith("error: ").contains(parts).doesNotContain("\tat ", "bug in rollcall");
   }
 
@@ -175,7 +175,7 @@ class RollcallTest {
   @Test
   void the_error_for_an_unknown_model_shows_how_to_list_the_models() {
     assertThat(check(door(), "NoSuchModel")).isEqualTo(2);
-    isToldInOneParagraph("no model is named NoSuchModel", "check --list prints all");
+    assertInputError("no model is named NoSuchModel", "check --list prints all");
   }
 
   @ParameterizedTest
@@ -183,7 +183,7 @@ class RollcallTest {
       "mutants nodejoin.lft, NodeJoin.left", "demo --without SendHeartbeat.alve, SendHeartbeat.alive"})
   void a_misspelt_name_gets_a_suggestion(String line, String meant) {
     assertThat(execute((line + (line.startsWith("demo") ? "" : " --spec ../../tla")).split(" "))).isEqualTo(2);
-    isToldInOneParagraph("did you mean " + meant + "?", "--list");
+    assertInputError("did you mean " + meant + "?", "--list");
     assertThat(
         execute((line.split(" ")[0] + " --list" + (line.startsWith("demo") ? "" : " --spec ../../tla")).split(" ")))
         .isZero();
@@ -272,13 +272,13 @@ class RollcallTest {
   @Test
   void the_error_for_a_missing_trace_names_the_file() {
     assertThat(run("replay", temp.resolve("nowhere.itf.json"))).isEqualTo(2);
-    isToldInOneParagraph("no such file or directory", "nowhere.itf.json");
+    assertInputError("no such file or directory", "nowhere.itf.json");
   }
 
   @Test
   void a_device_is_rejected_as_not_a_regular_file() {
     assertThat(run("replay", "/dev/null")).isEqualTo(2);
-    isToldInOneParagraph("/dev/null is not a regular file");
+    assertInputError("/dev/null is not a regular file");
   }
 
   @Test
@@ -289,7 +289,7 @@ class RollcallTest {
     Path file = Files.writeString(temp.resolve("others.itf.json"),
         others.replace("\"vars\": [", "\"vars\": [\"clock\", \"last\", "));
     assertThat(run("replay", file)).isEqualTo(2);
-    isToldInOneParagraph("only in the trace: clock, last");
+    assertInputError("only in the trace: clock, last");
     assertThat(run("replay", file, "--action-from", "last", "--ignore", "clock")).isZero();
     assertThat(out).startsWith("ok   1 traces, ");
   }
@@ -299,14 +299,14 @@ class RollcallTest {
     Path file = Files.writeString(temp.resolve("long.itf.json"), Files.readString(WITNESS)
         .replaceFirst("\"#meta\": \\{", "$0\"remark\": \"" + "x".repeat(200_000) + "\", "));
     assertThat(run("replay", file)).isEqualTo(2);
-    isToldInOneParagraph("--limit textLength=N");
+    assertInputError("--limit textLength=N");
     assertThat(run("replay", file, "--limit", "textLength=200000")).isZero();
   }
 
   @Test
   void a_directory_without_traces_is_an_input_error() {
     assertThat(run("replay", temp)).isEqualTo(2);
-    isToldInOneParagraph("there are no traces to replay");
+    assertInputError("there are no traces to replay");
   }
 
   @Test
@@ -315,13 +315,13 @@ class RollcallTest {
     String half = witness.substring(0, witness.length() / 2);
     Path file = Files.writeString(temp.resolve("half.itf.json"), half);
     assertThat(run("replay", file)).isEqualTo(2);
-    isToldInOneParagraph("half.itf.json:" + half.lines().count() + ":", "truncated");
+    assertInputError("half.itf.json:" + half.lines().count() + ":", "truncated");
   }
 
   @Test
   void the_error_for_an_unknown_action_lists_the_known_actions() throws IOException {
     assertThat(run("replay", altered("\"action\": \"NodeJoin", "\"action\": \"NodeJump"))).isEqualTo(2);
-    isToldInOneParagraph("altered.itf.json", "unknown action \"NodeJump", "NodeJoin, ");
+    assertInputError("altered.itf.json", "unknown action \"NodeJump", "NodeJoin, ");
   }
 
   @Test
@@ -329,13 +329,13 @@ class RollcallTest {
     String witness = Files.readString(WITNESS);
     String line = witness.lines().filter(l -> l.contains("\"viewNum\": ")).reduce((a, b) -> b).orElseThrow();
     assertThat(run("replay", altered(line + "\n", ""))).isEqualTo(2);
-    isToldInOneParagraph("altered.itf.json", "viewNum");
+    assertInputError("altered.itf.json", "viewNum");
   }
 
   @Test
   void a_trace_that_names_an_unknown_process_is_an_input_error() throws IOException {
     assertThat(run("replay", altered("\"params\": {\"p\": \"n", "\"params\": {\"p\": \"m"))).isEqualTo(2);
-    isToldInOneParagraph("altered.itf.json", "one of the processes [n1, n2");
+    assertInputError("altered.itf.json", "one of the processes [n1, n2");
   }
 
   @Test
@@ -358,7 +358,7 @@ class RollcallTest {
   @Test
   void a_pattern_that_matches_no_mutant_is_an_input_error() {
     assertThat(run("mutants", "Nothing*", "--spec", door().directory())).isEqualTo(2);
-    isToldInOneParagraph("no mutant is named Nothing*");
+    assertInputError("no mutant is named Nothing*");
   }
 
   @Test
@@ -412,7 +412,7 @@ class RollcallTest {
         .replacing("Door.tla", "Naturals, FiniteSets", "Naturals, FiniteSets, TLC")
         .replacing("Door.tla", "Next ==", "Sym == Permutations(Clients)\nNext ==");
     assertThat(run("export", "--covering", "Small", "--spec", spec.directory())).isEqualTo(2);
-    isToldInOneParagraph("Small.cfg uses SYMMETRY", "Use a configuration without it");
+    assertInputError("Small.cfg uses SYMMETRY", "Use a configuration without it");
   }
 
   @ParameterizedTest

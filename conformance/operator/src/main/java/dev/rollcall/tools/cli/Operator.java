@@ -52,13 +52,13 @@ public interface Operator {
   /**
    * Asks the user to confirm a removal. If the user declines, prints that nothing was changed.
    *
-   * @param these names the items in the prompt
-   * @param general names the items in the error message
+   * @param promptSubject names the items in the prompt
+   * @param errorSubject names the items in the error message
    * @throws BadInputException if there is no terminal
    */
-  default boolean agreesToRemove(String these, String general) {
-    String answer = answer("Remove " + these + "? Answer 'yes' or anything else: ")
-        .orElseThrow(() -> new BadInputException("whether to remove " + general + " needs confirmation, and "
+  default boolean confirmRemoval(String promptSubject, String errorSubject) {
+    String answer = answer("Remove " + promptSubject + "? Answer 'yes' or anything else: ")
+        .orElseThrow(() -> new BadInputException("whether to remove " + errorSubject + " needs confirmation, and "
             + "there is no terminal; nothing was changed. Read the lines above, and if that is what you want, give "
             + "--yes"));
     boolean agreed = answer.strip().equalsIgnoreCase("yes");

@@ -24,11 +24,11 @@ import picocli.CommandLine.TypeConversionException;
  * The values that an option's {@link Range} allows. Immutable.
  *
  * @param type the type of the option's value
- * @param least the inclusive minimum, in command-line syntax
- * @param most the inclusive maximum, in command-line syntax
+ * @param min the inclusive minimum, in command-line syntax
+ * @param max the inclusive maximum, in command-line syntax
  */
-public record OptionRange(Class<?> type, String least, String most) {
-  private static final String TO = "\\.\\.";
+public record OptionRange(Class<?> type, String min, String max) {
+  private static final String SEPARATOR = "\\.\\.";
   private static final Pattern SIZE = Pattern.compile("(\\d+)([kmgKMG])");
   private static final Pattern TIME = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(ms|s|m|h)");
   private static final Map<String, Duration> UNITS =
@@ -44,8 +44,8 @@ public record OptionRange(Class<?> type, String least, String most) {
 
   public static Optional<OptionRange> of(OptionSpec option) {
     return Optional.ofNullable(((AnnotatedElement) option.userObject()).getAnnotation(Range.class)).map(range -> {
-      String[] ends = range.value().split(TO);
-      return new OptionRange(option.auxiliaryTypes()[0], ends[0], ends[1]);
+      String[] bounds = range.value().split(SEPARATOR);
+      return new OptionRange(option.auxiliaryTypes()[0], bounds[0], bounds[1]);
     });
   }
 
@@ -75,15 +75,15 @@ public record OptionRange(Class<?> type, String least, String most) {
   private void check(CommandLine command, OptionSpec option) {
     for (String value : option.stringValues()) {
       if (!contains(value)) {
-        throw new ParameterException(command, refusal(option, value), option, value);
+        throw new ParameterException(command, errorMessage(option, value), option, value);
       }
     }
   }
 
   private boolean contains(String value) {
     try {
-      return Stream.of(value.split(TO, -1)).map(this::number).allMatch(
-          number -> number.compareTo(number(least)) >= 0 && number.compareTo(number(most)) <= 0);
+      return Stream.of(value.split(SEPARATOR, -1)).map(this::number).allMatch(
+          number -> number.compareTo(number(min)) >= 0 && number.compareTo(number(max)) <= 0);
     } catch (NumberFormatException | TypeConversionException e) {
       return false;
     }
@@ -103,12 +103,12 @@ public record OptionRange(Class<?> type, String least, String most) {
   }
 
   /** Returns the error message for an invalid value of an option with a range; empty for other usage errors. */
-  static Optional<String> refusal(ParameterException misuse) {
-    return misuse.getArgSpec() instanceof OptionSpec option && misuse.getValue() != null
-        ? of(option).map(range -> range.refusal(option, misuse.getValue())) : Optional.empty();
+  static Optional<String> errorMessage(ParameterException error) {
+    return error.getArgSpec() instanceof OptionSpec option && error.getValue() != null
+        ? of(option).map(range -> range.errorMessage(option, error.getValue())) : Optional.empty();
   }
 
-  private String refusal(OptionSpec option, String value) {
+  private String errorMessage(OptionSpec option, String value) {
     return option.longestName() + " " + value + ": give " + KINDS.getOrDefault(type, "a whole number") + " from "
         + this;
   }
@@ -121,13 +121,13 @@ public record OptionRange(Class<?> type, String least, String most) {
         IOptionRenderer described = super.createDefaultOptionRenderer();
         return (option, label, scheme) -> {
           Text[][] rows = described.render(option, label, scheme);
-          return of(option).map(range -> with(rows, scheme, "Range: " + range + ".")).orElse(rows);
+          return of(option).map(range -> appendRow(rows, scheme, "Range: " + range + ".")).orElse(rows);
         };
       }
     };
   }
 
-  private static Text[][] with(Text[][] rows, ColorScheme scheme, String line) {
+  private static Text[][] appendRow(Text[][] rows, ColorScheme scheme, String line) {
     Text empty = scheme.text("");
     Text[] last = {empty, empty, empty, empty, scheme.text(line)};
     return Stream.concat(Stream.of(rows), Stream.<Text[]>of(last)).toArray(Text[][]::new);
@@ -135,6 +135,6 @@ public record OptionRange(Class<?> type, String least, String most) {
 
   @Override
   public String toString() {
-    return least + " to " + most;
+    return min + " to " + max;
   }
 }

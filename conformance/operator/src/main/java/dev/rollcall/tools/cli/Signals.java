@@ -8,16 +8,16 @@ import java.util.concurrent.atomic.AtomicBoolean;
 @FunctionalInterface
 public interface Signals {
   /** Installs real signal handlers. A shutdown hook would not see a second signal. */
-  Signals REAL = heard -> {
+  Signals REAL = handler -> {
     for (String name : List.of("TERM", "INT")) {
-      if (org.jline.utils.Signals.register(name, heard) == null) {
+      if (org.jline.utils.Signals.register(name, handler) == null) {
         throw new BadInputException("SIG" + name + " cannot be handled; check that java does not run with -Xrs");
       }
     }
   };
 
   /** Runs the handler on another thread for each signal, instead of terminating the process. */
-  void listen(Runnable heard);
+  void listen(Runnable handler);
 
   /**
    * Interrupts the calling thread on the first signal, so that a long-running command stops gracefully with its own
@@ -25,9 +25,9 @@ public interface Signals {
    */
   default void interruptThisThread() {
     Thread command = Thread.currentThread();
-    AtomicBoolean asked = new AtomicBoolean();
+    AtomicBoolean signalled = new AtomicBoolean();
     listen(() -> {
-      if (!asked.getAndSet(true)) {
+      if (!signalled.getAndSet(true)) {
         command.interrupt();
         CommandClock.REAL.pause(Duration.ofSeconds(5));
       }

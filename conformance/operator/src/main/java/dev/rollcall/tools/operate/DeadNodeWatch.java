@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Watches a node's heartbeat before and during its removal, and aborts if the node is alive. Not thread-safe. */
 final class DeadNodeWatch {
-  private static final Duration LINE_EVERY = Duration.ofSeconds(5);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
   private final CommandEnvironment environment;
   private final DeadNodeRemoval removal;
@@ -37,18 +37,18 @@ final class DeadNodeWatch {
    *
    * @return the latest cluster status; empty if the node is alive, has rejoined, or is already gone
    */
-  Optional<ObservedCluster> keep(Sampler others) {
+  Optional<ObservedCluster> awaitDead(Sampler others) {
     long begun = environment.clock().nanos();
-    lastLine = begun - LINE_EVERY.toNanos();
+    lastLine = begun - PROGRESS_INTERVAL.toNanos();
     while (true) {
       observation = removal.poll();
-      if (!isTheSameAndStill()) {
+      if (!isUnchanged()) {
         return Optional.empty();
       }
       Optional<ObservedCluster> seen = others.poll();
       boolean dead = observation.isDead();
       boolean othersHadTime = environment.clock().nanos() - begun >= config.failureTimeout().toNanos();
-      if (dead && seen.isPresent() && (othersHadTime || seen.get().allHaveBeatenBut(node.node()))) {
+      if (dead && seen.isPresent() && (othersHadTime || seen.get().allSentHeartbeatExcept(node.node()))) {
         endLine();
         return seen;
       }
@@ -62,13 +62,13 @@ final class DeadNodeWatch {
    *
    * @return true if the record is gone; false if the node is alive or has rejoined
    */
-  boolean close() {
+  boolean remove() {
     while (true) {
       observation = removal.advance();
       if (observation.record().isEmpty()) {
         return true;
       }
-      if (!isTheSameAndStill()) {
+      if (!isUnchanged()) {
         return false;
       }
       progress(observation.isDead());
@@ -76,17 +76,17 @@ final class DeadNodeWatch {
     }
   }
 
-  private void pause(String whatWasDone) {
+  private void pause(String advice) {
     if (!environment.clock().pause(DeadNodeRemoval.pause(config))) {
-      throw new BadInputException("interrupted; " + whatWasDone);
+      throw new BadInputException("interrupted; " + advice);
     }
   }
 
   /** Returns whether the node still has the same incarnation and has sent no new heartbeat. */
-  private boolean isTheSameAndStill() {
+  private boolean isUnchanged() {
     boolean same =
         observation.record().map(NodeRecord::incarnation).filter(now -> now == node.incarnation()).isPresent();
-    boolean still = observation.heartbeat().isEmpty()
+    boolean silent = observation.heartbeat().isEmpty()
         || observation.heartbeat().map(beat -> new HeartbeatStatus(beat.incarnation(), beat.counter()))
             .equals(heartbeat);
     boolean watchable = !same || observation.heartbeat().isPresent() || observation.isDead();
@@ -95,11 +95,11 @@ final class DeadNodeWatch {
           + " but has no heartbeat to watch: the stored data is damaged. Nothing was changed; "
           + "a new process of the node cannot take it over either, so restore its key from a backup");
     }
-    return same && still;
+    return same && silent;
   }
 
   /** Prints why this command did not remove the node, and returns the exit code. */
-  int tell() {
+  int reportNotRemoved() {
     endLine();
     if (observation.record().isEmpty()) {
       System.out.println(node.node() + " has no record any more: it left, or somebody else removed it.");
@@ -123,7 +123,7 @@ final class DeadNodeWatch {
     if (environment.operator().seesErrors()) {
       System.err.print("\r" + line + "\u001b[K");
       System.err.flush();
-    } else if (environment.clock().nanos() - lastLine >= LINE_EVERY.toNanos()) {
+    } else if (environment.clock().nanos() - lastLine >= PROGRESS_INTERVAL.toNanos()) {
       lastLine = environment.clock().nanos();
       System.err.println(line);
     }

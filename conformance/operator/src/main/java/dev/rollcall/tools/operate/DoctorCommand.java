@@ -70,7 +70,7 @@ final class DoctorCommand implements Callable<Integer> {
     }
     List<Defect> removable = examination.defects().stream().filter(defect -> remove && defect.removable()).toList();
     Map<Defect, Removal> removals = new LinkedHashMap<>();
-    if (!removable.isEmpty() && (yes || agrees(removable.size()))) {
+    if (!removable.isEmpty() && (yes || confirm(removable.size()))) {
       for (Defect defect : removable) {
         Removal removal = doctor.remove(defect);
         removals.put(defect, removal);
@@ -89,8 +89,8 @@ final class DoctorCommand implements Callable<Integer> {
     return Rollcall.exitCode(left.defects().isEmpty());
   }
 
-  private boolean agrees(int count) {
-    return cluster.environment().operator().agreesToRemove(count == 1 ? "this key" : "these " + count + " keys",
+  private boolean confirm(int count) {
+    return cluster.environment().operator().confirmRemoval(count == 1 ? "this key" : "these " + count + " keys",
         "keys");
   }
 

@@ -36,7 +36,7 @@ final class EventLines implements MembershipListener, ActorListener {
    *
    * @param fields alternating keys and values; values with spaces are quoted
    */
-  void tell(String event, Object... fields) {
+  void print(String event, Object... fields) {
     StringBuilder line = new StringBuilder(clock.now().truncatedTo(ChronoUnit.MILLIS).toString())
         .append(" event=").append(event).append(" node=").append(self);
     for (int i = 0; i < fields.length; i += 2) {
@@ -57,7 +57,7 @@ final class EventLines implements MembershipListener, ActorListener {
         + health.storeReachable() + " " + waiting + " " + complaints;
     if (!now.equals(healthBefore)) {
       healthBefore = now;
-      tell("health", "healthy", health.isHealthy(), "state", health.state().specName(),
+      print("health", "healthy", health.isHealthy(), "state", health.state().specName(),
           "lease", health.leaseLeft().isZero() ? "over" : "holds",
           "store", health.storeReachable() ? "reachable" : "unreachable", "waiting", waiting, "complaints", complaints);
     }
@@ -65,79 +65,79 @@ final class EventLines implements MembershipListener, ActorListener {
 
   @Override
   public void joined(NodeId node, MembershipView view) {
-    tell("joined", "who", node, "view", view.number());
+    print("joined", "who", node, "view", view.number());
   }
 
   @Override
   public void left(NodeId node, MembershipView view) {
-    tell("left", "who", node, "view", view.number());
+    print("left", "who", node, "view", view.number());
   }
 
   @Override
   public void suspected(NodeId node) {
-    tell("suspected", "who", node);
+    print("suspected", "who", node);
   }
 
   @Override
   public void failed(NodeId node, MembershipView view) {
-    tell("failed", "who", node, "view", view.number());
+    print("failed", "who", node, "view", view.number());
   }
 
   @Override
   public void viewChanged(MembershipView before, MembershipView after) {
-    tell("view", "number", after.number(), "members",
+    print("view", "number", after.number(), "members",
         after.members().stream().map(NodeId::value).collect(Collectors.joining(",")));
   }
 
   @Override
   public void primaryElected(PrimaryInfo primary) {
-    tell("primary-elected", "who", primary.node(), "term", primary.term());
+    print("primary-elected", "who", primary.node(), "term", primary.term());
   }
 
   @Override
   public void primaryLost(PrimaryInfo former) {
-    tell("primary-lost", "who", former.node(), "term", former.term());
+    print("primary-lost", "who", former.node(), "term", former.term());
   }
 
   @Override
   public void leaseLost() {
-    tell("lease-lost");
+    print("lease-lost");
   }
 
   @Override
   public void leaseRegained() {
-    tell("lease-regained");
+    print("lease-regained");
   }
 
   @Override
   public void evicted() {
-    tell("evicted");
+    print("evicted");
     shutdown.add(Reason.EVICTED);
   }
 
   @Override
   public void missed(int events) {
-    tell("missed", "events", events);
+    print("missed", "events", events);
   }
 
   @Override
   public void damaged(String key, String problem) {
-    tell("damaged", "key", key, "problem", problem);
+    print("damaged", "key", key, "problem", problem);
   }
 
   @Override
   public void superseded() {
-    tell("superseded");
+    print("superseded");
     shutdown.add(Reason.SUPERSEDED);
   }
 
   @Override
   public void activated(ActorId actor, long epoch) {
-    tell("activated", "actor", actor, "epoch", epoch);
+    print("activated", "actor", actor, "epoch", epoch);
   }
 
   @Override
   public void deactivated(ActorId actor, long epoch) {
-    tell("deactivated", "actor", actor, "epoch", epoch);
+    print("deactivated", "actor", actor, "epoch", epoch);
   }
 }

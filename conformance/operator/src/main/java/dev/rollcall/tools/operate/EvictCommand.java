@@ -40,8 +40,8 @@ import picocli.CommandLine.Parameters;
         "  scripts/rollcall evict --cluster orders n3",
         "  scripts/rollcall evict --cluster orders --wait 5m n3"})
 final class EvictCommand implements Callable<Integer> {
-  private static final Duration PAUSE = Duration.ofMillis(500);
-  private static final Duration LINE_EVERY = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+  private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
   @Mixin
   private RealCluster cluster;
@@ -111,11 +111,11 @@ final class EvictCommand implements Callable<Integer> {
             + reason(beats, now));
         return Rollcall.VIOLATION;
       }
-      if (cluster.clock().nanos() - lastLine >= LINE_EVERY.toNanos()) {
+      if (cluster.clock().nanos() - lastLine >= PROGRESS_INTERVAL.toNanos()) {
         lastLine = cluster.clock().nanos();
         System.err.println("  " + node + " is " + now.state().specName() + " after " + Seconds.text(passed));
       }
-      if (!cluster.clock().pause(PAUSE)) {
+      if (!cluster.clock().pause(POLL_INTERVAL)) {
         throw new BadInputException("interrupted; " + node + " was asked to leave, and may do so");
       }
     }

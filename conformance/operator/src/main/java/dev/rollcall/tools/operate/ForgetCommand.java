@@ -72,17 +72,17 @@ final class ForgetCommand implements Callable<Integer> {
     DeadNodeWatch watch = new DeadNodeWatch(cluster.environment(), removal, found, config);
     Sampler others = new Sampler(reader, cluster.clock(), config.failureTimeout());
 
-    Optional<ObservedCluster> seen = watch.keep(others);
+    Optional<ObservedCluster> seen = watch.awaitDead(others);
     if (seen.isEmpty()) {
-      return watch.tell();
+      return watch.reportNotRemoved();
     }
     RemovalPlan plan = RemovalPlan.of(seen.get().status().node(node).orElse(found), seen.get());
     plan.lines().forEach(System.out::println);
-    if (plan.needsConsent() && !yes && !cluster.environment().operator().agreesToRemove(id, id)) {
+    if (plan.needsConfirmation() && !yes && !cluster.environment().operator().confirmRemoval(id, id)) {
       return Rollcall.VIOLATION;
     }
-    if (!watch.close()) {
-      return watch.tell();
+    if (!watch.remove()) {
+      return watch.reportNotRemoved();
     }
     System.out.println("Removed " + node + ".");
     new Sampler(reader, cluster.clock(), Duration.ZERO).poll().stream()

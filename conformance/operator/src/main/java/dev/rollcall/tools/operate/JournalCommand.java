@@ -44,27 +44,27 @@ final class JournalCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Versionstamp behind = after();
+    Versionstamp start = after();
     return cluster.work("; to continue from the last line, pass its versionstamp to --after", store -> {
       try {
-        return export(store, behind);
+        return export(store, start);
       } catch (DamagedValueException e) {
-        throw new BadInputException(e.getMessage() + wayOn(cluster.keys(), e.key()));
+        throw new BadInputException(e.getMessage() + resumeHint(cluster.keys(), e.key()));
       }
     });
   }
 
-  private int export(Store store, Versionstamp behind) {
+  private int export(Store store, Versionstamp start) {
     if (snapshot) {
       System.out.println(JournalLines.line(JournalSnapshot.read(store, cluster.keys())));
-    } else if (new JournalReader(store, cluster.keys()).read(behind, limit,
+    } else if (new JournalReader(store, cluster.keys()).read(start, limit,
         entry -> Rollcall.print(JournalLines.line(entry))) == 0) {
       System.err.println("no events; check the cluster name, and that the nodes have the journal enabled");
     }
     return Rollcall.VERIFIED;
   }
 
-  private static String wayOn(Keys keys, Bytes key) {
+  private static String resumeHint(Keys keys, Bytes key) {
     int begin = keys.journal().length();
     boolean hasVersionstamp = key.length() >= begin + Versionstamp.LENGTH && key.get(begin) >= 0;
     return hasVersionstamp ? "; to continue after it: --after " + JournalLines.text(Versionstamp.at(key, begin)) : "";

@@ -43,27 +43,28 @@ final class NodeRun {
   }
 
   /** Joins the cluster, runs until a shutdown is requested, and returns the exit code. */
-  int live(List<ActorId> actors) {
+  int run(List<ActorId> actors) {
     Optional<NodeStatus> earlier = record();
-    earlier.ifPresent(old -> events.tell("waiting", "reason", "the record of an earlier process",
+    earlier.ifPresent(old -> events.print("waiting", "reason", "the record of an earlier process",
         "incarnation", old.incarnation(), "state", old.state().specName(), "address", old.address()));
     CompletableFuture<MembershipView> joined = member.join();
     while (!joined.isDone()) {
       Optional<Reason> reason = shutdown.await(POLL);
       if (reason.isPresent()) {
-        return end(reason.get());
+        return shutDown(reason.get());
       }
       events.health(member.health());
       earlier.ifPresent(this::requireDead);
     }
-    settle(joined);
-    actors.forEach(actor -> member.actors().activate(actor).whenComplete((epoch, failure) -> tell(actor, failure)));
+    requireJoined(joined);
+    actors.forEach(actor -> member.actors().activate(actor)
+        .whenComplete((epoch, failure) -> reportRefusal(actor, failure)));
     Optional<Reason> reason = Optional.empty();
     while (reason.isEmpty()) {
       events.health(member.health());
       reason = shutdown.await(POLL);
     }
-    return end(reason.get());
+    return shutDown(reason.get());
   }
 
   /** Returns this node's stored status; empty if it has no record or the store is unavailable. */
@@ -89,7 +90,7 @@ final class NodeRun {
     return status.heartbeat().map(HeartbeatStatus::counter).orElse(0L);
   }
 
-  private static void settle(CompletableFuture<MembershipView> joined) {
+  private static void requireJoined(CompletableFuture<MembershipView> joined) {
     try {
       joined.join();
     } catch (CompletionException e) {
@@ -101,25 +102,25 @@ final class NodeRun {
     }
   }
 
-  private void tell(ActorId actor, Throwable failure) {
+  private void reportRefusal(ActorId actor, Throwable failure) {
     if (failure instanceof ActorRefusedException refused) {
-      events.tell("not-activated", "actor", actor, "reason", refused.reason());
+      events.print("not-activated", "actor", actor, "reason", refused.reason());
     }
   }
 
-  private int end(Reason reason) {
+  private int shutDown(Reason reason) {
     if (reason == Reason.SUPERSEDED) {
       return Rollcall.VIOLATION;
     }
-    events.tell("leaving");
+    events.print("leaving");
     member.leave().whenComplete((nothing, failure) -> shutdown.add(Reason.LEFT));
-    Optional<Reason> how = shutdown.await(leaveTimeout);
-    if (how.equals(Optional.of(Reason.LEFT))) {
-      events.tell("gone");
+    Optional<Reason> outcome = shutdown.await(leaveTimeout);
+    if (outcome.equals(Optional.of(Reason.LEFT))) {
+      events.print("gone");
       return Rollcall.VERIFIED;
     }
-    events.tell("ended-without-leaving", "reason",
-        how.isPresent() ? "asked a second time" : "leaving took longer than " + leaveTimeout.toSeconds() + " s");
+    events.print("ended-without-leaving", "reason",
+        outcome.isPresent() ? "asked a second time" : "leaving took longer than " + leaveTimeout.toSeconds() + " s");
     return Rollcall.VIOLATION;
   }
 

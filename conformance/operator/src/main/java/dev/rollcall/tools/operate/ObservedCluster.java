@@ -19,7 +19,7 @@ import java.util.TreeSet;
 public record ObservedCluster(ClusterStatus status, HeartbeatAges ages, Duration sample, Instant at) {
 
   /** Returns the Active nodes that sent a heartbeat within the sampling window. */
-  public SortedSet<NodeId> activeThatBeat() {
+  public SortedSet<NodeId> activeWithRecentHeartbeat() {
     SortedSet<NodeId> beating = new TreeSet<>(status.electorate().active());
     beating.removeIf(node -> !isFresh(node));
     return beating;
@@ -31,12 +31,12 @@ public record ObservedCluster(ClusterStatus status, HeartbeatAges ages, Duration
   }
 
   /** Returns whether every node that has to send heartbeats was seen to send one. */
-  boolean allHaveBeaten() {
-    return allHaveBeatenBut(null);
+  boolean allSentHeartbeat() {
+    return allSentHeartbeatExcept(null);
   }
 
   /** Returns whether a heartbeat was seen from every live node other than the given one. */
-  public boolean allHaveBeatenBut(NodeId node) {
+  public boolean allSentHeartbeatExcept(NodeId node) {
     return status.nodes().stream().filter(other -> other.state().isAlive() && !other.node().equals(node))
         .allMatch(other -> ages.hasBeaten(other.node()));
   }

@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 
 /** A mixin with the options that identify a live cluster. Opens the store and translates its errors. */
 public final class RealCluster {
-  private static final int NAMED = 20;
+  private static final int MAX_LISTED = 20;
 
   @Spec(Spec.Target.MIXEE)
   private CommandSpec command;
@@ -114,26 +114,26 @@ public final class RealCluster {
   }
 
   /**
-   * Opens the store without creating its directory, runs the work, and returns its exit code.
+   * Opens the store without creating its directory, runs the body, and returns its exit code.
    *
-   * @param lost advice to append to the error message if the store is unavailable
+   * @param outageAdvice advice to append to the error message if the store is unavailable
    * @throws BadInputException if the cluster name is invalid, or the store is unavailable, damaged or incompatible
    */
-  public int work(String lost, Function<Store, Integer> work) {
-    return work(false, lost, work);
+  public int work(String outageAdvice, Function<Store, Integer> body) {
+    return work(false, outageAdvice, body);
   }
 
   /** Like {@link #work}, but creates the store's directory if it does not exist. */
-  int workOrCreate(String lost, Function<Store, Integer> work) {
-    return work(true, lost, work);
+  int withStoreOrCreate(String outageAdvice, Function<Store, Integer> body) {
+    return work(true, outageAdvice, body);
   }
 
-  private int work(boolean create, String lost, Function<Store, Integer> work) {
+  private int work(boolean create, String outageAdvice, Function<Store, Integer> body) {
     keys(); // Validates the cluster name before opening the store.
     try (Store store = environment().stores().open(location.options(create))) {
-      return work.apply(store);
+      return body.apply(store);
     } catch (StoreUnavailableException e) {
-      throw new BadInputException("the store cannot be reached: " + e.getMessage() + lost);
+      throw new BadInputException("the store cannot be reached: " + e.getMessage() + outageAdvice);
     } catch (DamagedValueException e) {
       throw new BadInputException(e.getMessage() + "; scripts/rollcall doctor lists all defects");
     } catch (UnsupportedFormatException | SettingsMismatchException e) {
@@ -143,20 +143,20 @@ public final class RealCluster {
 
   /** Returns the error for an unknown node, which lists the existing nodes. */
   BadInputException unknown(NodeId node, ClusterStatus status) {
-    String there = status.nodes().stream().limit(NAMED)
+    String existing = status.nodes().stream().limit(MAX_LISTED)
         .map(other -> other.node() + " (" + other.state().specName() + ")").collect(Collectors.joining(", "));
-    int more = status.nodes().size() - NAMED;
+    int more = status.nodes().size() - MAX_LISTED;
     return new BadInputException("cluster " + status.cluster() + " has no node " + node
-        + "; it has " + (there.isEmpty() ? "no nodes" : there) + (more > 0 ? " and " + more + " more" : ""));
+        + "; it has " + (existing.isEmpty() ? "no nodes" : existing) + (more > 0 ? " and " + more + " more" : ""));
   }
 
   /** Returns the error for an unknown cluster, which lists the existing clusters. */
   BadInputException unknown(StatusReader reader) {
-    List<String> there = reader.clusters(NAMED + 1);
+    List<String> existing = reader.clusters(MAX_LISTED + 1);
     return new BadInputException("no node has ever joined a cluster " + name + " in this store, which holds "
-        + (there.isEmpty() ? "no cluster at all; look at --cluster-file, --directory and --prefix"
-            : there.size() > NAMED
-                ? String.join(", ", there.subList(0, NAMED)) + " and more"
-                : String.join(", ", there) + "; give one of these with --cluster"));
+        + (existing.isEmpty() ? "no cluster at all; look at --cluster-file, --directory and --prefix"
+            : existing.size() > MAX_LISTED
+                ? String.join(", ", existing.subList(0, MAX_LISTED)) + " and more"
+                : String.join(", ", existing) + "; give one of these with --cluster"));
   }
 }

@@ -35,7 +35,7 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
   }
 
   /** Returns the other nodes that count towards the quorum and sent no heartbeat: they are dead or partitioned. */
-  public SortedSet<NodeId> notBeating() {
+  public SortedSet<NodeId> silent() {
     SortedSet<NodeId> rest = new TreeSet<>(after().living());
     rest.removeAll(beating);
     return rest;
@@ -46,9 +46,9 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
    * also sent no heartbeat. In both cases, nodes that are only partitioned could be outvoted by fewer nodes than
    * before.
    */
-  public boolean needsConsent() {
+  public boolean needsConfirmation() {
     return countsTowardsQuorum()
-        && (after().quorumSize() < status.electorate().quorumSize() || !notBeating().isEmpty());
+        && (after().quorumSize() < status.electorate().quorumSize() || !silent().isEmpty());
   }
 
   public List<String> lines() {
@@ -66,8 +66,8 @@ public record RemovalPlan(NodeStatus node, ClusterStatus status, SortedSet<NodeI
           : beating.size() < after().quorumSize() ? ", which is NO QUORUM afterwards either"
               : ", which is a quorum afterwards"));
     }
-    if (!notBeating().isEmpty()) {
-      lines.add("  no heartbeat from  " + notBeating().stream()
+    if (!silent().isEmpty()) {
+      lines.add("  no heartbeat from  " + silent().stream()
           .map(NodeId::value).collect(Collectors.joining(", ")));
     }
     status.primary().filter(primary -> primary.node().equals(node.node())).ifPresent(primary -> lines

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Polls a cluster repeatedly to measure the age of its heartbeats. Not thread-safe. */
 public final class Sampler {
   /** The pause between two polls, and so the resolution of the ages. */
-  private static final Duration PAUSE = Duration.ofMillis(250);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
   private final StatusReader reader;
   private final CommandClock clock;
@@ -38,8 +38,8 @@ public final class Sampler {
   public Optional<ObservedCluster> sample() {
     long begun = clock.nanos();
     Optional<ObservedCluster> seen = poll();
-    while (seen.isPresent() && !seen.get().allHaveBeaten() && left(begun, sample).toNanos() > 0
-        && clock.pause(shorter(PAUSE, left(begun, sample)))) {
+    while (seen.isPresent() && !seen.get().allSentHeartbeat() && remaining(begun, sample).toNanos() > 0
+        && clock.pause(shorter(POLL_INTERVAL, remaining(begun, sample)))) {
       seen = poll();
     }
     return seen;
@@ -50,11 +50,11 @@ public final class Sampler {
    *
    * @return the latest result; empty if the cluster does not exist, or the command is interrupted
    */
-  public Optional<ObservedCluster> lookFor(Duration time) {
+  public Optional<ObservedCluster> pollFor(Duration time) {
     long begun = clock.nanos();
     Optional<ObservedCluster> seen = Optional.empty();
-    while (left(begun, time).toNanos() > 0) {
-      if (!clock.pause(shorter(PAUSE, left(begun, time)))) {
+    while (remaining(begun, time).toNanos() > 0) {
+      if (!clock.pause(shorter(POLL_INTERVAL, remaining(begun, time)))) {
         return Optional.empty();
       }
       seen = poll();
@@ -62,7 +62,7 @@ public final class Sampler {
     return seen;
   }
 
-  private Duration left(long begun, Duration of) {
+  private Duration remaining(long begun, Duration of) {
     return of.minusNanos(clock.nanos() - begun);
   }
 

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         "  scripts/rollcall status --cluster orders --watch --interval 1s",
         "  scripts/rollcall status --cluster orders --json | jq .primary"})
 final class StatusCommand implements Callable<Integer> {
-  private static final String CLEARED = "\u001b[H\u001b[2J";
+  private static final String CLEAR_SCREEN = "\u001b[H\u001b[2J";
 
   @Mixin
   private RealCluster cluster;
@@ -73,16 +73,16 @@ final class StatusCommand implements Callable<Integer> {
       cluster.environment().signals().interruptThisThread();
     }
     print(sampler.sample().orElseThrow(() -> cluster.unknown(reader)));
-    while (watch && again(sampler)) {
+    while (watch && refresh(sampler)) {
       // Each iteration waits for the interval and prints the status.
     }
     return Rollcall.VERIFIED;
   }
 
   /** Prints the next status and returns whether to continue. A store outage does not end the watch. */
-  private boolean again(Sampler sampler) {
+  private boolean refresh(Sampler sampler) {
     try {
-      Optional<ObservedCluster> observed = sampler.lookFor(interval);
+      Optional<ObservedCluster> observed = sampler.pollFor(interval);
       observed.ifPresent(this::print);
       return observed.isPresent();
     } catch (StoreUnavailableException e) {
@@ -94,7 +94,7 @@ final class StatusCommand implements Callable<Integer> {
   private void print(ObservedCluster observed) {
     boolean inPlace = watch && !json && cluster.environment().operator().isThere();
     List<String> lines = json ? List.of(StatusReport.json(observed)) : StatusReport.lines(observed);
-    Rollcall.print((inPlace ? CLEARED : "") + String.join(System.lineSeparator(), lines)
+    Rollcall.print((inPlace ? CLEAR_SCREEN : "") + String.join(System.lineSeparator(), lines)
         + (watch && !json && !inPlace ? System.lineSeparator() : ""));
   }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Formats a status as text and as JSON. {@code docs/operating/inspecting.md} lists the JSON fields. Stateless. */
 public final class StatusReport {
   /** The largest view whose members the summary line lists. */
-  private static final int MEMBERS_IN_LINE = 12;
+  private static final int MAX_MEMBERS_IN_SUMMARY = 12;
 
   private StatusReport() {}
 
@@ -54,7 +54,7 @@ public final class StatusReport {
 
   private static String view(MembershipView view) {
     String size = "number " + view.number() + ", members " + view.size();
-    return view.size() == 0 || view.size() > MEMBERS_IN_LINE ? size
+    return view.size() == 0 || view.size() > MAX_MEMBERS_IN_SUMMARY ? size
         : size + ": " + String.join(" ", names(view.members()));
   }
 
@@ -65,7 +65,7 @@ public final class StatusReport {
     if (electorate.living().isEmpty()) {
       return "no living nodes; the next node joins without a quorum" + others;
     }
-    long beating = observed.activeThatBeat().stream().filter(electorate.living()::contains).count();
+    long beating = observed.activeWithRecentHeartbeat().stream().filter(electorate.living()::contains).count();
     return electorate.quorumSize() + " of the " + electorate.living().size() + " living" + others
         + (observed.sample().isZero() ? "" : "; living with a recent heartbeat: " + beating
             + (beating < electorate.quorumSize() ? ", which is NO QUORUM until the others are doomed" : ""));

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 class SignalsTest {
 
   /** A child process that sleeps until it is interrupted, and then exits with code 7. */
-  static final class Endless {
-    private Endless() {}
+  static final class SleepingProcess {
+    private SleepingProcess() {}
 
     public static void main(String[] arguments) {
       Signals.REAL.interruptThisThread();
@@ -28,7 +28,7 @@ class SignalsTest {
   @Test
   void sigterm_stops_a_command_gracefully_with_its_own_exit_code() throws IOException, InterruptedException {
     Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-        System.getProperty("java.class.path"), Endless.class.getName()).redirectErrorStream(true).start();
+        System.getProperty("java.class.path"), SleepingProcess.class.getName()).redirectErrorStream(true).start();
     try (var lines = process.inputReader()) {
       assertThat(lines.readLine()).isEqualTo("begun");
       process.toHandle().destroy();

@@ -43,7 +43,7 @@ class DoctorCommandTest {
   }
 
   /** Creates an undamaged cluster in which one actor host has failed and another has left. */
-  private void sound() {
+  private void undamagedCluster() {
     world.join("n1", "n2", "n3", "n4");
     world.hosts("n1", "a");
     world.hosts("n2", "b", "c");
@@ -61,14 +61,14 @@ class DoctorCommandTest {
   }
 
   private void twoDefects() {
-    sound();
+    undamagedCluster();
     world.set(World.KEYS.primary(), new PrimaryRecord(-1, Optional.empty()).encode());
     world.set(heartbeat("n9"), new Heartbeat(1, 1).encode());
   }
 
   @Test
   void an_undamaged_cluster_has_no_defects() {
-    sound();
+    undamagedCluster();
     CommandRun run = doctor();
     assertThat(run.err()).isEmpty();
     assertThat(run.out()).matches("Cluster orders: \\d+ entries read, no defects\\.\n");
@@ -93,7 +93,7 @@ class DoctorCommandTest {
 
   @Test
   void a_removable_entry_is_removed_only_after_confirmation() {
-    sound();
+    undamagedCluster();
     world.set(heartbeat("n9"), new Heartbeat(1, 1).encode());
     world.answer = "no";
     MemorySnapshot before = world.store.snapshot();
@@ -129,10 +129,10 @@ class DoctorCommandTest {
 
   @Test
   void an_entry_that_changes_during_the_prompt_is_not_removed() {
-    sound();
+    undamagedCluster();
     world.set(heartbeat("n9"), new Heartbeat(1, 1).encode());
     world.answer = "yes";
-    world.whenAsked = () -> world.joins("n9");
+    world.onPrompt = () -> world.beginJoin("n9");
     CommandRun run = doctor("--remove");
     assertThat(run.exit()).as("it is needed now").isZero();
     assertThat(run.out()).contains("Left cluster/orders/heartbeats/n9 alone: it has changed meanwhile.");
@@ -141,7 +141,7 @@ class DoctorCommandTest {
 
   @Test
   void removal_without_a_terminal_requires_the_yes_option() {
-    sound();
+    undamagedCluster();
     world.set(heartbeat("n9"), Bytes.EMPTY);
     CommandRun run = doctor("--remove");
     assertThat(run.exit()).isEqualTo(2);
@@ -153,7 +153,7 @@ class DoctorCommandTest {
 
   @Test
   void removing_an_orphaned_entry_also_resolves_the_inconsistency_it_caused() {
-    sound();
+    undamagedCluster();
     ActorHost failed = new ActorHost(NodeId.of("n2"), 3);
     world.set(World.KEYS.actors().placed(failed, ActorId.of("a")), Bytes.EMPTY);
     CommandRun run = doctor("--remove", "--yes");

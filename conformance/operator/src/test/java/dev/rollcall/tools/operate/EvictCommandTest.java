@@ -68,7 +68,7 @@ class EvictCommandTest {
   @Test
   void an_interrupted_eviction_warns_that_the_node_may_still_leave() {
     world.join("n1", "n2");
-    world.endsAfter(Duration.ofSeconds(3));
+    world.interruptAfter(Duration.ofSeconds(3));
     CommandRun run = evict("n2");
     assertThat(run.err()).contains("interrupted; n2 was asked to leave, and may do so");
     assertThat(run.exit()).isEqualTo(2);

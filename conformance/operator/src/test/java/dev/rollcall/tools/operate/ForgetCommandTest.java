@@ -81,7 +81,7 @@ class ForgetCommandTest {
   @Test
   void dead_joining_and_leaving_nodes_are_removed_without_confirmation() {
     world.join("n1", "n2");
-    world.joins("n3");
+    world.beginJoin("n3");
     world.does(new NodeLeave(), "n2", null);
     world.die("n2", "n3");
     for (String node : List.of("n2", "n3")) {
@@ -109,7 +109,7 @@ class ForgetCommandTest {
     world.join("n1", "n2");
     world.die("n2");
     world.answer = "yes";
-    world.whenAsked = () -> world.beats("n2");
+    world.onPrompt = () -> world.beats("n2");
     CommandRun run = forget("n2");
     assertThat(run.exit()).isEqualTo(1);
     assertThat(run.err()).contains("refused: n2 sends heartbeats");
@@ -122,7 +122,7 @@ class ForgetCommandTest {
     fails("n3");
     world.after(Duration.ofSeconds(1), () -> {
       world.does(new NodeRecover(), "n3", null);
-      world.joins("n3");
+      world.beginJoin("n3");
     });
     CommandRun run = forget("n3");
     assertThat(run.exit()).isEqualTo(1);
@@ -190,7 +190,7 @@ class ForgetCommandTest {
     world.join("n1", "n2");
     world.die("n2");
     MemorySnapshot[] before = {null};
-    world.whenAsked = () -> before[0] = world.store.snapshot();
+    world.onPrompt = () -> before[0] = world.store.snapshot();
     CommandRun run = forget("n2");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).contains("error: whether to remove n2 needs confirmation", "--yes")
@@ -206,7 +206,7 @@ class ForgetCommandTest {
     world.die("n2");
     world.answer = "yes";
     long[] asked = {0};
-    world.whenAsked = () -> {
+    world.onPrompt = () -> {
       world.passes(Duration.ofMinutes(1));
       asked[0] = world.nanos();
     };
@@ -238,7 +238,8 @@ class ForgetCommandTest {
     world.join("n1", "n2", "n3");
     world.die("n3");
     world.someoneIsThere = true;
-    assertThat(forget("n3").err()).contains("\r  n3 has been silent for 0.5 s of 15.0 s\u001b[K").endsWith("\r\u001b[K");
+    assertThat(forget("n3").err()).contains("\r  n3 has been silent for 0.5 s of 15.0 s\u001b[K")
+        .endsWith("\r\u001b[K");
   }
 
   @Test
@@ -314,7 +315,7 @@ class ForgetCommandTest {
   void interrupting_the_wait_leaves_the_node_in_the_cluster() {
     world.join("n1", "n2", "n3");
     world.die("n3");
-    world.endsAfter(Duration.ofSeconds(5));
+    world.interruptAfter(Duration.ofSeconds(5));
     CommandRun run = forget("n3");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).contains("interrupted; nothing was changed");

@@ -56,7 +56,7 @@ class JournalCommandTest {
     return CommandRun.of(this::open, all.toArray(String[]::new));
   }
 
-  private Versionstamp happens(long view) {
+  private Versionstamp appendEvent(long view) {
     JournalEvent event = new JournalEvent(1_000 * view, "NodeJoinComplete", NodeId.of("n1"), 1, 1, Optional.empty(),
         List.of(new Change.OfView(view)));
     try (Transaction transaction = store.begin()) {
@@ -84,7 +84,7 @@ class JournalCommandTest {
   @Test
   void events_are_printed_one_per_line_oldest_first() throws IOException {
     for (int view = 1; view <= 3; view++) {
-      happens(view);
+      appendEvent(view);
     }
     CommandRun run = run();
     assertThat(run.exit()).isZero();
@@ -96,7 +96,7 @@ class JournalCommandTest {
   @Test
   void an_export_resumes_after_the_given_versionstamp() throws IOException {
     for (int view = 1; view <= 5; view++) {
-      happens(view);
+      appendEvent(view);
     }
     CommandRun first = run("--limit", "2");
     assertThat(views(first)).containsExactly(1L, 2L);
@@ -115,23 +115,23 @@ class JournalCommandTest {
 
   @Test
   void the_error_for_a_damaged_event_shows_how_to_skip_it() throws IOException {
-    happens(1);
-    Versionstamp second = happens(2);
-    happens(3);
+    appendEvent(1);
+    Versionstamp second = appendEvent(2);
+    appendEvent(3);
     damage(second);
     CommandRun run = run();
     assertThat(run.exit()).isEqualTo(2);
     assertThat(views(run)).containsExactly(1L);
-    String wayOn = "--after " + JournalLines.text(second);
-    assertThat(run.err()).startsWith("error: value of key 'cluster/orders/journal/").contains(wayOn)
+    String resumeHint = "--after " + JournalLines.text(second);
+    assertThat(run.err()).startsWith("error: value of key 'cluster/orders/journal/").contains(resumeHint)
         .doesNotContain("\tat ");
-    assertThat(views(run(wayOn.split(" ")))).containsExactly(3L);
+    assertThat(views(run(resumeHint.split(" ")))).containsExactly(3L);
   }
 
   @Test
   void an_unavailable_store_is_reported_without_a_stack_trace() {
-    Store lost = new ScriptedStore(store, FaultScript.always(Fault.UNAVAILABLE));
-    CommandRun run = CommandRun.of(location -> lost, "journal", "--cluster", "orders");
+    Store unavailable = new ScriptedStore(store, FaultScript.always(Fault.UNAVAILABLE));
+    CommandRun run = CommandRun.of(location -> unavailable, "journal", "--cluster", "orders");
     assertThat(run.exit()).isEqualTo(2);
     assertThat(run.err()).startsWith("error: the store cannot be reached").doesNotContain("\tat ");
   }

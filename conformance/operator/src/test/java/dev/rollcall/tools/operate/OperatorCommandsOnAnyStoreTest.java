@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Runs operator commands on the embedded store and on FoundationDB, in real time with short timeouts. */
 @FdbCluster.OrEmbedded
 class OperatorCommandsOnAnyStoreTest {
-  private static final MembershipConfig HURRIED = MembershipConfig.builder()
+  private static final MembershipConfig SHORT_TIMEOUTS = MembershipConfig.builder()
       .leaseDuration(Duration.ofMillis(200)).failureTimeout(Duration.ofMillis(300)).build();
 
   private final String prefix;
@@ -53,10 +53,10 @@ class OperatorCommandsOnAnyStoreTest {
   }
 
   @BeforeEach
-  void two_nodes_join_and_are_heard_of_no_more() {
+  void addTwoDeadNodes() {
     for (String node : new String[] {"n1", "n2"}) {
       NodeContext context = new NodeContext(NodeId.of(node), "host-of-" + node, new Keys("orders"), store,
-          System::nanoTime, InstantSource.system(), peer -> true, HURRIED, UUID::randomUUID,
+          System::nanoTime, InstantSource.system(), peer -> true, SHORT_TIMEOUTS, UUID::randomUUID,
           Journal.OFF);
       ProcessState joined = new NodeJoin().perform(context, ProcessState.NEW, null).process();
       new NodeJoinComplete().perform(context, joined, null);

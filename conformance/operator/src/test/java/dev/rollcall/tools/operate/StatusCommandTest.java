@@ -40,7 +40,7 @@ class StatusCommandTest {
   }
 
   /** Creates four members, of which n2 is Failed and n3 is suspected by n1 and n4. */
-  private void someTroubles() {
+  private void degradedCluster() {
     world.join("n1", "n2", "n3", "n4");
     world.hosts("n2", "a", "b");
     world.hosts("n4", "c");
@@ -76,7 +76,7 @@ class StatusCommandTest {
 
   @Test
   void failed_nodes_suspicions_and_a_lost_quorum_are_shown() {
-    someTroubles();
+    degradedCluster();
     CommandRun run = status();
     assertThat(run.out()).contains("""
         View     number 5, members 3: n1 n3 n4
@@ -97,7 +97,7 @@ class StatusCommandTest {
 
   @Test
   void the_failure_vote_of_a_leaving_node_no_longer_counts() {
-    someTroubles();
+    degradedCluster();
     world.does(new NodeLeave(), "n4", null);
     assertThat(status().out()).contains("\nSuspected: n3, by n1, n4 (no longer counts)\n");
   }
@@ -182,15 +182,15 @@ class StatusCommandTest {
   @Test
   void status_reports_failing_hosts_and_a_lack_of_eligible_hosts() throws Exception {
     world.join("n1", "n2");
-    world.says("n2", Availability.State.FAILING);
+    world.setAvailability("n2", Availability.State.FAILING);
     assertThat(status().out()).endsWith("\nActors   0 placed\n  failing to start actors: n2\n");
     JsonNode actors = new ObjectMapper().readTree(status("--json").out()).get("actors");
     assertThat(actors.get("failingHosts")).hasToString("[\"n2\"]");
     assertThat(actors.get("takers")).hasToString("[\"n1\"]");
 
     world.releases("n2", "a");
-    world.says("n1", Availability.State.LEAVING);
-    world.says("n2", Availability.State.LEAVING);
+    world.setAvailability("n1", Availability.State.LEAVING);
+    world.setAvailability("n2", Availability.State.LEAVING);
     assertThat(status().out()).contains("1 of them due to move, and no node takes actors\n");
   }
 
@@ -220,7 +220,7 @@ class StatusCommandTest {
 
   @Test
   void json_output_has_the_full_status_in_one_line() throws IOException {
-    someTroubles();
+    degradedCluster();
     CommandRun run = status("--json");
     assertThat(run.out().lines()).hasSize(1);
     JsonNode json = new ObjectMapper().readTree(run.out());
@@ -248,7 +248,7 @@ class StatusCommandTest {
 
   @Test
   void the_manual_lists_exactly_the_json_fields() throws IOException {
-    someTroubles();
+    degradedCluster();
     Set<String> fields = new TreeSet<>();
     collect("", new ObjectMapper().readTree(status("--json").out()), fields);
     String page = Files.readString(Path.of("..", "..", "docs", "operating", "inspecting.md"));
@@ -274,7 +274,7 @@ class StatusCommandTest {
   @Test
   void without_a_terminal_watch_mode_appends_each_status() {
     world.join("n1", "n2");
-    world.endsAfter(Duration.ofSeconds(10));
+    world.interruptAfter(Duration.ofSeconds(10));
     CommandRun run = status("--watch", "--interval", "3s");
     assertThat(run.exit()).isZero();
     assertThat(run.out().lines().filter(line -> line.startsWith("Cluster  "))).containsExactly(
@@ -287,7 +287,7 @@ class StatusCommandTest {
   void on_a_terminal_watch_mode_redraws_the_screen() {
     world.join("n1");
     world.someoneIsThere = true;
-    world.endsAfter(Duration.ofSeconds(4));
+    world.interruptAfter(Duration.ofSeconds(4));
     assertThat(status("--watch").out()).startsWith("\u001b[H\u001b[2JCluster  orders");
     assertThat(status().out()).doesNotContain("\u001b");
   }
@@ -296,7 +296,7 @@ class StatusCommandTest {
   void watch_mode_prints_one_json_object_per_line() throws IOException {
     world.join("n1");
     world.someoneIsThere = true;
-    world.endsAfter(Duration.ofSeconds(9));
+    world.interruptAfter(Duration.ofSeconds(9));
     List<String> lines = status("--watch", "--json").out().lines().toList();
     assertThat(lines).hasSizeGreaterThan(2);
     for (String line : lines) {
@@ -308,12 +308,12 @@ class StatusCommandTest {
   void watch_mode_continues_after_a_store_outage() {
     world.join("n1");
     world.die("n1");
-    world.endsAfter(Duration.ofSeconds(12));
-    boolean[] away = {false};
-    world.after(Duration.ofSeconds(5), () -> away[0] = true);
-    world.after(Duration.ofSeconds(9), () -> away[0] = false);
+    world.interruptAfter(Duration.ofSeconds(12));
+    boolean[] unavailable = {false};
+    world.after(Duration.ofSeconds(5), () -> unavailable[0] = true);
+    world.after(Duration.ofSeconds(9), () -> unavailable[0] = false);
     CommandRun run = world.run(
-        location -> new ScriptedStore(world.store, n -> away[0] ? Fault.UNAVAILABLE : Fault.NONE),
+        location -> new ScriptedStore(world.store, n -> unavailable[0] ? Fault.UNAVAILABLE : Fault.NONE),
         "status", "--cluster", "orders", "--watch");
     assertThat(run.exit()).isZero();
     assertThat(run.err()).contains("the store cannot be reached");

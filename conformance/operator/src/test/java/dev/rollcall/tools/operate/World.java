@@ -54,21 +54,21 @@ public final class World implements CommandClock, Operator {
   public static final Keys KEYS = new Keys("orders");
   private static final Tags TAGS = Tags.of(Map.of("zone", "z1", "rack", "r7"));
   private static final Instant BEGIN = Instant.parse("2026-01-02T03:04:05Z");
-  private static final Duration BEAT_EVERY = Duration.ofSeconds(3);
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(3);
 
   public final MemoryStore store = new MemoryStore();
   final List<FdbOptions> opened = new ArrayList<>();
   final List<String> questions = new ArrayList<>();
   public boolean someoneIsThere;
   String answer;
-  Runnable whenAsked = () -> {};
+  Runnable onPrompt = () -> {};
   public Journal journal = Journal.OFF;
   private final Map<String, ProcessState> processes = new HashMap<>();
   private final Set<String> alive = new HashSet<>();
   private final Map<String, Long> lastBeat = new HashMap<>();
   private final TreeMap<Long, Runnable> events = new TreeMap<>();
   private long nanos;
-  private long endsAt = Long.MAX_VALUE;
+  private long interruptAt = Long.MAX_VALUE;
 
   @Override
   public long nanos() {
@@ -82,7 +82,7 @@ public final class World implements CommandClock, Operator {
 
   @Override
   public boolean pause(Duration time) {
-    if (nanos >= endsAt) {
+    if (nanos >= interruptAt) {
       return false;
     }
     passes(time);
@@ -94,12 +94,13 @@ public final class World implements CommandClock, Operator {
     while (!events.isEmpty() && events.firstKey() <= nanos) {
       events.pollFirstEntry().getValue().run();
     }
-    alive.stream().sorted().filter(node -> nanos - lastBeat.get(node) >= BEAT_EVERY.toNanos()).forEach(this::beats);
+    alive.stream().sorted().filter(node -> nanos - lastBeat.get(node) >= HEARTBEAT_INTERVAL.toNanos())
+        .forEach(this::beats);
   }
 
   /** Interrupts the command after the given time, as Ctrl-C would. */
-  void endsAfter(Duration time) {
-    endsAt = nanos + time.toNanos();
+  void interruptAfter(Duration time) {
+    interruptAt = nanos + time.toNanos();
   }
 
   public void after(Duration time, Runnable event) {
@@ -114,21 +115,21 @@ public final class World implements CommandClock, Operator {
   @Override
   public Optional<String> answer(String question) {
     questions.add(question);
-    whenAsked.run();
+    onPrompt.run();
     return Optional.ofNullable(answer);
   }
 
   /** Joins the nodes one by one. They then send heartbeats as time advances. */
   public void join(String... nodes) {
     for (String node : nodes) {
-      joins(node);
+      beginJoin(node);
       if (processes.get(node).view().number() == 0) {
         does(new NodeJoinComplete(), node, null);
       }
     }
   }
 
-  void joins(String node) {
+  void beginJoin(String node) {
     processes.put(node, ProcessState.NEW);
     does(new NodeJoin(), node, null);
     alive.add(node);
@@ -207,7 +208,7 @@ public final class World implements CommandClock, Operator {
   }
 
   /** Publishes the node's availability for hosting actors. */
-  void says(String node, Availability.State state) {
+  void setAvailability(String node, Availability.State state) {
     set(KEYS.availability(NodeId.of(node)), new Availability(processes.get(node).incarnation(), state, true).encode());
   }
 
@@ -238,6 +239,6 @@ public final class World implements CommandClock, Operator {
   }
 
   public CommandRun run(CommandEnvironment.StoreOpener stores, String... arguments) {
-    return CommandRun.of(new CommandEnvironment(stores, this, this, heard -> {}), arguments);
+    return CommandRun.of(new CommandEnvironment(stores, this, this, handler -> {}), arguments);
   }
 }

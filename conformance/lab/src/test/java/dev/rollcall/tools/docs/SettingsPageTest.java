@@ -13,10 +13,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Checks docs/reference/settings.md against the settings of the code. */
-class OperatingPageTest {
+class SettingsPageTest {
   private final Page page = Page.read(Path.of("..", "..", "docs", "reference", "settings.md"));
 
-  OperatingPageTest() throws IOException {}
+  SettingsPageTest() throws IOException {}
 
   private static List<String> components(Class<?> type) {
     return Arrays.stream(type.getRecordComponents()).map(RecordComponent::getName).toList();
