@@ -5,20 +5,19 @@ import dev.rollcall.ActorId;
 import dev.rollcall.DamagedValueException;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
-import dev.rollcall.NodeState;
-import dev.rollcall.protocol.ClockReading;
-import dev.rollcall.protocol.ProcessState;
-import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.PlacementRecord;
 import dev.rollcall.protocol.schema.Placements;
 import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.MemorySnapshot;
+import dev.rollcall.tools.membership.ProductionInvariants;
+import dev.rollcall.tools.membership.ProductionInvariants.ObservedProcess;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Supplier;
@@ -118,12 +117,15 @@ public final class FleetInvariants {
       registry = new Registry(contents, fleet.keys());
       placements = new Placements(contents, fleet.keys());
     }
-    onePrimary();
+    List<ObservedProcess> processes = fleet.members().stream()
+        .map(member -> new ObservedProcess(member.node().value(), member.node(), member.process(), member.reading()))
+        .toList();
+    require(Property.NO_SPLIT_BRAIN, ProductionInvariants.noSplitBrain(processes));
     singleActivation();
     if (changed) {
       unlessDamaged(this::historyOnlyGrows);
     }
-    fleet.members().forEach(this::ofProcess);
+    processes.forEach(this::ofProcess);
   }
 
   /** Leaves out a check that reads damaged data. */
@@ -133,21 +135,6 @@ public final class FleetInvariants {
     } catch (DamagedValueException e) {
       // Nothing was found to be wrong.
     }
-  }
-
-  private void onePrimary() {
-    FleetMember first = null;
-    FleetMember last = null;
-    for (FleetMember member : fleet.members()) {
-      if (member.isPrimary()) {
-        first = first == null ? member : first;
-        last = member;
-      }
-    }
-    FleetMember one = first;
-    FleetMember other = last;
-    require(one == other, Property.NO_SPLIT_BRAIN,
-        () -> one.node() + " and " + other.node() + " both claim to be primary under a live lease");
   }
 
   private void singleActivation() {
@@ -193,47 +180,31 @@ public final class FleetInvariants {
       String other = holderOf.putIfAbsent(primary.term(), who);
       require(other == null || other.equals(who), Property.ONE_PRIMARY_PER_TERM,
           () -> other + " and " + who + " in " + primary.term());
-      require(registry.state(holder.node()) == NodeState.ACTIVE, Property.PRIMARY_IS_ACTIVE,
-          () -> holder.node() + " is " + registry.state(holder.node()));
+      require(Property.PRIMARY_IS_ACTIVE, ProductionInvariants.primaryIsActive(registry));
     });
   }
 
-  private void ofProcess(FleetMember member) {
-    ProcessState process = member.process();
-    ClockReading now = member.reading();
-    consistent(process.view(), member.node().value());
-    if (process.lease().isLive(now)) {
-      unlessDamaged(() -> holdsItsRecord(member, registry.record(member.node())));
-      unlessDamaged(() -> isNotSuspected(member));
+  private void ofProcess(ObservedProcess process) {
+    consistent(process.state().view(), process.name());
+    // A check whose premise is false does not count as an evaluation of its property.
+    if (process.hasValidLease()) {
+      unlessDamaged(() -> require(Property.FAILED_MEANS_LEASE_OVER,
+          ProductionInvariants.failedMeansLeaseOver(process, registry)));
+      unlessDamaged(() -> require(Property.LIVE_LEASE_NOT_SUSPECTED,
+          ProductionInvariants.liveLeaseNotSuspected(process, registry)));
     }
-    if (process.isPrimary(now)) {
-      unlessDamaged(() -> holdsOffice(member, registry.primary()));
+    if (process.claimsPrimary()) {
+      unlessDamaged(() -> require(Property.PRIMARY_CLAIM_IS_CURRENT,
+          ProductionInvariants.primaryClaimIsCurrent(process, registry)));
     }
-  }
-
-  private void holdsItsRecord(FleetMember member, NodeRecord record) {
-    require(record != null && record.incarnation() == member.process().incarnation() && record.state().isAlive(),
-        Property.FAILED_MEANS_LEASE_OVER, () -> member.node() + " has a live lease, but its record is "
-            + (record == null ? "gone" : record.state().specName() + " in incarnation " + record.incarnation()));
-  }
-
-  private void isNotSuspected(FleetMember member) {
-    SortedSet<NodeId> voters = registry.voters(member.node());
-    require(voters.isEmpty(), Property.LIVE_LEASE_NOT_SUSPECTED,
-        () -> member.node() + " has a live lease, but is suspected by " + voters);
-  }
-
-  private void holdsOffice(FleetMember member, PrimaryRecord primary) {
-    long term = member.process().primaryTerm();
-    require(primary.isHeldBy(member.node()) && primary.term() == term, Property.PRIMARY_CLAIM_IS_CURRENT,
-        () -> member.node() + " claims term " + term + ", but " + primary.holder().map(holder -> holder.node().value())
-            .orElse("nobody") + " holds term " + primary.term());
   }
 
   private void consistent(MembershipView view, String where) {
-    SortedSet<NodeId> other = membersOf.putIfAbsent(view.number(), view.members());
-    require(other == null || other.equals(view.members()), Property.MEMBERSHIP_CONSISTENCY,
-        () -> "view " + view.number() + " is " + view.members() + " at " + where + " but was " + other);
+    require(Property.MEMBERSHIP_CONSISTENCY, ProductionInvariants.membershipConsistency(where, view, membersOf));
+  }
+
+  private void require(Property property, Optional<String> violation) {
+    require(violation.isEmpty(), property, violation::orElseThrow);
   }
 
   private void require(boolean holds, Property property, Supplier<String> otherwise) {

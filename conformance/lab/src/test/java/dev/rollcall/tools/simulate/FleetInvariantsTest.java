@@ -146,6 +146,7 @@ class FleetInvariantsTest {
     change(transaction -> transaction.clear(record));
     fleet.time().pass(Duration.ofSeconds(10));
     assertThat(invariants.broken()).isEqualTo(Set.of(FleetInvariants.Property.PRIMARY_IS_ACTIVE,
+        FleetInvariants.Property.PRIMARY_CLAIM_IS_CURRENT,
         FleetInvariants.Property.FAILED_MEANS_LEASE_OVER, FleetInvariants.Property.MEMBERSHIP_CONSISTENCY));
   }
 }

@@ -5,8 +5,8 @@ import dev.rollcall.MembershipChange;
 import dev.rollcall.MembershipView;
 import dev.rollcall.NodeId;
 import dev.rollcall.NodeState;
-import dev.rollcall.StaleFenceException;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
+import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.PrimaryFence;
 import dev.rollcall.protocol.ProcessState;
 import dev.rollcall.protocol.schema.Heartbeat;
@@ -15,206 +15,243 @@ import dev.rollcall.protocol.schema.PrimaryRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.protocol.schema.SharedSettings;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
+import java.util.SortedSet;
+import java.util.function.BiConsumer;
 
 /**
- * The invariants of MembershipProperties, asked of the production objects through what they show to their
- * users, independently of any projection; and two that the specification does not speak of.
+ * Asserts the invariants of {@code MembershipProperties.tla}, such as {@link #noSplitBrain NoSplitBrain}, on the
+ * implementation. Trace replay and exploration both end here, through {@link MembershipSystem#violatedInvariants}.
+ *
+ * <p>Each invariant is a method with its TLA+ name, which returns a description of the violation, or empty if the
+ * invariant holds. The methods query the implementation's own objects, so a bug in the {@link Projection} cannot hide a
+ * violation. The simulator shares the public ones. Action properties are in {@link StepProperties}.
  */
-final class ProductionInvariants {
-  /** The names of the properties that are evaluated here. */
+public final class ProductionInvariants {
+  /** The invariants of the specification that this class checks. */
   static final List<String> NAMES = List.of(
       "NoSplitBrain", "MembershipConsistency", "JoinAtomicity", "LeaveDetection", "PrimaryClaimIsCurrent",
       "PrimaryIsActive", "FailedMeansLeaseOver", "VotersMayVote", "LiveLeaseNotSuspected", "OneSetting");
 
-  /** The log of changes leads from the view of each process to the current one. */
+  // Two more invariants cover the change log and the primary's fence, which the specification does not model.
   static final String CHANGES = "ChangesLeadToView";
-
-  /** The fence of a primary carries its term, and passes exactly while the store names it in that term. */
   static final String FENCE = "FenceFollowsPrimary";
 
-  /** False until both clones have tried a heartbeat. ClonedMachines says what holds instead. */
-  private static final Set<String> NOT_WITH_CLONES =
+  /** Cloning a process violates these until both clones have tried a heartbeat. See {@code ClonedMachines.tla}. */
+  private static final Set<String> WAIVED_FOR_CLONES =
       Set.of("NoSplitBrain", "PrimaryClaimIsCurrent", "FailedMeansLeaseOver");
 
-  private final SimulatedCluster cluster;
-  private final Registry registry;
-  private final List<InvariantViolation> violations = new ArrayList<>();
+  private static final Optional<String> HOLDS = Optional.empty();
 
-  private ProductionInvariants(SimulatedCluster cluster, Registry registry) {
-    this.cluster = cluster;
-    this.registry = registry;
+  /** A process at one instant: its local state, and the reading of its own clock. */
+  public record ObservedProcess(String name, NodeId node, ProcessState state, ClockReading now) {
+    public boolean hasValidLease() {
+      return state.lease().isLive(now);
+    }
+
+    /** TLA+ {@code Claims}: the process believes that it is the primary, and its lease is valid. */
+    public boolean claimsPrimary() {
+      return state.isPrimary(now);
+    }
+
+    /** TLA+ {@code Owns}: the node's record has the incarnation of this process. */
+    boolean ownsRecord(Registry registry) {
+      NodeRecord record = registry.record(node);
+      return record != null && state.isRunning() && record.incarnation() == state.incarnation();
+    }
   }
 
-  static List<InvariantViolation> violatedBy(SimulatedCluster cluster) {
-    return violatedBy(cluster, cluster.registry());
+  private ProductionInvariants() {}
+
+  /** Returns the violations in the cluster's current state, given the registry that its store holds. */
+  static List<InvariantViolation> violatedBy(SimulatedCluster cluster, Registry registry) {
+    List<InvariantViolation> violations = new ArrayList<>();
+    BiConsumer<String, Optional<String>> check = (invariant, violation) -> {
+      if (violation.isPresent() && !(cluster.constants().clones() && WAIVED_FOR_CLONES.contains(invariant))) {
+        violations.add(new InvariantViolation(invariant, violation.get()));
+      }
+    };
+    List<ObservedProcess> processes = cluster.observe();
+    Map<Long, SortedSet<NodeId>> membersByView = new HashMap<>();
+
+    check.accept("NoSplitBrain", noSplitBrain(processes));
+    for (ObservedProcess process : processes) {
+      check.accept("MembershipConsistency", membershipConsistency(process.name, process.state.view(), membersByView));
+    }
+    check.accept("PrimaryIsActive", primaryIsActive(registry));
+    check.accept("VotersMayVote", votersMayVote(cluster.nodes(), registry));
+    check.accept("OneSetting", oneSetting(registry));
+    for (ObservedProcess process : processes) {
+      check.accept(CHANGES, changesLeadToView(process.state.view(), registry));
+    }
+    for (ObservedProcess process : processes) {
+      check.accept("JoinAtomicity", joinAtomicity(process, registry));
+      check.accept("LeaveDetection", leaveDetection(process, registry));
+      check.accept("PrimaryClaimIsCurrent", primaryClaimIsCurrent(process, registry));
+      check.accept("FailedMeansLeaseOver", failedMeansLeaseOver(process, registry));
+      check.accept("LiveLeaseNotSuspected",
+          liveLeaseNotSuspected(process, registry).or(() -> liveLeaseNotSilent(process, registry, cluster)));
+      check.accept(FENCE, fenceFollowsPrimary(process, registry.primary(), cluster));
+    }
+    return violations;
+  }
+
+  /** At most one process claims to be the primary. */
+  public static Optional<String> noSplitBrain(List<ObservedProcess> processes) {
+    List<String> primaries = new ArrayList<>();
+    for (ObservedProcess process : processes) {
+      if (process.claimsPrimary()) {
+        primaries.add(process.name);
+      }
+    }
+    return primaries.size() <= 1 ? HOLDS
+        : Optional.of(String.join(" and ", primaries) + (primaries.size() == 2 ? " both" : " all")
+            + " claim to be primary under a live lease");
   }
 
   /**
-   * @param registry what the store holds. A parameter because the production registry counts the suspicions of
-   *     nodes that may vote only: VotersMayVote watches over just that, so only another registry can break it
+   * Views with the same number have the same members.
+   *
+   * @param membersByView the views checked so far, by number; this view is added
    */
-  static List<InvariantViolation> violatedBy(SimulatedCluster cluster, Registry registry) {
-    ProductionInvariants invariants = new ProductionInvariants(cluster, registry);
-    invariants.noSplitBrain();
-    invariants.membershipConsistency();
-    invariants.primaryIsActive();
-    invariants.votersMayVote();
-    invariants.oneSetting();
-    invariants.changesLeadToView();
-    for (int i = 0; i < cluster.processNames().size(); i++) {
-      invariants.ofProcess(i);
+  public static Optional<String> membershipConsistency(
+      String observer, MembershipView view, Map<Long, SortedSet<NodeId>> membersByView) {
+    SortedSet<NodeId> other = membersByView.putIfAbsent(view.number(), view.members());
+    return other == null || other.equals(view.members()) ? HOLDS
+        : Optional.of("view " + view.number() + " is " + view.members() + " at " + observer + " but was also seen as "
+            + other);
+  }
+
+  /** The stored primary, if there is one, is an Active node. */
+  public static Optional<String> primaryIsActive(Registry registry) {
+    NodeId primary = registry.primary().holder().map(PrimaryRecord.Holder::node).orElse(null);
+    return primary == null || registry.state(primary) == NodeState.ACTIVE ? HOLDS
+        : Optional.of("primary " + primary + " is " + registry.state(primary).specName());
+  }
+
+  /** A process that claims to be the primary is the stored primary of the current term, and owns its record. */
+  public static Optional<String> primaryClaimIsCurrent(ObservedProcess process, Registry registry) {
+    if (!process.claimsPrimary()) {
+      return HOLDS;
     }
-    return invariants.violations;
-  }
-
-  private void noSplitBrain() {
-    int primaries = 0;
-    for (int i = 0; i < cluster.processNames().size(); i++) {
-      primaries += cluster.process(i).isPrimary(cluster.reading(i)) ? 1 : 0;
-    }
-    check("NoSplitBrain", primaries <= 1, () -> primaries() + " all claim to be primary under a live lease");
-  }
-
-  private List<String> primaries() {
-    List<String> names = cluster.processNames();
-    return IntStream.range(0, names.size())
-        .filter(i -> cluster.process(i).isPrimary(cluster.reading(i)))
-        .mapToObj(names::get)
-        .toList();
-  }
-
-  private void membershipConsistency() {
-    List<String> names = cluster.processNames();
-    for (int i = 0; i < names.size(); i++) {
-      int second = i;
-      int first = firstWithNumberOf(second);
-      MembershipView view = cluster.process(second).view();
-      MembershipView other = cluster.process(first).view();
-      check("MembershipConsistency", view.equals(other),
-          () -> "view " + view.number() + " is " + other.members() + " at " + names.get(first) + " but "
-              + view.members() + " at " + names.get(second));
-    }
-  }
-
-  private int firstWithNumberOf(int process) {
-    int first = 0;
-    while (cluster.process(first).view().number() != cluster.process(process).view().number()) {
-      first++;
-    }
-    return first;
-  }
-
-  private void primaryIsActive() {
     PrimaryRecord primary = registry.primary();
-    primary.holder().ifPresent(holder -> check("PrimaryIsActive",
-        registry.state(holder.node()) == NodeState.ACTIVE,
-        () -> "primary " + holder.node() + " is " + registry.state(holder.node()).specName()));
+    long term = process.state.primaryTerm();
+    if (!primary.isHeldBy(process.node) || primary.term() != term) {
+      return Optional.of(process.name + " claims term " + term + ", but "
+          + primary.holder().map(holder -> holder.node().value()).orElse("nobody") + " holds term " + primary.term());
+    }
+    return process.ownsRecord(registry) ? HOLDS
+        : Optional.of(process.name + " claims term " + term + ", but does not own its node's record");
   }
 
-  private void votersMayVote() {
-    for (NodeId target : cluster.constants().nodes()) {
+  /** A process with a valid lease owns its node's record, and that node has neither failed nor left. */
+  public static Optional<String> failedMeansLeaseOver(ObservedProcess process, Registry registry) {
+    if (!process.hasValidLease() || (process.ownsRecord(registry) && registry.state(process.node).isAlive())) {
+      return HOLDS;
+    }
+    NodeRecord record = registry.record(process.node);
+    return Optional.of(process.name + " has a live lease, but its record is "
+        + (record == null ? "gone" : record.state().specName() + " in incarnation " + record.incarnation()));
+  }
+
+  /** No failure vote counts against a process with a valid lease. */
+  public static Optional<String> liveLeaseNotSuspected(ObservedProcess process, Registry registry) {
+    return !process.hasValidLease() || registry.voters(process.node).isEmpty() ? HOLDS
+        : Optional.of(process.name + " has a live lease, but is suspected by " + registry.voters(process.node));
+  }
+
+  /** The second conjunct of {@code LiveLeaseNotSuspected}: nobody considers a process with a valid lease silent. */
+  private static Optional<String> liveLeaseNotSilent(
+      ObservedProcess process, Registry registry, SimulatedCluster cluster) {
+    Heartbeat current = process.hasValidLease() ? registry.heartbeat(process.node).orElse(null) : null;
+    for (int i = 0; current != null && i < cluster.processNames().size(); i++) {
+      ProcessState watcher = cluster.process(i);
+      if (watcher.silent(cluster.trusting(i)).contains(process.node)
+          && watcher.history().isSilent(process.node, current)) {
+        return Optional.of(process.name + " has a live lease, but " + cluster.processNames().get(i)
+            + " considers it silent");
+      }
+    }
+    return HOLDS;
+  }
+
+  /** A process gains its membership, its first view and the right to act in one step, and loses them in one step. */
+  private static Optional<String> joinAtomicity(ObservedProcess process, Registry registry) {
+    ProcessState local = process.state;
+    NodeState stored = registry.state(process.node);
+    boolean owns = process.ownsRecord(registry);
+    boolean hasView = local.view().number() > 0;
+    boolean holds = implies(hasView, local.view().contains(process.node))
+        && implies(owns && stored.isMember(), hasView)
+        && implies(owns && stored == NodeState.JOINING, !hasView)
+        && implies(!local.isRunning(), !hasView && !local.believesPrimary() && !local.lease().granted());
+    return holds ? HOLDS
+        : Optional.of(process.name + " sees " + local.view() + " while its node is " + stored.specName());
+  }
+
+  /** A view with the current number contains exactly the current members. */
+  private static Optional<String> leaveDetection(ObservedProcess process, Registry registry) {
+    MembershipView view = process.state.view();
+    return view.number() == 0 || view.number() != registry.viewNumber() || view.equals(registry.view()) ? HOLDS
+        : Optional.of(process.name + " sees " + view + ", but the store has " + registry.view());
+  }
+
+  /** The registry counts failure votes only from Joining and Active nodes. */
+  private static Optional<String> votersMayVote(List<NodeId> nodes, Registry registry) {
+    for (NodeId target : nodes) {
       for (NodeId voter : registry.voters(target)) {
-        check("VotersMayVote", registry.state(voter).isVoter(),
-            () -> voter + ", which suspects " + target + ", is " + registry.state(voter).specName());
+        if (!registry.state(voter).isVoter()) {
+          return Optional.of(voter + ", which suspects " + target + ", is " + registry.state(voter).specName());
+        }
       }
     }
+    return HOLDS;
   }
 
-  private void oneSetting() {
-    List<SharedSettings> stated = registry.records().values().stream().filter(record -> record.state().isAlive())
+  /** All live nodes declare the same shared settings. */
+  private static Optional<String> oneSetting(Registry registry) {
+    List<SharedSettings> settings = registry.records().values().stream().filter(record -> record.state().isAlive())
         .flatMap(record -> record.settings().stream()).distinct().toList();
-    check("OneSetting", stated.size() <= 1, () -> "living nodes have " + stated);
+    return settings.size() <= 1 ? HOLDS : Optional.of("live nodes have different settings: " + settings);
   }
 
-  private void changesLeadToView() {
-    for (int i = 0; i < cluster.processNames().size(); i++) {
-      MembershipView known = cluster.process(i).view();
-      if (known.number() > 0 && known.number() < registry.viewNumber()) {
-        List<MembershipChange> changes = registry.changesSince(known.number());
-        check(CHANGES, known.number() + changes.size() == registry.viewNumber()
-            && isSame(known.after(changes), registry.view()),
-            () -> "after " + known + " came " + changes + ", the store has " + registry.view());
+  /** Applying the change log to an outdated view yields the current view, including the members' incarnations. */
+  private static Optional<String> changesLeadToView(MembershipView view, Registry registry) {
+    if (view.number() == 0 || view.number() >= registry.viewNumber()) {
+      return HOLDS;
+    }
+    List<MembershipChange> changes = registry.changesSince(view.number());
+    if (view.number() + changes.size() == registry.viewNumber()) {
+      MembershipView updated = view.after(changes);
+      if (updated.equals(registry.view()) && updated.restartedSince(registry.view()).isEmpty()) {
+        return HOLDS;
       }
     }
+    return Optional.of("the changes since " + view + " are " + changes + ", but the store has " + registry.view());
   }
 
-  private static boolean isSame(MembershipView view, MembershipView other) {
-    return view.equals(other) && view.restartedSince(other).isEmpty();
-  }
-
-  private void ofProcess(int index) {
-    String name = cluster.processNames().get(index);
-    ProcessState process = cluster.process(index);
-    NodeId node = cluster.nodeOf(index);
-    NodeRecord record = registry.record(node);
-    boolean owns = record != null && process.isRunning() && record.incarnation() == process.incarnation();
-    boolean live = cluster.isLeaseLive(index);
-    NodeState state = registry.state(node);
-
-    check("JoinAtomicity", isAtomic(node, process, owns, state),
-        () -> name + " sees " + process.view() + " as a process of a node that is " + state.specName());
-    check("LeaveDetection", process.view().number() == 0 || process.view().number() != registry.viewNumber()
-        || process.view().equals(registry.view()),
-        () -> name + " sees " + process.view() + ", the store has " + registry.view());
-    check("PrimaryClaimIsCurrent", !process.isPrimary(cluster.reading(index))
-        || owns && registry.primary().isHeldBy(node) && registry.primary().term() == process.primaryTerm(),
-        () -> name + " claims term " + process.primaryTerm() + ", the store has " + registry.primary());
-    check("FailedMeansLeaseOver", !live || owns && state.isAlive(),
-        () -> name + " has a live lease, but its record is " + (owns ? state.specName() : "not its own"));
-    check("LiveLeaseNotSuspected", !live || registry.voters(node).isEmpty() && silentTo(node).isEmpty(),
-        () -> name + " has a live lease, but " + registry.voters(node) + " suspect it and it is silent to "
-            + silentTo(node));
-    if (process.believesPrimary()) {
-      fenceFollowsPrimary(index);
+  /** A primary's fence has the term as its token, and passes exactly while the store names that process and term. */
+  private static Optional<String> fenceFollowsPrimary(
+      ObservedProcess process, PrimaryRecord primary, SimulatedCluster cluster) {
+    if (!process.state.believesPrimary()) {
+      return HOLDS;
     }
+    long term = process.state.primaryTerm();
+    long incarnation = process.state.incarnation();
+    boolean isCurrent = primary.term() == term && primary.holder()
+        .filter(holder -> holder.node().equals(process.node) && holder.incarnation() == incarnation).isPresent();
+    Fence fence = new PrimaryFence(cluster.keys(), process.node, incarnation, term);
+    boolean passes = cluster.passes(fence);
+    return passes == isCurrent && fence.token() == term ? HOLDS
+        : Optional.of("the fence of " + process.name + " in term " + term + " has the token " + fence.token()
+            + " and " + (passes ? "passes" : "fails") + ", but the store has " + primary);
   }
 
-  private void fenceFollowsPrimary(int index) {
-    ProcessState process = cluster.process(index);
-    NodeId node = cluster.nodeOf(index);
-    PrimaryRecord primary = registry.primary();
-    boolean isCurrent = primary.term() == process.primaryTerm() && primary.holder()
-        .filter(holder -> holder.node().equals(node) && holder.incarnation() == process.incarnation()).isPresent();
-    Fence fence = new PrimaryFence(cluster.keys(), node, process.incarnation(), process.primaryTerm());
-    check(FENCE, passes(fence) == isCurrent && fence.token() == process.primaryTerm(),
-        () -> "the fence of " + cluster.processNames().get(index) + " in term " + process.primaryTerm()
-            + " has the token " + fence.token() + " and " + (passes(fence) ? "passes" : "fails") + ", the store has "
-            + primary);
-  }
-
-  private boolean passes(Fence fence) {
-    try {
-      fence.check(cluster.stored());
-      return true;
-    } catch (StaleFenceException e) {
-      return false;
-    }
-  }
-
-  private List<String> silentTo(NodeId node) {
-    Heartbeat current = registry.heartbeat(node).orElse(null);
-    return IntStream.range(0, cluster.processNames().size())
-        .filter(i -> current != null && cluster.process(i).silent(cluster.trusting(i)).contains(node)
-            && cluster.process(i).history().isSilent(node, current))
-        .mapToObj(cluster.processNames()::get)
-        .toList();
-  }
-
-  private static boolean isAtomic(NodeId node, ProcessState process, boolean owns, NodeState state) {
-    boolean sees = process.view().number() > 0;
-    return (!sees || process.view().contains(node))
-        && (!owns || !state.isMember() || sees)
-        && (!owns || state != NodeState.JOINING || !sees)
-        && (process.isRunning() || !sees && !process.believesPrimary() && !process.lease().granted());
-  }
-
-  private void check(String invariant, boolean holds, Supplier<String> explanation) {
-    if (!holds && !(cluster.constants().clones() && NOT_WITH_CLONES.contains(invariant))) {
-      violations.add(new InvariantViolation(invariant, explanation.get()));
-    }
+  private static boolean implies(boolean premise, boolean conclusion) {
+    return !premise || conclusion;
   }
 }

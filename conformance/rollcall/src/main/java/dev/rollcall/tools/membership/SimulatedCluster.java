@@ -1,7 +1,9 @@
 package dev.rollcall.tools.membership;
 
+import dev.rollcall.Fence;
 import dev.rollcall.MembershipConfig;
 import dev.rollcall.NodeId;
+import dev.rollcall.StaleFenceException;
 import dev.rollcall.detector.HeartbeatHistory;
 import dev.rollcall.protocol.ClockReading;
 import dev.rollcall.protocol.Lease;
@@ -11,6 +13,7 @@ import dev.rollcall.protocol.schema.NodeRecord;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.memory.MemorySnapshot;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -227,6 +230,24 @@ public final class SimulatedCluster {
 
   public ProcessState process(int index) {
     return processes.get(index);
+  }
+
+  List<ProductionInvariants.ObservedProcess> observe() {
+    List<ProductionInvariants.ObservedProcess> observed = new ArrayList<>(names.size());
+    for (int i = 0; i < names.size(); i++) {
+      observed.add(new ProductionInvariants.ObservedProcess(names.get(i), nodeOf(i), process(i), reading(i)));
+    }
+    return observed;
+  }
+
+  /** Returns whether the fence check succeeds against the current contents of the store. */
+  public boolean passes(Fence fence) {
+    try {
+      fence.check(stored());
+      return true;
+    } catch (StaleFenceException e) {
+      return false;
+    }
   }
 
   public NodeId nodeOf(int process) {

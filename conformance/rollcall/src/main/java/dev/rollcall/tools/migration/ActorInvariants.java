@@ -3,7 +3,6 @@ package dev.rollcall.tools.migration;
 import dev.rollcall.ActorHost;
 import dev.rollcall.ActorId;
 import dev.rollcall.NodeState;
-import dev.rollcall.StaleFenceException;
 import dev.rollcall.conformance.replay.SystemUnderTest.InvariantViolation;
 import dev.rollcall.migration.ActorFence;
 import dev.rollcall.protocol.schema.Keys;
@@ -77,7 +76,7 @@ final class ActorInvariants {
           + (stored.arriving().contains(actor) ? "runs it, but it is still" : "does not run it, but it is not")
           + " listed among the arrivals there");
     }
-    List<String> pass = processes(i -> passesFence(actor, i));
+    List<String> pass = processes(i -> hosts.epoch(i, actor) != 0 && cluster.passes(fence(actor, i)));
     check("FencePassesOne", pass.size() <= 1, () -> pass + " all pass the fence of " + actor);
     for (int i = 0; i < names.size(); i++) {
       if (hosts.epoch(i, actor) > 0) {
@@ -124,18 +123,6 @@ final class ActorInvariants {
 
   private ActorFence fence(ActorId actor, int index) {
     return new ActorFence(keys, actor, hosts.host(index), hosts.epoch(index, actor));
-  }
-
-  private boolean passesFence(ActorId actor, int index) {
-    if (hosts.epoch(index, actor) == 0) {
-      return false;
-    }
-    try {
-      fence(actor, index).check(cluster.stored());
-      return true;
-    } catch (StaleFenceException e) {
-      return false;
-    }
   }
 
   private void check(String invariant, boolean holds, Supplier<String> explanation) {
