@@ -3,12 +3,12 @@
           xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
           xsi:schemaLocation="http://maven.apache.org/SETTINGS/1.2.0 https://maven.apache.org/xsd/settings-1.2.0.xsd">
   <!--
-    Whoever builds Rollcall has most of what these projects need, so it is taken from there. No snapshots: Rollcall
-    itself must come from the build that runs this, never from an earlier "mvn install".
+    Resolves dependencies from the local repository of the parent build, which already has most of them. Snapshots are
+    disabled, because Rollcall itself must come from the current build, never from an earlier "mvn install".
   -->
   <profiles>
     <profile>
-      <id>what-is-here</id>
+      <id>local-repository</id>
       <repositories>
         <repository>
           <id>here</id>
@@ -27,5 +27,5 @@
       </pluginRepositories>
     </profile>
   </profiles>
-  <activeProfiles><activeProfile>what-is-here</activeProfile></activeProfiles>
+  <activeProfiles><activeProfile>local-repository</activeProfile></activeProfiles>
 </settings>

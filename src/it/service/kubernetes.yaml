@@ -37,7 +37,7 @@ spec:
       labels:
         app: orders
     spec:
-      terminationGracePeriodSeconds: 35 # 20 to leave, a lease of 10 if something hangs, and some to spare.
+      terminationGracePeriodSeconds: 35 # 20 s to leave, a lease of 10 s if something hangs, and 5 s to spare.
       initContainers:
         - name: cluster-file # FoundationDB's client changes this file, and a ConfigMap cannot be written.
           image: registry.example.com/orders:1

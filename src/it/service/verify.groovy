@@ -1,6 +1,6 @@
 def log = new File(basedir, 'build.log').text
 assert log.contains('Tests run: 2, Failures: 0, Errors: 0') : log
-if (log.contains('Skipped: 1')) { // Said in the log of the whole build, too.
+if (log.contains('Skipped: 1')) { // Reports the skipped test in the log of the parent build.
   new FileOutputStream(FileDescriptor.out).write(
       'test of src/it/service with processes not run: FDB_CLUSTER_FILE is not set, so there is no FoundationDB\n'.bytes)
 }

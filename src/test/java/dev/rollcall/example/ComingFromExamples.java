@@ -23,7 +23,7 @@ final class ComingFromExamples {
     return member;
   }
 
-  /** As with a LeaderLatch. */
+  /** The equivalent of Curator's LeaderLatch. */
   static boolean leadWithin(ClusterMember member, Duration patience, Consumer<Fence> work)
       throws InterruptedException, ExecutionException {
     Election latch = member.election("reports");
@@ -38,7 +38,7 @@ final class ComingFromExamples {
     }
   }
 
-  /** As with a LeaderSelector. */
+  /** The equivalent of Curator's LeaderSelector. */
   static void takeTurn(ClusterMember member, Consumer<Fence> work) {
     Election turn = member.election("import");
     turn.whileLeading(() -> {
@@ -47,7 +47,7 @@ final class ComingFromExamples {
     });
   }
 
-  /** As with etcd's elections. */
+  /** The equivalent of a fenced write in an etcd election. */
   static void writeAsLeader(ClusterMember member, Store store, String value) {
     Election election = member.election("config");
     election.campaign().join();
@@ -58,7 +58,7 @@ final class ComingFromExamples {
     });
   }
 
-  /** As with client-go. */
+  /** The equivalent of client-go's RunOrDie. */
   static ClusterMember runController(Store store, NodeId pod, Runnable controller) {
     ClusterMember member = ClusterMember.builder("controllers", pod, store)
         .config(MembershipConfig.builder().leaseDuration(Duration.ofSeconds(15)).build())

@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
-/** What docs/start/coming-from.md shows does what the page says. */
+/** Runs the examples of docs/start/coming-from.md. */
 class ComingFromExamplesTest {
   private final Store store = new MemoryStore();
 
   @Test
-  void when_another_member_leads_for_too_long_then_a_member_gives_up_and_stands_no_longer() throws Exception {
+  void a_candidate_withdraws_if_it_is_not_elected_in_time() throws Exception {
     List<Long> terms = new CopyOnWriteArrayList<>();
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       n1.election("reports").campaign().join();
@@ -36,7 +36,7 @@ class ComingFromExamplesTest {
   }
 
   @Test
-  void when_members_take_turns_then_each_leads_once() throws Exception {
+  void members_that_take_turns_each_lead_once() throws Exception {
     BlockingQueue<String> turns = new LinkedBlockingQueue<>();
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       ComingFromExamples.takeTurn(n1, fence -> turns.add("n1"));
@@ -48,7 +48,7 @@ class ComingFromExamplesTest {
   }
 
   @Test
-  void when_a_leader_writes_then_the_value_is_there() throws Exception {
+  void the_fenced_write_of_a_leader_is_stored() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); Transaction before = store.begin()) {
       assertThat(before.get(Bytes.utf8("config"))).isNull();
       ComingFromExamples.writeAsLeader(n1, store, "a=1");
@@ -59,7 +59,7 @@ class ComingFromExamplesTest {
   }
 
   @Test
-  void when_a_pod_ends_then_its_controller_has_stopped_before_another_pod_leads() throws Exception {
+  void the_controller_of_a_closed_pod_stops_before_another_pod_leads() throws Exception {
     BlockingQueue<String> events = new LinkedBlockingQueue<>();
     ClusterMember first = ComingFromExamples.runController(store, NodeId.of("pod-1"), controller("pod-1", events));
     assertThat(events.poll(60, TimeUnit.SECONDS)).isEqualTo("pod-1 begins");

@@ -13,12 +13,12 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** The examples of docs/guides/elections.md do what the page says. */
+/** Runs the examples of docs/guides/elections.md. */
 class ElectionExamplesTest {
   private final Store store = new MemoryStore();
 
   @Test
-  void when_a_member_leads_once_then_its_report_is_written_and_others_may_lead() throws Exception {
+  void a_leader_writes_its_report_and_resigns_so_that_another_can_lead() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       ElectionExamples.leadOnce(n1, store);
       assertThat(n1.election("reports").leader().join()).isEmpty();
@@ -31,7 +31,7 @@ class ElectionExamplesTest {
 
   @Test
   @SuppressWarnings("try") // The test is about a member that is closed early.
-  void when_the_leader_is_closed_then_another_member_works_on_and_observers_find_it() throws Exception {
+  void the_job_of_a_closed_leader_moves_to_a_member_that_an_observer_then_finds() throws Exception {
     BlockingQueue<Long> terms = new SynchronousQueue<>();
     try (ClusterMember n1 = Members.join(store, "n1");
         ClusterMember n2 = Members.join(store, "n2");

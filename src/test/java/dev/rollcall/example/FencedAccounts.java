@@ -8,8 +8,8 @@ import dev.rollcall.store.Store;
 /** An application's accounts. Each is an actor, and only the process that runs it changes its balance. */
 record FencedAccounts(Store store) {
 
-  /** Pays in, and returns the new balance. */
-  long payIn(ActorId account, Fence fence, long amount) {
+  /** Adds the amount to the account, and returns the new balance. */
+  long deposit(ActorId account, Fence fence, long amount) {
     return store.call(transaction -> {
       fence.check(transaction);
       Bytes key = Bytes.utf8("balance/" + account);

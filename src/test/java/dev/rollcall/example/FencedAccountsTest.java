@@ -12,26 +12,26 @@ import dev.rollcall.store.memory.MemoryStore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** An actor whose process falls silent is moved, and from then on only its new process can write. */
+/** Checks that only the new host can write once the actor of a crashed member has moved. */
 class FencedAccountsTest {
   private static final ActorId ACCOUNT = ActorId.of("account-4711");
 
   @Test
-  void anActorThatWasMovedFailsToPayInWhereItRanBefore() throws Exception {
+  void the_former_host_of_a_moved_account_cannot_change_its_balance() throws Exception {
     try (Store store = new MemoryStore();
         ClusterMember n1 = Members.join(store, "n1");
         ClusterMember n2 = Members.join(store, "n2")) {
       FencedAccounts accounts = new FencedAccounts(store);
       n2.actors().activate(ACCOUNT).get(60, TimeUnit.SECONDS);
       Fence old = Members.await(() -> n2.actors().fence(ACCOUNT));
-      assertThat(accounts.payIn(ACCOUNT, old, 100)).isEqualTo(100);
+      assertThat(accounts.deposit(ACCOUNT, old, 100)).isEqualTo(100);
 
-      Members.silence(n2);
+      Members.crash(n2);
       Fence current = Members.await(() -> n1.actors().fence(ACCOUNT));
-      assertThat(accounts.payIn(ACCOUNT, current, 10)).isEqualTo(110);
-      assertThatThrownBy(() -> accounts.payIn(ACCOUNT, old, 1)).isInstanceOf(StaleFenceException.class)
+      assertThat(accounts.deposit(ACCOUNT, current, 10)).isEqualTo(110);
+      assertThatThrownBy(() -> accounts.deposit(ACCOUNT, old, 1)).isInstanceOf(StaleFenceException.class)
           .hasMessageContaining("in epoch 1, which has ended");
-      assertThat(accounts.payIn(ACCOUNT, current, 0)).isEqualTo(110);
+      assertThat(accounts.deposit(ACCOUNT, current, 0)).isEqualTo(110);
     }
   }
 }

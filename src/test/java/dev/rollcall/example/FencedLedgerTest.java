@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A process that falls silent and is taken for dead does not append to the ledger any more. */
+/** Checks that a process cannot append to the ledger after its role has failed over. */
 @FdbCluster.Needed
 class FencedLedgerTest {
   private static final ActorId WRITER = ActorId.of("writer");
@@ -43,12 +43,12 @@ class FencedLedgerTest {
   }
 
   @Test
-  void aPrimaryThatWasSucceededFailsToAppend() throws Exception {
+  void a_former_primary_cannot_append_to_the_ledger() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       Fence old = Members.await(n1::fence);
       assertThat(ledger.append(old, "by n1")).isEqualTo(1);
 
-      Members.silence(n1);
+      Members.crash(n1);
       assertThat(ledger.append(Members.await(n2::fence), "by n2")).isEqualTo(2);
       assertThatThrownBy(() -> ledger.append(old, "by n1, too late")).isInstanceOf(StaleFenceException.class)
           .hasMessageContaining("term " + old.token() + ", which has ended");
@@ -56,13 +56,13 @@ class FencedLedgerTest {
   }
 
   @Test
-  void anActorThatWasMovedFailsToAppend() throws Exception {
+  void the_former_host_of_a_moved_actor_cannot_append_to_the_ledger() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       n2.actors().activate(WRITER).get(60, TimeUnit.SECONDS);
       Fence old = Members.await(() -> n2.actors().fence(WRITER));
       assertThat(ledger.append(old, "at n2")).isEqualTo(1);
 
-      Members.silence(n2);
+      Members.crash(n2);
       assertThat(ledger.append(Members.await(() -> n1.actors().fence(WRITER)), "at n1")).isEqualTo(2);
       assertThatThrownBy(() -> ledger.append(old, "at n2, too late")).isInstanceOf(StaleFenceException.class)
           .hasMessageContaining("in epoch " + old.token() + ", which has ended");

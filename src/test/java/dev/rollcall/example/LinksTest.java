@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Links between the Markdown pages, and from them to other files, lead to what is there, as GitHub shows it. */
+/** Checks the relative links of all Markdown pages, with GitHub's rules for anchors. */
 class LinksTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
 
-  private static final Pattern BLOCK_OF_CODE =
+  private static final Pattern CODE_BLOCK =
       Pattern.compile("^ {0,3}(`{3,}|~{3,}).*?(?:^ {0,3}\\1[`~]*[ \\t]*$|\\z)", Pattern.MULTILINE | Pattern.DOTALL);
   private static final Pattern CODE = Pattern.compile("(?<!`)(`+)(?!`).+?(?<!`)\\1(?!`)", Pattern.DOTALL);
   private static final Pattern LINK =
@@ -33,13 +33,13 @@ class LinksTest {
   private static final Pattern NOT_IN_ANCHORS = Pattern.compile("[^\\w\\- ]", Pattern.UNICODE_CHARACTER_CLASS);
 
   @Test
-  void everyLinkLeadsToAFileAndAHeadingThatAreThere() throws IOException {
+  void every_link_points_to_an_existing_file_and_heading() throws IOException {
     assertThat(pages(ROOT)).contains(ROOT.resolve("README.md"), ROOT.resolve("docs/concepts/protocol.md"));
     assertThat(broken(ROOT)).isEmpty();
   }
 
   @Test
-  void aLinkToAMissingFileOrHeadingIsFound(@TempDir Path root) throws IOException {
+  void a_link_to_a_missing_file_or_heading_is_reported(@TempDir Path root) throws IOException {
     Files.writeString(root.resolve("a.md"), """
         # One `way_of` [saying](b.md) it, *twice*!
         ## Again
@@ -64,7 +64,7 @@ class LinksTest {
     return sources(root).stream().filter(file -> file.toString().endsWith(".md")).toList();
   }
 
-  /** Does not enter {@code target}, where files come and go while other modules are built. */
+  /** Lists files recursively. Skips {@code target}, which changes while other modules are built. */
   static List<Path> sources(Path directory) throws IOException {
     List<Path> sources = new ArrayList<>();
     try (Stream<Path> entries = Files.list(directory)) {
@@ -75,14 +75,14 @@ class LinksTest {
     return sources;
   }
 
-  /** Each link that leads nowhere, behind the page it stands on. */
+  /** Returns each broken link as "page: target". */
   private static List<String> broken(Path root) throws IOException {
     List<String> broken = new ArrayList<>();
     for (Path page : pages(root)) {
-      String prose = CODE.matcher(withoutBlocksOfCode(page)).replaceAll("");
+      String prose = CODE.matcher(withoutCodeBlocks(page)).replaceAll("");
       for (MatchResult link : LINK.matcher(prose).results().toList()) {
         URI target = URI.create(link.group(1) == null ? link.group(2) : link.group(1));
-        if (!target.isAbsolute() && !leadsSomewhere(page, target)) {
+        if (!target.isAbsolute() && !resolves(page, target)) {
           broken.add(root.relativize(page) + ": " + target);
         }
       }
@@ -90,15 +90,15 @@ class LinksTest {
     return broken;
   }
 
-  private static boolean leadsSomewhere(Path page, URI target) throws IOException {
+  private static boolean resolves(Path page, URI target) throws IOException {
     Path file = target.getPath().isEmpty() ? page : page.resolveSibling(target.getPath());
     return Files.exists(file) && (target.getFragment() == null || anchors(file).contains(target.getFragment()));
   }
 
-  /** The anchors that GitHub gives the headings of a page. */
+  /** Returns the anchors that GitHub generates for the headings of a page. */
   private static Set<String> anchors(Path page) throws IOException {
     Set<String> anchors = new HashSet<>();
-    for (MatchResult heading : HEADING.matcher(withoutBlocksOfCode(page)).results().toList()) {
+    for (MatchResult heading : HEADING.matcher(withoutCodeBlocks(page)).results().toList()) {
       String shown = LINKED_TEXT.matcher(heading.group(1) == null ? heading.group(2) : heading.group(1))
           .replaceAll("$1");
       String anchor = NOT_IN_ANCHORS.matcher(shown.toLowerCase(Locale.ROOT)).replaceAll("").replace(' ', '-');
@@ -110,7 +110,7 @@ class LinksTest {
     return anchors;
   }
 
-  private static String withoutBlocksOfCode(Path page) throws IOException {
-    return BLOCK_OF_CODE.matcher(Files.readString(page)).replaceAll("");
+  private static String withoutCodeBlocks(Path page) throws IOException {
+    return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
   }
 }

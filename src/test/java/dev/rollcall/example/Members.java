@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Members whose leases are short, so that a test need not wait long until one is failed. */
+/** Starts members with short leases, so that failovers in tests are fast. */
 final class Members {
   private static final MembershipConfig CONFIG = MembershipConfig.builder()
       .leaseDuration(Duration.ofSeconds(1)).failureTimeout(Duration.ofSeconds(2)).build();
@@ -23,12 +23,12 @@ final class Members {
     return member;
   }
 
-  /** Ends the member without leaving: to the others it is as if its process had paused. */
-  static void silence(ClusterMember member) {
+  /** Closes the member without leaving, which the other members treat as a crash. */
+  static void crash(ClusterMember member) {
     member.close();
   }
 
-  /** The fence, as soon as there is one. */
+  /** Polls until the fence is present, and returns it. */
   static Fence await(Supplier<Optional<Fence>> fence) throws InterruptedException {
     for (long began = System.nanoTime(); System.nanoTime() - began < 60e9; Thread.sleep(5)) {
       Optional<Fence> found = fence.get();

@@ -10,7 +10,6 @@ import java.util.Optional;
 final class OperatingExamples {
   private OperatingExamples() {}
 
-  /** For a cluster with TLS. */
   static FdbStore open() {
     FdbNetwork.Tls tls = new FdbNetwork.Tls(Path.of("/etc/rollcall/node.pem"), Path.of("/etc/rollcall/node.key"),
         Optional.of(Path.of("/etc/rollcall/ca.pem")), Optional.of("Check.Valid=1,S.O=Example"), Optional.empty());

@@ -25,12 +25,12 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** {@link PatternExamples} do what the guides say. */
+/** Runs the {@link PatternExamples}. */
 class PatternExamplesTest {
   private final Store store = new MemoryStore();
 
   @Test
-  void when_two_members_have_a_job_for_the_leader_then_one_does_it_at_a_time() throws Exception {
+  void a_periodic_job_runs_on_one_member_at_a_time() throws Exception {
     BlockingQueue<String> done = new LinkedBlockingQueue<>();
     ClusterMember n1 = Members.join(store, "n1");
     try (ClusterMember n2 = Members.join(store, "n2")) {
@@ -46,7 +46,7 @@ class PatternExamplesTest {
   }
 
   @Test
-  void when_workers_are_sharded_then_each_shard_has_one_worker_and_each_member_some() throws Exception {
+  void each_shard_has_exactly_one_worker_until_the_members_close() throws Exception {
     Set<String> running = ConcurrentHashMap.newKeySet();
     CountDownLatch all = new CountDownLatch(10);
     List<ClusterMember> members = new CopyOnWriteArrayList<>();
@@ -64,7 +64,7 @@ class PatternExamplesTest {
   }
 
   @Test
-  void when_a_member_has_a_lock_then_others_wait_for_it() throws Exception {
+  void a_member_waits_for_a_lock_that_another_member_holds() throws Exception {
     List<String> done = new CopyOnWriteArrayList<>();
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       FutureTask<Boolean> other = new FutureTask<>(() -> {
@@ -83,7 +83,7 @@ class PatternExamplesTest {
 
   @Test
   @SuppressWarnings("try") // The test is about a member that is closed early.
-  void when_the_member_with_a_lock_is_closed_then_another_gets_it() throws Exception {
+  void the_lock_of_a_closed_member_passes_to_another_member() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       List<Long> tokens = new CopyOnWriteArrayList<>();
       n1.election("lock-invoices").campaign().get(60, TimeUnit.SECONDS);
@@ -95,7 +95,7 @@ class PatternExamplesTest {
 
   @Test
   @SuppressWarnings("try") // The test is about a member that is closed early.
-  void when_the_lock_is_lost_between_steps_then_the_remaining_steps_do_not_run() throws Exception {
+  void the_remaining_steps_are_skipped_once_the_lock_is_lost() throws Exception {
     List<String> done = new CopyOnWriteArrayList<>();
     try (ClusterMember n1 = Members.join(store, "n1")) {
       List<Consumer<Fence>> steps = List.of(fence -> done.add("first"), fence -> n1.close(), fence -> done.add("last"));
@@ -105,7 +105,7 @@ class PatternExamplesTest {
   }
 
   @Test
-  void when_a_gateway_joins_then_it_runs_no_actor_and_places_them_at_others() throws Exception {
+  void a_gateway_places_actors_on_other_members_and_hosts_none() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1");
         ClusterMember gateway = PatternExamples.gateway(store, NodeId.of("gateway"))) {
       assertThat(PatternExamples.hostOf(gateway, "cart-7")).isEqualTo(n1.node());
@@ -128,7 +128,7 @@ class PatternExamplesTest {
   }
 
   @Test
-  void asynchronous_work_of_one_thread_takes_turns_and_a_failure_releases_the_lock() throws Exception {
+  void asynchronous_tasks_hold_the_lock_in_turn_and_a_failure_releases_it() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1")) {
       ClusterLock lock = n1.lock("a@example.org");
       PatternExamples.withLockAsync(lock, fence -> {

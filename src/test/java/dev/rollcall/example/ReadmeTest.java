@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What README.md says is so. */
+/** Checks README.md against the build and the samples. */
 class ReadmeTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Pattern VERSION = Pattern.compile("<version>([^<$]+)</version>");
@@ -20,7 +20,7 @@ class ReadmeTest {
     return Files.readString(ROOT.resolve(file));
   }
 
-  /** The first block of code in this language. */
+  /** Returns the README's first code block in the given language. */
   private static String block(String language) throws IOException {
     String readme = read("README.md");
     String opening = "```" + language + "\n";
@@ -30,21 +30,21 @@ class ReadmeTest {
   }
 
   @Test
-  void itsSampleIsShortAndTheBuildRunsItWithTheCommandThatItShows() throws IOException {
+  void the_readme_sample_is_short_and_the_build_runs_the_command_shown() throws IOException {
     assertThat(block("java").split("\n\n", 2)[1].lines()).hasSizeLessThanOrEqualTo(10);
     assertThat(read("README.md")).contains("$ mvn -q -f src/it/three-members compile exec:exec -Dmain=FirstMember\n");
     assertThat(read("src/it/three-members/invoker.properties")).contains("exec:exec -Dmain=FirstMember\n");
   }
 
   @Test
-  void itLinksToEveryPageOfTheManual() throws IOException {
+  void the_readme_links_to_every_page_of_the_manual() throws IOException {
     String readme = read("README.md");
     assertThat(LinksTest.pages(ROOT.resolve("docs"))).isNotEmpty()
         .allSatisfy(page -> assertThat(readme).contains("](" + ROOT.relativize(page).toString().replace('\\', '/')));
   }
 
   @Test
-  void itsFirstScreenHasTheMainJobAndTheTestsAsCiCallsThem() throws IOException {
+  void the_first_screen_of_the_readme_shows_the_commands_that_ci_runs() throws IOException {
     List<String> commands = read("README.md").lines().limit(24).filter(line -> line.startsWith("$ "))
         .map(line -> line.substring(2)).toList();
     assertThat(commands).containsExactly("scripts/verify --quick", "mvn verify");
@@ -52,12 +52,12 @@ class ReadmeTest {
   }
 
   @Test
-  void itIsShort() throws IOException {
+  void the_readme_has_at_most_150_lines() throws IOException {
     assertThat(read("README.md").lines()).hasSizeLessThanOrEqualTo(150);
   }
 
   @Test
-  void theDependencyAndTheUsersProjectsNameTheVersionThatIsBuilt() throws IOException {
+  void the_readme_and_the_sample_projects_use_the_current_version() throws IOException {
     Matcher built = VERSION.matcher(read("pom.xml"));
     assertThat(built.find()).isTrue();
     String version = built.group(1);
@@ -71,7 +71,7 @@ class ReadmeTest {
   }
 
   @Test
-  void mainOfTheUsersProjectIsShort() throws IOException {
+  void the_getting_started_program_has_fewer_than_60_lines() throws IOException {
     String main = "src/it/three-members/src/main/java/example/ThreeMembers.java";
     assertThat(read("docs/start/getting-started.md")).contains("](../../" + main + ")");
     assertThat(read(main).lines()).hasSizeLessThan(60);

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** {@link RuntimeExamples} do what the guides say. */
+/** Runs the {@link RuntimeExamples}. */
 class RuntimeExamplesTest {
   private final Store store = new MemoryStore();
 
   @Test
-  void aMemberJoinsAndLeaves() {
+  void a_member_joins_and_leaves() {
     List<String> events = new CopyOnWriteArrayList<>();
     RuntimeExamples.joinAndLeave(store, new MembershipListener() {
       @Override
@@ -38,7 +38,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
-  void when_a_member_has_joined_then_its_probes_say_so() throws Exception {
+  void a_member_is_ready_until_it_leaves_and_stays_live_afterwards() throws Exception {
     try (ClusterMember member = Members.join(store, "n1")) {
       assertThat(RuntimeExamples.probes(member)).containsExactly(200, 200);
       member.leave().join();
@@ -47,7 +47,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
-  void anActorRunsWhereItWasActivatedFirst() throws Exception {
+  void an_actor_runs_where_it_was_first_activated() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       RuntimeExamples.activate(n1);
       RuntimeExamples.activate(n2);
@@ -57,7 +57,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
-  void when_a_member_places_an_actor_then_the_one_with_the_fewest_runs_it() throws Exception {
+  void an_actor_is_placed_on_the_least_loaded_member() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1"); ClusterMember n2 = Members.join(store, "n2")) {
       RuntimeExamples.activate(n1);
       RuntimeExamples.place(n1);
@@ -66,7 +66,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
-  void when_a_cluster_is_observed_then_the_host_of_an_actor_is_found() throws Exception {
+  void the_observer_example_runs_without_an_exception() throws Exception {
     try (ClusterMember n1 = Members.join(store, "n1")) {
       RuntimeExamples.activate(n1);
       assertThatNoException().isThrownBy(() -> RuntimeExamples.observe(store, ActorId.of("cart-4711")));
@@ -74,7 +74,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
-  void when_two_members_use_probes_then_both_join_and_publish_their_addresses() throws Exception {
+  void members_with_probes_join_and_publish_their_addresses() throws Exception {
     byte[] secret = new byte[32];
     try (ClusterMember n1 = RuntimeExamples.withProbes(store, NodeId.of("n1"), "127.0.0.1", 0, secret);
         ClusterMember n2 = RuntimeExamples.withProbes(store, NodeId.of("n2"), "127.0.0.1", 0, secret)) {
@@ -85,7 +85,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
-  void when_only_the_lease_is_set_then_the_other_timeouts_follow_from_it() {
+  void the_other_timeouts_are_derived_from_the_lease() {
     try (ClusterMember member = RuntimeExamples.configure(store)) {
       assertThat(member.config().failureTimeout()).hasSeconds(9);
       assertThat(member.config().pollGap()).hasSeconds(6);
@@ -93,7 +93,7 @@ class RuntimeExamplesTest {
   }
 
   @Test
-  void theMetersShowTheMember() {
+  void the_meters_report_the_view_of_the_member() {
     MeterRegistry registry = new SimpleMeterRegistry();
     try (ClusterMember member = RuntimeExamples.measure(store, registry)) {
       member.join().join();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What no build here can run: the workflows, the Kubernetes manifest, and the addresses that users would follow. */
+/** Checks files that the build cannot run: the workflows, the Kubernetes manifest, and external URLs. */
 class ShippedFilesTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final String WORKFLOW_TO_COPY = "src/it/own-class/.github/workflows/conformance.yml";
@@ -19,9 +19,9 @@ class ShippedFilesTest {
   private static final Map<String, Integer> ON_NODE_24 =
       Map.of("actions/checkout", 5, "actions/setup-java", 5, "actions/upload-artifact", 6);
 
-  /** Whoever registers such an address would decide what users clone and build. */
+  /** Anyone could register such an address, and would then control what users clone and build. */
   @Test
-  void when_a_file_names_an_address_then_it_is_none_that_only_looks_like_ours() throws IOException {
+  void no_file_links_to_a_rollcall_address_that_the_project_does_not_own() throws IOException {
     assertThat(LinksTest.sources(ROOT)).filteredOn(file -> file.toString().matches(".*\\.(md|xml|ya?ml|json|html|txt)"))
         .contains(ROOT.resolve("pom.xml"), ROOT.resolve(WORKFLOW_TO_COPY))
         .allSatisfy(file -> assertThat(file).content().doesNotContain("github.com/rollcall/", "//rollcall.dev"));
@@ -29,14 +29,14 @@ class ShippedFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {".github/workflows/ci.yml", WORKFLOW_TO_COPY})
-  void when_a_workflow_uses_an_action_then_that_runs_on_node_24(String workflow) throws IOException {
+  void workflows_use_only_actions_that_run_on_node_24(String workflow) throws IOException {
     assertThat(Pattern.compile("uses: (\\S+)@v(\\d+)").matcher(Files.readString(ROOT.resolve(workflow))).results())
         .isNotEmpty().allSatisfy(use -> assertThat(Integer.parseInt(use.group(2))).as(use.group())
             .isGreaterThanOrEqualTo(ON_NODE_24.getOrDefault(use.group(1), Integer.MAX_VALUE)));
   }
 
   @Test
-  void when_a_pod_joins_or_drains_then_its_address_resolves() {
+  void the_address_of_a_pod_resolves_while_it_joins_or_drains() {
     assertThat(ROOT.resolve("src/it/service/kubernetes.yaml")).content()
         .containsPattern("\n  clusterIP: None.*\n  publishNotReadyAddresses: true");
   }

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** All Java that a page shows stands in a source that is compiled, and the page shows the imports that it needs. */
+/** Checks that each Java block of the manual is part of a compiled source, and shows the imports that it needs. */
 class SnippetsTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final List<String> EXAMPLES = List.of(
@@ -23,7 +23,7 @@ class SnippetsTest {
   private static final Pattern IMPORT = Pattern.compile("^import .*\\b(\\w+);\n", Pattern.MULTILINE);
 
   @Test
-  void everyBlockIsPartOfAnExampleBehindItsImports() throws IOException {
+  void every_java_block_in_the_manual_matches_a_compiled_example_and_its_imports() throws IOException {
     List<String> sources = new ArrayList<>();
     for (String directory : EXAMPLES) {
       try (Stream<Path> files = Files.list(ROOT.resolve(directory))) {
@@ -43,13 +43,13 @@ class SnippetsTest {
     }
   }
 
-  /** Whether these lines stand in the source, at any depth. */
+  /** Returns whether the source contains these lines, indented by up to two levels. */
   private static boolean contains(String source, String code) {
     return Stream.of("", "  ", "    ")
         .anyMatch(indent -> source.contains("\n" + code.replaceAll("(?m)^(?=.)", indent)));
   }
 
-  /** The code behind those imports of its source whose names it mentions. */
+  /** Returns the code, preceded by the imports of its source that it uses. */
   private static String withImports(String source, String code) {
     String imports = IMPORT.matcher(source).results()
         .filter(line -> Pattern.compile("\\b" + line.group(1) + "\\b").matcher(code).find())

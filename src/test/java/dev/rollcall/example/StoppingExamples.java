@@ -7,7 +7,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.store.Store;
 import java.time.Duration;
 
-/** What docs/guides/shutdown.md shows, besides {@link ClusterBeans}. */
+/** The examples of docs/guides/shutdown.md, other than {@link ClusterBeans}. */
 final class StoppingExamples {
   private StoppingExamples() {}
 

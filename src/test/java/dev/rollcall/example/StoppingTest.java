@@ -9,10 +9,9 @@ import dev.rollcall.protocol.schema.Keys;
 import dev.rollcall.protocol.schema.Registry;
 import dev.rollcall.store.Store;
 import dev.rollcall.store.fdb.ChildJvm;
+import dev.rollcall.store.forwarding.ForwardingStore;
 import dev.rollcall.store.memory.MemoryStore;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,25 +23,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The examples of docs/guides/shutdown.md leave when their process gets a SIGTERM. */
+/** Checks that the examples of docs/guides/shutdown.md shut down gracefully and in time. */
 class StoppingTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Path PAGE = ROOT.resolve("docs/guides/shutdown.md");
 
-  /** An application that ends only by a signal. */
+  /** An application that runs until it receives a signal. */
   static final class Main {
     private Main() {}
 
     /** @param args which example to run */
     public static void main(String[] args) throws Exception {
-      Store store = tellsWhoIsLeft(new MemoryStore());
+      Store store = reportingOnClose(new MemoryStore());
       ClusterMember member = args[0].equals("hook") ? StoppingExamples.startAndLeaveOnSignal(store) : beans(store);
       member.join().join();
       System.out.println("joined");
       Thread.sleep(Long.MAX_VALUE);
     }
 
-    /** Does as Spring: creates a bean after those that it needs, and closes it before them. */
+    /** Imitates Spring, which creates a bean after its dependencies and closes it before them. */
     private static ClusterMember beans(Store store) {
       ClusterBeans beans = new ClusterBeans() {
         @Override
@@ -59,27 +58,22 @@ class StoppingTest {
       return second;
     }
 
-    /** When the store is closed, it says whether the node is still in it. */
-    private static Store tellsWhoIsLeft(MemoryStore store) {
-      return (Store) Proxy.newProxyInstance(Store.class.getClassLoader(), new Class<?>[] {Store.class},
-          (proxy, method, arguments) -> {
-            if (method.getName().equals("close")) {
-              boolean left = new Registry(store.snapshot(), new Keys("orders")).record(NodeId.of("n1")) == null;
-              System.out.println("closes the store, n1 has left: " + left);
-            }
-            try {
-              return method.invoke(store, arguments);
-            } catch (InvocationTargetException e) {
-              throw e.getCause();
-            }
-          });
+    /** Wraps the store so that closing it prints whether n1 has left. */
+    private static Store reportingOnClose(MemoryStore store) {
+      return new ForwardingStore(store) {
+        @Override
+        public void close() {
+          boolean left = new Registry(store.snapshot(), new Keys("orders")).record(NodeId.of("n1")) == null;
+          System.out.println("closes the store, n1 has left: " + left);
+          super.close();
+        }
+      };
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"hook", "beans"})
-  void when_the_process_gets_a_sigterm_then_its_member_leaves_before_the_store_is_closed(String example)
-      throws Exception {
+  void on_sigterm_the_member_leaves_before_the_store_is_closed(String example) throws Exception {
     try (ChildJvm child = ChildJvm.start(Main.class, example)) {
       while (child.isAlive() && !child.lastLine().equals("joined")) {
         LockSupport.parkNanos(1_000_000);
@@ -91,7 +85,7 @@ class StoppingTest {
   }
 
   @Test
-  void when_all_times_of_the_page_run_out_then_kubernetes_has_not_killed_the_process() throws IOException {
+  void the_documented_shutdown_timeouts_fit_into_the_kubernetes_grace_period() throws IOException {
     Duration drain = Duration.ofSeconds(number("withDrainTimeout\\(Duration\\.ofSeconds\\((\\d+)\\)\\)"));
     Duration leave = Duration.ofSeconds(number("leaveOnClose\\(Duration\\.ofSeconds\\((\\d+)\\)\\)"));
     Duration grace = Duration.ofSeconds(number("terminationGracePeriodSeconds: (\\d+)"));
@@ -100,7 +94,7 @@ class StoppingTest {
   }
 
   @Test
-  void when_all_times_of_the_service_run_out_then_neither_kubernetes_nor_systemd_has_killed_it() throws IOException {
+  void the_shutdown_of_the_sample_service_fits_into_its_kubernetes_and_systemd_timeouts() throws IOException {
     Path service = ROOT.resolve("src/it/service");
     Path main = service.resolve("src/main/java/example/Service.java");
     Duration leave = Duration.ofSeconds(number(main, "leaveOnClose\\(Duration\\.ofSeconds\\((\\d+)\\)\\)"));

@@ -19,7 +19,7 @@ class TestingExamplesTest {
   private static final Bytes REPORTS = Bytes.utf8("reports/");
 
   @Test
-  void when_the_primary_crashes_then_another_member_takes_over() {
+  void another_member_takes_over_when_the_primary_crashes() {
     try (TestCluster cluster = new TestCluster()) {
       cluster.start(3);
       TestNode first = cluster.awaitPrimary();
@@ -29,13 +29,13 @@ class TestingExamplesTest {
   }
 
   @Test
-  void when_reports_are_not_fenced_then_the_test_fails() {
+  void the_sample_test_catches_an_unfenced_stale_write() {
     assertThatThrownBy(() -> assertNoStaleReport(reporter(false))).isInstanceOf(AssertionError.class)
         .hasMessageContaining("not sorted");
   }
 
   @Test
-  void when_reports_are_fenced_then_the_test_passes() {
+  void the_sample_test_passes_if_writes_are_fenced() {
     assertNoStaleReport(reporter(true));
   }
 

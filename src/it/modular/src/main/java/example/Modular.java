@@ -5,7 +5,7 @@ import dev.rollcall.NodeId;
 import dev.rollcall.store.memory.MemoryStore;
 import java.util.concurrent.TimeUnit;
 
-/** Joins and leaves, as a module. */
+/** Joins and leaves a cluster with Rollcall on the module path. */
 public final class Modular {
   public static void main(String[] args) throws Exception {
     try (ClusterMember member = ClusterMember.builder("example", NodeId.of("n1"), new MemoryStore()).start()) {

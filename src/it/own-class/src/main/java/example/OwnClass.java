@@ -12,7 +12,7 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Verifies a semaphore against its specification, and shows that the verification sees a fault. */
+/** Verifies a semaphore against its specification, and shows that a faulty one is rejected. */
 public final class OwnClass {
   private static final Logger LOG = LoggerFactory.getLogger(OwnClass.class);
 
@@ -46,7 +46,7 @@ public final class OwnClass {
     }
   }
 
-  /** The semaphore under the names of its specification. */
+  /** Maps the semaphore's methods to the actions and variables of the specification. */
   @SpecState(copy = "copy")
   interface SemaphoreSpec {
     @SpecAction

@@ -34,19 +34,19 @@ final class Reports {
     reports.whileLeading(this::writeReports);
   }
 
-  /** Runs while this member leads. If it throws because the store is away, another member may lead. */
+  /** Runs while this member leads. If the job throws, for example in an outage, another member may take over. */
   private void writeReports() throws InterruptedException {
     while (true) {
       SHARDS.forEach(member.actors()::place); // Changes nothing for a shard that has a host.
       reports.fence().ifPresent(this::writeReport);
-      TimeUnit.SECONDS.sleep(1); // Throws when the lead is over, which ends the job.
+      TimeUnit.SECONDS.sleep(1); // Throws when leadership ends, which ends the job.
     }
   }
 
   private void writeReport(Fence fence) {
     store.run(transaction -> {
       fence.check(transaction);
-      long sum = transaction.snapshot().getRange(KeyRange.prefix(counts)).stream() // The shards go on counting.
+      long sum = transaction.snapshot().getRange(KeyRange.prefix(counts)).stream() // Avoids conflicts with shards.
           .mapToLong(count -> count.value().littleEndianLong()).sum();
       transaction.set(report, Bytes.utf8(sum + " rounds, says leader " + fence.token()));
     });

@@ -33,16 +33,16 @@ public final class Service implements AutoCloseable {
     Store store = FdbStore.open(FdbOptions.DEFAULT);
     Service service = new Service(store, System.getenv());
     Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-      service.close(); // Leaves, for which it needs the store.
+      service.close(); // Leaves the cluster, which needs the store.
       store.close();
     }));
   }
 
-  /** @param environment the README lists the variables */
+  /** @param environment the variables that the README lists */
   Service(Store store, Map<String, String> environment) throws IOException {
     int port = Integer.parseInt(environment.getOrDefault("PORT", "8080"));
     server = HttpServer.create(new InetSocketAddress(port), 0);
-    server.setExecutor(Executors.newCachedThreadPool()); // So a slow client does not delay the probes.
+    server.setExecutor(Executors.newCachedThreadPool()); // A slow client must not delay the probes.
 
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     MembershipMeters meters = new MembershipMeters();
@@ -55,7 +55,7 @@ public final class Service implements AutoCloseable {
         .address(environment.getOrDefault("ADDRESS", "localhost:" + port))
         .config(config)
         .settings(MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(15)))
-        .leaveOnClose(Duration.ofSeconds(20)) // The manifest and the unit give the process more than that.
+        .leaveOnClose(Duration.ofSeconds(20)) // Shorter than the stop timeouts of Kubernetes and systemd.
         .actorFactory((shard, fence) -> new Shard(store, cluster, shard, fence))
         .metrics(meters)
         .start();
@@ -66,15 +66,15 @@ public final class Service implements AutoCloseable {
     serve("/status", () -> true, this::status);
     serve("/metrics", () -> true, registry::scrape);
     server.start(); // Its thread keeps the process running.
-    member.join(); // Not waited for: /ready says when it has joined, and /status why not.
+    member.join(); // Does not wait: /ready shows when the member has joined, and /status why it has not.
   }
 
-  /** Answers with 200 if all is well, and otherwise with 503. */
-  private void serve(String path, BooleanSupplier well, Supplier<String> text) {
+  /** Adds an endpoint that responds with 200 if the condition holds, and otherwise with 503. */
+  private void serve(String path, BooleanSupplier condition, Supplier<String> text) {
     server.createContext(path, exchange -> {
       byte[] body = text.get().getBytes(StandardCharsets.UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
-      exchange.sendResponseHeaders(well.getAsBoolean() ? 200 : 503, body.length);
+      exchange.sendResponseHeaders(condition.getAsBoolean() ? 200 : 503, body.length);
       try (OutputStream out = exchange.getResponseBody()) {
         out.write(body);
       }
@@ -101,7 +101,7 @@ public final class Service implements AutoCloseable {
 
   @Override
   public void close() {
-    member.close(); // Leaves first. Meanwhile /ready says 503.
+    member.close(); // Leaves the cluster first. Meanwhile, /ready responds with 503.
     server.stop(0);
   }
 }

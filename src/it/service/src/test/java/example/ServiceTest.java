@@ -33,15 +33,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfEnvironmentVariable;
 
-/** Three members share the work, and those that remain take over the work of one that ends. */
+/** Checks that three members share the work, and that the survivors take over when one stops. */
 @Timeout(180)
 class ServiceTest {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
 
-  /** All in this process, on a store in its memory, so it runs on every machine. */
+  /** Runs all members in this process on the embedded store, so it needs no FoundationDB. */
   @Test
-  void when_the_leader_stops_then_the_others_do_its_work() throws Exception {
+  void the_other_members_take_over_when_the_leader_shuts_down() throws Exception {
     Store store = new MemoryStore();
     Map<Integer, Service> members = new HashMap<>();
     for (String node : List.of("n1", "n2", "n3")) {
@@ -73,7 +73,7 @@ class ServiceTest {
 
   @Test
   @EnabledIfEnvironmentVariable(named = "FDB_CLUSTER_FILE", matches = ".+", disabledReason = "there is no FoundationDB")
-  void when_one_process_is_killed_and_another_stopped_then_the_last_does_all_work() throws Exception {
+  void the_last_process_does_all_work_after_one_is_killed_and_another_is_stopped() throws Exception {
     String cluster = "test-" + UUID.randomUUID();
     Map<Integer, Process> processes = new HashMap<>();
     try (Store store = FdbStore.open(FdbOptions.DEFAULT)) {
