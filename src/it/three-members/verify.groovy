@@ -6,3 +6,4 @@ assert count(/n\d runs shard-1 in /) == 2 : 'build.log should name two hosts of 
 assert count(/n\d crashes/) == 1 : 'build.log should report one crash'
 assert count(/n\d has left/) == 2 : 'build.log should report that two members left'
 assert count(/last-order is 4711/) == 1 : 'build.log should show the fenced write of FirstMember'
+assert !log.contains('No SLF4J providers') : 'SLF4J should not warn'

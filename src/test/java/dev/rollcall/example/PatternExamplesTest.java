@@ -3,6 +3,7 @@ package dev.rollcall.example;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.rollcall.ActorRefusedException;
 import dev.rollcall.ClusterLock;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.Fence;
@@ -110,6 +111,23 @@ class PatternExamplesTest {
         ClusterMember gateway = PatternExamples.gateway(store, NodeId.of("gateway"))) {
       assertThat(PatternExamples.hostOf(gateway, "cart-7")).isEqualTo(n1.node());
       assertThat(gateway.actors().count()).isZero();
+    }
+  }
+
+  @Test
+  void a_routed_request_waits_for_the_worker_and_a_misrouted_one_is_refused() throws Exception {
+    List<String> items = new CopyOnWriteArrayList<>();
+    CompletableFuture<PatternExamples.Cart> cart = new CompletableFuture<>();
+    try (ClusterMember host = PatternExamples.shards(store, NodeId.of("n1"), 0, (actor, fence) -> cart.get())) {
+      host.join().join();
+      assertThat(PatternExamples.hostOf(host, "cart-7")).isEqualTo(host.node());
+      CompletableFuture<Void> request = PatternExamples.addItem(host, "cart-7", "tea");
+      assertThatThrownBy(PatternExamples.addItem(host, "cart-8", "milk")::join)
+          .hasCauseInstanceOf(ActorRefusedException.class);
+      assertThat(request).isNotDone();
+      cart.complete(items::add);
+      request.get(60, TimeUnit.SECONDS);
+      assertThat(items).containsExactly("tea");
     }
   }
 

@@ -1,6 +1,8 @@
 package example;
 
+import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.rollcall.ActorId;
 import dev.rollcall.ClusterMember;
 import dev.rollcall.MemberHealth;
 import dev.rollcall.MemberSettings;
@@ -19,7 +21,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -56,6 +60,7 @@ public final class Service implements AutoCloseable {
         .config(config)
         .settings(MemberSettings.of(config).withDrainTimeout(Duration.ofSeconds(15)))
         .leaveOnClose(Duration.ofSeconds(20)) // Shorter than the stop timeouts of Kubernetes and systemd.
+        .requiredActors(Shard.ALL)
         .actorFactory((shard, fence) -> new Shard(store, cluster, shard, fence))
         .metrics(meters)
         .start();
@@ -65,20 +70,33 @@ public final class Service implements AutoCloseable {
     serve("/ready", () -> member.health().isReady(), () -> "");
     serve("/status", () -> true, this::status);
     serve("/metrics", () -> true, registry::scrape);
+    Shard.ALL.forEach(shard -> server.createContext("/shards/" + shard, exchange -> serveShard(exchange, shard)));
     server.start(); // Its thread keeps the process running.
     member.join(); // Does not wait: /ready shows when the member has joined, and /status why it has not.
   }
 
   /** Adds an endpoint that responds with 200 if the condition holds, and otherwise with 503. */
   private void serve(String path, BooleanSupplier condition, Supplier<String> text) {
-    server.createContext(path, exchange -> {
-      byte[] body = text.get().getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
-      exchange.sendResponseHeaders(condition.getAsBoolean() ? 200 : 503, body.length);
-      try (OutputStream out = exchange.getResponseBody()) {
-        out.write(body);
-      }
-    });
+    server.createContext(path, exchange -> respond(exchange, condition.getAsBoolean() ? 200 : 503, text.get()));
+  }
+
+  /** Answers from the shard's worker, and waits if it is still opening. After a 503, the client tries another host. */
+  private void serveShard(HttpExchange exchange, ActorId shard) throws IOException {
+    try {
+      Shard worker = member.actors().worker(shard, Shard.class).orTimeout(5, TimeUnit.SECONDS).join();
+      respond(exchange, 200, worker.rounds() + " rounds\n");
+    } catch (CompletionException e) {
+      respond(exchange, 503, e.getCause() + "\n");
+    }
+  }
+
+  private static void respond(HttpExchange exchange, int status, String text) throws IOException {
+    byte[] body = text.getBytes(StandardCharsets.UTF_8);
+    exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+    exchange.sendResponseHeaders(status, body.length);
+    try (OutputStream out = exchange.getResponseBody()) {
+      out.write(body);
+    }
   }
 
   private String status() {

@@ -1,52 +1,90 @@
 package example;
 
 import dev.rollcall.ActorId;
+import dev.rollcall.ActorWorker;
 import dev.rollcall.Fence;
 import dev.rollcall.store.Bytes;
+import dev.rollcall.store.OutcomeUnknownException;
 import dev.rollcall.store.Store;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
+import dev.rollcall.store.StoreUnavailableException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The worker of one shard, which counts its rounds in the store. The member opens it when the shard starts here, and
- * closes it when the shard moves or the lease expires. It writes behind the shard's fence, so a process that wakes from
- * a pause does no harm.
+ * The worker of one shard. It counts rounds of work in memory, and saves the count as a checkpoint from which the next
+ * host resumes. Checkpoints are fenced, so a former host cannot overwrite them after a pause.
  */
-final class Shard implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(Shard.class);
+final class Shard implements ActorWorker {
+  static final List<ActorId> ALL = IntStream.range(0, 8).mapToObj(number -> ActorId.of("shard-" + number)).toList();
 
-  private final ScheduledExecutorService rounds = Executors.newSingleThreadScheduledExecutor();
+  private static final Logger LOG = LoggerFactory.getLogger(Shard.class);
+  private static final int ROUNDS_PER_CHECKPOINT = 10;
+
+  private final Store store;
+  private final Fence fence;
+  private final Bytes key;
+  private final AtomicLong rounds;
+  private final CompletableFuture<Void> loop;
+  private volatile boolean closed;
 
   Shard(Store store, String cluster, ActorId shard, Fence fence) {
-    Bytes count = counts(cluster).concat(Bytes.utf8(shard.toString()));
-    rounds.scheduleWithFixedDelay(() -> {
-      try {
-        store.run(transaction -> {
-          fence.check(transaction);
-          transaction.add(count, 1);
-        });
-      } catch (RuntimeException e) { // The shard has moved, or the store is unavailable. A throw would end all rounds.
-        LOG.warn("{} did not work in this round: {}", shard, e.toString());
-      }
-    }, 1, 1, TimeUnit.SECONDS);
+    this.store = store;
+    this.fence = fence;
+    this.key = counts(cluster).concat(Bytes.utf8(shard.value()));
+    Bytes saved = store.call(transaction -> transaction.get(key));
+    this.rounds = new AtomicLong(saved == null ? 0 : saved.littleEndianLong());
+    this.loop = CompletableFuture.runAsync(this::work, task -> new Thread(task, shard.value()).start());
   }
 
-  /** Returns the prefix of the keys of all counts. */
+  /** Returns the key prefix of all checkpoints. */
   static Bytes counts(String cluster) {
     return Bytes.utf8(cluster + "/counts/");
   }
 
-  /** Waits for the round that has begun, because the shard may start elsewhere once this returns. */
-  @Override
-  public void close() {
-    rounds.shutdown();
+  long rounds() {
+    return rounds.get();
+  }
+
+  private void work() {
+    while (!closed) {
+      if (rounds.incrementAndGet() % ROUNDS_PER_CHECKPOINT == 0) {
+        checkpoint();
+      }
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100)); // Stands in for the real work.
+    }
+  }
+
+  private void checkpoint() {
     try {
-      rounds.awaitTermination(1, TimeUnit.MINUTES);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+      store.run(transaction -> {
+        fence.check(transaction);
+        transaction.set(key, Bytes.littleEndian(rounds.get()));
+      });
+    } catch (StoreUnavailableException | OutcomeUnknownException e) { // An outage is no reason to restart the shard.
+      LOG.warn("checkpoint {} may be missing: {}", key.toUtf8(), e.toString());
+    }
+  }
+
+  /** Reports an exception of the loop to the member, which then closes this worker and restarts the shard. */
+  @Override
+  public CompletionStage<?> completion() {
+    return loop;
+  }
+
+  /** Waits and writes only in a handover. Otherwise the store may be unavailable, or the worker's state invalid. */
+  @Override
+  public void close(CloseReason reason) {
+    closed = true;
+    if (reason == CloseReason.HANDOVER) {
+      loop.join();
+      checkpoint();
     }
   }
 }

@@ -52,7 +52,7 @@ class ServiceTest {
     String first = report(store);
     members.remove(leader).close();
     awaitLeader(members.keySet());
-    // Shards count, and the leader reports, only once a second.
+    // Shards write checkpoints, and the leader reports, only once a second.
     for (long began = System.nanoTime(); !isLater(report(store), first); Thread.sleep(100)) {
       assertTrue(System.nanoTime() - began < MINUTE, "after a minute, the report is: " + report(store));
     }
@@ -120,13 +120,14 @@ class ServiceTest {
 
   /**
    * Waits until the members at these ports are ready and do all work: they run the eight shards, one of them is
-   * primary, and one writes the reports.
+   * primary, one writes the reports, and only one serves requests for shard-0.
    *
    * @return the port of the one that writes the reports
    */
   private static int awaitLeader(Set<Integer> ports) throws Exception {
-    Map<String, Integer> awaited = Map.of("/live: 200", ports.size(), "/ready: 200", ports.size(), "shard-\\d", 8,
-        "rollcall_member_primary\\{.*} 1\\.0", 1, "writes the reports: true", 1);
+    Map<String, Integer> awaited = Map.of("/live: 200", ports.size(), "/ready: 200", ports.size(),
+        "shard-\\d[,\\]]", 8, "rollcall_member_primary\\{.*} 1\\.0", 1, "writes the reports: true", 1,
+        "/shards/shard-0: 200\n\\d+ rounds", 1, "/shards/shard-0: 503", ports.size() - 1);
     String all = "";
     for (long began = System.nanoTime(); System.nanoTime() - began < MINUTE; Thread.sleep(100)) {
       int leader = 0;
@@ -135,6 +136,7 @@ class ServiceTest {
         String status = get(port, "/status");
         leader = status.contains("writes the reports: true") ? port : leader;
         all += status + get(port, "/live") + get(port, "/ready") + get(port, "/metrics");
+        all += get(port, "/shards/shard-0");
       }
       String answers = all;
       if (awaited.entrySet().stream()

@@ -1,0 +1,68 @@
+package dev.rollcall.example;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.rollcall.ActorId;
+import dev.rollcall.MembershipConfig;
+import dev.rollcall.testkit.TestCluster;
+import dev.rollcall.testkit.TestNode;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+
+/** Runs the {@link LoopWorker} on a member. */
+class LoopWorkerTest {
+  private final List<LoopWorker> workers = new CopyOnWriteArrayList<>();
+  private final AtomicInteger checkpoints = new AtomicInteger();
+  private final AtomicBoolean failsOnce = new AtomicBoolean();
+
+  @Test
+  void a_graceful_leave_writes_a_checkpoint() {
+    // The long lease cannot expire during the handover.
+    try (TestCluster cluster = new TestCluster(MembershipConfig.DEFAULT)) {
+      start(cluster).member().leave().join();
+      assertThat(checkpoints).hasValue(1);
+    }
+  }
+
+  @Test
+  void an_expired_lease_stops_the_loop_without_a_checkpoint() {
+    try (TestCluster cluster = new TestCluster()) {
+      start(cluster).cutOff();
+      cluster.await("the loop has ended", workers.get(0).completion().toCompletableFuture()::isDone);
+    }
+    assertThat(checkpoints).hasValue(0);
+  }
+
+  @Test
+  void a_loop_that_throws_is_restarted_without_a_checkpoint() {
+    failsOnce.set(true);
+    try (TestCluster cluster = new TestCluster()) {
+      start(cluster);
+      cluster.await("the worker is reopened", () -> workers.size() > 1 && !cluster.failures().isEmpty());
+      assertThat(cluster.failures()).extracting(Throwable::getMessage).containsExactly("a step failed");
+      assertThat(checkpoints).hasValue(0);
+    }
+  }
+
+  private TestNode start(TestCluster cluster) {
+    TestNode node = cluster.start("n1",
+        (builder, store) -> builder.requiredActors(List.of(ActorId.of("shard"))).actorFactory((shard, fence) -> {
+          LoopWorker worker = new LoopWorker(this::step, checkpoints::incrementAndGet);
+          workers.add(worker);
+          return worker;
+        }).start());
+    cluster.await("a worker is open", () -> !workers.isEmpty());
+    return node;
+  }
+
+  private void step() {
+    if (failsOnce.getAndSet(false)) {
+      throw new IllegalStateException("a step failed");
+    }
+    LockSupport.parkNanos(1_000_000);
+  }
+}
