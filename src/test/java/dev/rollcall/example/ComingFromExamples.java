@@ -17,12 +17,6 @@ import java.util.function.Consumer;
 final class ComingFromExamples {
   private ComingFromExamples() {}
 
-  static ClusterMember join(Store store) {
-    ClusterMember member = ClusterMember.builder("orders", NodeId.of("n1"), store).start();
-    member.join().join();
-    return member;
-  }
-
   /** The equivalent of Curator's LeaderLatch. */
   static boolean leadWithin(ClusterMember member, Duration patience, Consumer<Fence> work)
       throws InterruptedException, ExecutionException {

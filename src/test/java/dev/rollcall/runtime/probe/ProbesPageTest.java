@@ -24,6 +24,7 @@ class ProbesPageTest {
 
   private final SchemaPage formats = SchemaPage.read();
   private final SchemaPage using = SchemaPage.read("guides/probes");
+  private final SchemaPage settings = SchemaPage.read("reference/settings");
 
   ProbesPageTest() throws IOException {}
 
@@ -83,10 +84,10 @@ class ProbesPageTest {
 
   @Test
   void every_probe_setting_is_documented_with_its_default() {
-    assertThat(column(using, "Probe settings", 0)).isEqualTo(
+    assertThat(column(settings, "Probe settings", 0)).isEqualTo(
         Arrays.stream(ProbeSettings.class.getRecordComponents()).map(RecordComponent::getName).toList());
     ProbeSettings defaults = ProbeSettings.at("h", 1);
-    List<String> shown = using.table("Probe settings").stream().map(row -> row.get(1)).toList();
+    List<String> shown = settings.table("Probe settings").stream().map(row -> row.get(1)).toList();
     assertThat(shown.subList(4, 10)).containsExactly(
         Boolean.toString(defaults.unauthenticated()), Boolean.toString(defaults.asks()), seconds(defaults.interval()),
         seconds(defaults.timeout()), Integer.toString(defaults.maxConnections()), Integer.toString(defaults.backlog()));
