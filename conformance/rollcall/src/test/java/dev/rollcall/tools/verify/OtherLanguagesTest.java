@@ -96,4 +96,21 @@ class OtherLanguagesTest {
     assertRun(rust(without(RUST, "require(token >= self.written, \"the token is stale\")?;")), 1,
         "Broken guard: held[c] >= written");
   }
+
+  @Test
+  void the_quick_start_shows_its_example_and_what_the_check_prints() throws IOException, InterruptedException {
+    orNotRun("python3");
+    Path spec = ROOT.resolve("conformance/examples/Lock.tla");
+    String source = Files.readString(spec.resolveSibling("lock.py"));
+    String passed = "ok   Lock: 3 of 3 states, 4 steps performed, 8 refused";
+    String failed = "Broken guard: holder = c (Lock.tla, line 6)";
+    assertThat(ROOT.resolve("docs/start/own-system.md")).content()
+        .contains(Files.readString(spec), source.substring(source.indexOf("for line")), passed, failed);
+    Path program = Files.writeString(temp.resolve("lock.py"), source);
+    String[] command = {"explore", "--spec", spec.toString(), "--out", temp.toString(), "--exec",
+        "python3 \"" + program + '"', "--exec-timeout", "5m"};
+    assertRun(CommandRun.of(command), 0, passed);
+    Files.writeString(program, source.replace("holder == client", "holder != \"none\""));
+    assertRun(CommandRun.of(command), 1, failed);
+  }
 }
