@@ -86,7 +86,7 @@ public final class ScheduleGenerator {
     return withLatency(new Schedule(seed, nodes, DEFAULT.withVotes(votes), probes, lasts, draw.entries));
   }
 
-  /** Draws the links from the schedule's seed, so that leases can be renewed; see {@code docs/guides/simulation.md}. */
+  /** Draws the links from the schedule's seed, so that leases can be renewed; see {@code docs/reference/formats.md}. */
   public static Schedule withLatency(Schedule schedule) {
     SplittableRandom random = new SplittableRandom(~schedule.seed());
     long lease = schedule.entries().stream().filter(entry -> entry.action() == NODE_START && entry.time() != null)

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The action of an entry of a {@link Schedule}: a fault, the end of one, or a request of an application. Names are the
- * specification's where it has the step. {@code docs/guides/simulation.md} describes each.
+ * specification's where it has the step. {@code docs/reference/formats.md} describes each.
  */
 public enum ScheduledAction {
   NODE_START(1, Argument.LEASE),
